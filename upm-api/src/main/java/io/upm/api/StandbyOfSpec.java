@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The UnitSet, usually in another cluster, that a set is a standby of. */
@@ -22,6 +24,9 @@ public record StandbyOfSpec(
         @JsonPropertyDescription(
             "How far the standby stays behind, such as 30m or 1d, and at most 7d. It can't be combined with address.")
         @Nullable String delay) {
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::([1-9]\\d{0,4}))?");
+  private static final int MAX_PORT = 65_535;
 
   /** Returns the source without blanks and repeated slashes, and with a final slash. */
   public String sourceFolder() {
@@ -33,5 +38,11 @@ public record StandbyOfSpec(
     return "%s%s/%s/"
         .formatted(
             store.destination(), set.getMetadata().getNamespace(), set.getMetadata().getName());
+  }
+
+  /** Whether a text is HOST or HOST:PORT, with an IPv6 address in brackets. */
+  public static boolean isAddress(String text) {
+    Matcher form = ADDRESS.matcher(text);
+    return form.matches() && (form.group(1) == null || Integer.parseInt(form.group(1)) <= MAX_PORT);
   }
 }

@@ -58,7 +58,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
         .map(backup -> new SetBackupPlan(spec, backup, engine, StandbyRole.NONE));
   }
 
-  /** A standby takes no backups, and a promoted one takes one at once. */
+  /** A standby takes no backups, and a promoted one needs a new first backup. */
   SetBackupPlan inRole(StandbyRole observed) {
     return new SetBackupPlan(spec, backup, engine, observed);
   }

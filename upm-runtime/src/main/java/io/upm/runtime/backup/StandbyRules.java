@@ -19,8 +19,6 @@ public final class StandbyRules {
   private static final String SOURCE = "spec.standbyOf.source";
   private static final String FOLDER =
       "s3://[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]/([\\w!.*'()/=+@:, -]*/)?[a-z0-9-]+/[a-z0-9-]+/";
-  private static final String ADDRESS = "([\\w.-]+|\\[[\\p{XDigit}:]+])(:[1-9]\\d{0,4})?";
-  private static final int MAX_PORT = 65_535;
   private static final Duration MAX_DELAY = Duration.ofDays(7);
 
   private StandbyRules() {}
@@ -41,10 +39,7 @@ public final class StandbyRules {
               "use the folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME"));
     }
     String address = new StandbyValues(field).address();
-    if (!address.isEmpty()
-        && (!address.matches(ADDRESS)
-            || (address.matches(".*:\\d+")
-                && Integer.parseInt(address.replaceFirst(".*:", "")) > MAX_PORT))) {
+    if (!address.isEmpty() && !StandbyOfSpec.isAddress(address)) {
       problems.add(
           new Problem(
               "spec.standbyOf.address",

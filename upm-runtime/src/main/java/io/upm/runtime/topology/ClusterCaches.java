@@ -39,6 +39,9 @@ final class ClusterCaches implements AutoCloseable {
   /** Marks a Unit of unit-operator. This label exists only in the cache. */
   private static final String LEGACY_LABEL = "former";
 
+  /** Marks a Unit that hibernates. This label exists only in the cache too. */
+  private static final String HIBERNATING_LABEL = "hibernating";
+
   private final SharedIndexInformer<Unit> units;
   private final SharedIndexInformer<Pod> pods;
   private final SharedIndexInformer<Service> services;
@@ -108,8 +111,16 @@ final class ClusterCaches implements AutoCloseable {
 
   /** Whether a Unit belongs to the legacy unit-operator. */
   boolean isLegacyUnit(String namespace, String name) {
+    return unitHasLabel(namespace, name, LEGACY_LABEL);
+  }
+
+  boolean isHibernating(String namespace, String name) {
+    return unitHasLabel(namespace, name, HIBERNATING_LABEL);
+  }
+
+  private boolean unitHasLabel(String namespace, String name, String label) {
     Unit unit = units.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name));
-    return unit != null && unit.getMetadata().getLabels().containsKey(LEGACY_LABEL);
+    return unit != null && unit.getMetadata().getLabels().containsKey(label);
   }
 
   /** Returns the Pods of all Units in a namespace. */
@@ -165,6 +176,10 @@ final class ClusterCaches implements AutoCloseable {
             .withUid(unit.getMetadata().getUid())
             .withResourceVersion(unit.getMetadata().getResourceVersion())
             .withLabels(LegacyOperator.manages(unit) ? Map.of(LEGACY_LABEL, "") : Map.of())
+            .addToLabels(
+                unit.getSpec() != null && unit.getSpec().hibernates()
+                    ? Map.of(HIBERNATING_LABEL, "")
+                    : Map.of())
             .build());
     return copy;
   }

@@ -26,18 +26,26 @@ import org.slf4j.LoggerFactory;
 /** Runs the runtime's side of the {@link StandbyProtocol} for one topology object. */
 final class StandbyObserver {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(3);
+
+  /** The agents withdraw their request to take over unless they are polled. */
+  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(2);
+
   private static final Logger LOG = LoggerFactory.getLogger(StandbyObserver.class);
 
   private final TopologyDependencies dependencies;
   private boolean isChanging;
+  private boolean isRequesting;
 
   StandbyObserver(TopologyDependencies dependencies) {
     this.dependencies = dependencies;
   }
 
-  /** Whether the last observation found a change of the set's role under way. */
-  boolean isChanging() {
-    return isChanging;
+  /** Shortens the delay until the next observation while the set's role may change. */
+  Duration limitDelay(Duration planned) {
+    if (isChanging) {
+      return RequeuePolicy.min(planned, RequeuePolicy.OPERATION_INTERVAL);
+    }
+    return isRequesting ? RequeuePolicy.min(planned, REQUEST_INTERVAL) : planned;
   }
 
   /**
@@ -77,8 +85,16 @@ final class StandbyObserver {
               new StandbyPasswords(dependencies.client(), object.namespace())
                   .adopt(credential.secret(), standby.units()));
     }
-    dependencies.meters().recordStandby(object.key(), report.currentUntil(), dependencies.clock());
+    if (readings.keySet().stream()
+        .allMatch(unit -> dependencies.caches().isHibernating(object.namespace(), unit))) {
+      dependencies.meters().forgetStandby(object.key());
+    } else {
+      dependencies
+          .meters()
+          .recordStandby(object.key(), report.currentUntil(), dependencies.clock());
+    }
     isChanging = standby.isChanging();
+    isRequesting = standby.isPromotionRequested();
     return new ReconcileResult(
         spec,
         nodes,
@@ -99,6 +115,7 @@ final class StandbyObserver {
   ReconcileResult amend(ReconcileContext context, ReconcileResult planned) {
     var state = new StandbyMemory(context.memory());
     isChanging = state.isDemoting();
+    isRequesting = false;
     if (!isChanging && !context.topology().supportsStandby()) {
       return planned;
     }

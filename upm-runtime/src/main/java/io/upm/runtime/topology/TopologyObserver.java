@@ -225,11 +225,11 @@ final class TopologyObserver {
 
   /** Closes the cached sessions before a long delay, and returns the delay to use. */
   Duration prepareForDelay(Duration planned) {
-    Duration delay = planned;
-    if (retrySoon || standby.isChanging()) {
+    Duration delay = standby.limitDelay(planned);
+    if (retrySoon) {
       delay = RequeuePolicy.min(planned, RequeuePolicy.OPERATION_INTERVAL);
     } else if (followsChangingPrimary) {
-      delay = RequeuePolicy.min(planned, RequeuePolicy.FOLLOWER_INTERVAL);
+      delay = RequeuePolicy.min(delay, RequeuePolicy.FOLLOWER_INTERVAL);
     }
     retrySoon = false;
     followsStep = delay.isZero();

@@ -113,7 +113,8 @@ public final class StandbyProtocol {
   public static final String DIVERGED = "diverged";
 
   /**
-   * In a reply: {@code requested}, and then {@code planned} or {@code forced} once it has begun.
+   * In a reply: {@code requested}, {@code agreed} once the source's spec names this set, and {@code
+   * planned} or {@code forced} once the promotion has begun.
    */
   public static final String PROMOTION = "promotion";
 

@@ -62,9 +62,7 @@ public record StandbySwitchover(
 
   /** Returns the merge patch for the standby. */
   public static ObjectNode standbyPatch() {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").putNull("standbyOf");
-    return patch;
+    return Patches.specField("standbyOf", JsonNodeFactory.instance.nullNode());
   }
 
   /** Returns what the switchover waits for; empty once both sets are ready in their new roles. */

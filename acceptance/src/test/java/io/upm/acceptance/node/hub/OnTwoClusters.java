@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -49,7 +50,7 @@ abstract class OnTwoClusters {
   OnTwoClusters(String engine, String account) {
     this.engine = engine;
     this.account = account;
-    project = "acceptance-move-" + engine;
+    project = "acceptance-" + getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
   abstract Ledger ledgerAt(String host, String password);
@@ -213,9 +214,10 @@ abstract class OnTwoClusters {
     assertThat(local.client.persistentVolumeClaims().inNamespace(project).list().getItems())
         .as("The source keeps its volumes")
         .hasSizeGreaterThanOrEqualTo(2);
-    assertThat(Cluster.at(second.find("UnitSet", SET).orElseThrow(), "spec", "restoreFrom"))
-        .as("The move has used a standby")
-        .isNull();
+  }
+
+  boolean hasMovedByRestore() {
+    return Cluster.at(second.find("UnitSet", SET).orElseThrow(), "spec", "restoreFrom") != null;
   }
 
   /** Starts the source of the move as a standby, and switches back to it while the hub dies. */
@@ -237,8 +239,8 @@ abstract class OnTwoClusters {
         });
   }
 
-  void awaitRowsOnAllUnits(Set<Long> acknowledged) {
-    for (Cluster cluster : List.of(local, second)) {
+  void awaitRowsOnAllUnits(List<Cluster> clusters, Set<Long> acknowledged) {
+    for (Cluster cluster : clusters) {
       PODS.forEach(pod ->
           NumberedWriter.awaitRows(
               cluster, ledgerAt(cluster.podAddress(pod), password), acknowledged));

@@ -51,6 +51,7 @@ class TwoClustersIT extends OnTwoClusters {
 
       writers.awaitWritesIn(second);
       assertSourceHibernates();
+      assertThat(hasMovedByRestore()).isFalse();
       assertThat(
               awkward.run(
                   "fingerprint", new Tool(System.getenv("UPM_SECOND_KUBECONFIG"), project), SET))
@@ -59,7 +60,7 @@ class TwoClustersIT extends OnTwoClusters {
       switchBack();
 
       writers.awaitWritesIn(local);
-      awaitRowsOnAllUnits(writers.stopAfterTurnsOf(local, second, local));
+      awaitRowsOnAllUnits(List.of(local, second), writers.stopAfterTurnsOf(local, second, local));
     }
     assertThat(awkward.run("fingerprint", tool, SET)).containsExactlyElementsOf(original);
   }

@@ -1,9 +1,12 @@
 package io.upm.acceptance.node.hub;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.upm.acceptance.node.support.DatabaseClient;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.MysqlLedger;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,11 +44,12 @@ class TwoClustersMysqlIT extends OnTwoClusters {
 
       writers.awaitWritesIn(second);
       assertSourceHibernates();
+      assertThat(hasMovedByRestore()).isFalse();
 
       switchBack();
 
       writers.awaitWritesIn(local);
-      awaitRowsOnAllUnits(writers.stopAfterTurnsOf(local, second, local));
+      awaitRowsOnAllUnits(List.of(local, second), writers.stopAfterTurnsOf(local, second, local));
     }
   }
 }

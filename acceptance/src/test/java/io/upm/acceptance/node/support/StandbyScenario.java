@@ -44,6 +44,45 @@ public abstract class StandbyScenario extends StandbyFixture {
 
   @Test
   @Order(2)
+  public void aNewDelayedStandbyNamesAMissingKeyAndServesReadsOnceItIsAdded() {
+    try (var third =
+        new StandbySite(
+            System.getenv("UPM_KUBECONFIG"), standby.cluster.namespace + "2", engine, 1)) {
+      store.declareIn(third.cluster);
+      var keys =
+          third.cluster.client.secrets().inNamespace(third.cluster.namespace).withName("s3-keys");
+      String sourceKey = keys.require().getData().get("encryptionKey");
+      third.cluster.apply(
+          store.secret("s3-keys", Base64.getEncoder().encodeToString(new byte[32])));
+      third.create(SET, 1, "standbyOf: {source: \"%s\", delay: 1h}".formatted(source.folder()));
+      third.cluster.await(
+          "the key's message",
+          () -> third.status(SET).contains("add it as one of encryptionKey.1"));
+
+      keys.edit(secret -> {
+        secret.getData().put("encryptionKey.1", sourceKey);
+        return secret;
+      });
+      third.awaitRole("Following");
+      third.cluster.await("a known lag", () -> third.lagSeconds().isPresent());
+      third.awaitReady();
+      third.cluster.await(
+          "an endpoint for reads",
+          () ->
+              !third
+                  .cluster
+                  .client
+                  .pods()
+                  .inNamespace(third.cluster.namespace)
+                  .withLabels(third.cluster.service(SET + "-readonly").getSpec().getSelector())
+                  .list()
+                  .getItems()
+                  .isEmpty());
+    }
+  }
+
+  @Test
+  @Order(3)
   public void itFollowsANewPrimaryAndNewPasswords() {
     source.tool.runInProcess("switchover", SET).expect(0);
     source
@@ -69,7 +108,7 @@ public abstract class StandbyScenario extends StandbyFixture {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   public void oneChangeAloneStartsNoSwitchover() {
     source.setStandbyOf(Map.of("source", standby.folder()));
     source.cluster.await(
@@ -86,7 +125,7 @@ public abstract class StandbyScenario extends StandbyFixture {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   public void aSwitchoverAndASwitchBackKeepAllData() {
     var awkward = new AwkwardScripts(engine);
     awkward.run("change", source.tool, SET);
@@ -116,7 +155,7 @@ public abstract class StandbyScenario extends StandbyFixture {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   public void aReturningSourceIsFencedAndKeepsItsData() throws IOException {
     Set<Long> archived = source.writeRows();
     flushArchive();
@@ -159,9 +198,11 @@ public abstract class StandbyScenario extends StandbyFixture {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   public void aGapIsReportedAndItsAdviceWorks() throws IOException {
+    assertThat(standby.hasLagMetric()).isTrue();
     standby.tool.runInProcess("stop", SET).expect(0);
+    standby.cluster.await("a stopped standby raises no alert", () -> !standby.hasLagMetric());
     List<Path> earlier = archivedLogs();
     Set<Long> rows = source.writeRows();
     flushArchive();
@@ -203,7 +244,7 @@ public abstract class StandbyScenario extends StandbyFixture {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   public void aDelayedStandbyCatchesUpOnlyForASwitchover() throws IOException {
     standby.setStandbyOf(Map.of("source", source.folder(), "delay", "1 H"));
     standby.cluster.await(
@@ -217,17 +258,7 @@ public abstract class StandbyScenario extends StandbyFixture {
                         .contains("delay=3600")));
     Set<Long> rows = source.writeRows();
     flushArchive();
-    standby.cluster.await(
-        "a growing lag",
-        () ->
-            Cluster.at(
-                        standby.cluster.find(standby.topologyKind(), SET).orElseThrow(),
-                        "status",
-                        "topology",
-                        SET + "-0",
-                        "lagSeconds")
-                    instanceof Number lag
-                && lag.longValue() > 40);
+    standby.cluster.await("a growing lag", () -> standby.lagSeconds().orElse(0L) > 40);
 
     assertThat(NumberedWriter.missing(standby.ledgerAt(standby.address(SET + "-readonly")), rows))
         .isEqualTo(rows);
@@ -236,7 +267,7 @@ public abstract class StandbyScenario extends StandbyFixture {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   public void aPromotionNeedsNeitherTheBucketNorEveryUnit()
       throws IOException, InterruptedException {
     standby.setStandbyOf(

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,6 +115,26 @@ final class StandbySite implements AutoCloseable {
                             "topology",
                             unit,
                             "streaming"))));
+  }
+
+  /** Returns the lag of the first unit. */
+  Optional<Long> lagSeconds() {
+    return cluster
+        .find(topologyKind(), SET)
+        .map(topology ->
+            (Number) Cluster.at(topology, "status", "topology", SET + "-0", "lagSeconds"))
+        .map(Number::longValue);
+  }
+
+  boolean hasLagMetric() {
+    return cluster
+        .client
+        .raw(
+            "/api/v1/namespaces/upm-system/pods/%s:8080/proxy/metrics"
+                .formatted(cluster.leader().orElseThrow().getMetadata().getName()))
+        .lines()
+        .anyMatch(line ->
+            line.startsWith("upm_standby_lag_seconds") && line.contains(cluster.namespace + '"'));
   }
 
   List<String> unitNames() {

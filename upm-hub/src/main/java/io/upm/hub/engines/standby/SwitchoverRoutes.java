@@ -1,5 +1,6 @@
 package io.upm.hub.engines.standby;
 
+import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -13,8 +14,6 @@ import io.upm.hub.fleet.UserCluster;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The planned switchover between a UnitSet and its standby. Each request names the other set as its
@@ -22,9 +21,6 @@ import java.util.regex.Pattern;
  */
 public record SwitchoverRoutes(RequestedSet.Finder sets) {
   private static final String SWITCHOVER = ClusterRoutes.UNIT_SET + "/switchover";
-  private static final Pattern ADDRESS =
-      Pattern.compile("(?:[A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9A-Fa-f:.]+])(?::([1-9]\\d{0,4}))?");
-  private static final int MAX_PORT = 65_535;
 
   private record Peer(String cluster, String project, String name) {}
 
@@ -67,9 +63,7 @@ public record SwitchoverRoutes(RequestedSet.Finder sets) {
   }
 
   private static String requireAddress(String text) {
-    Matcher address = ADDRESS.matcher(text);
-    if (!address.matches()
-        || (address.group(1) != null && Integer.parseInt(address.group(1)) > MAX_PORT)) {
+    if (!StandbyOfSpec.isAddress(text)) {
       // The value is not repeated, because a pasted URL may have a password.
       throw ApiProblem.invalid(
           "address", "Use HOST or HOST:PORT, such as orders.west.example.com.");

@@ -38,18 +38,22 @@ public record DecideStandby(StandbyMemory state, List<StandbyNode> units, Instan
             isReleased(unit)
                 || (unit.isSuperseded()
                     && unit.value(StandbyProtocol.PROMOTION)
-                        .filter(kind -> !kind.equals("requested"))
+                        .filter(kind -> kind.equals("planned") || kind.equals("forced"))
                         .isPresent()));
   }
 
   /** Whether the set may change its role at any moment. */
   public boolean isChanging() {
     return isPromoting()
-        || isPromotionRequested()
-        || (!state.handover().isEmpty() && units.stream().noneMatch(StandbyNode::isSuperseded));
+        || units.stream()
+            .anyMatch(unit -> unit.value(StandbyProtocol.PROMOTION).equals(Optional.of("agreed")))
+        || (!state.handover().isEmpty()
+            && !units.isEmpty()
+            && units.stream().noneMatch(StandbyNode::isSuperseded));
   }
 
-  boolean isPromotionRequested() {
+  /** Whether the set has asked to take over, or does. */
+  public boolean isPromotionRequested() {
     return units.stream()
         .anyMatch(unit -> unit.isSuperseded() && unit.value(StandbyProtocol.PROMOTION).isPresent());
   }
@@ -70,6 +74,19 @@ public record DecideStandby(StandbyMemory state, List<StandbyNode> units, Instan
 
   private Decision promote(StandbyNode best) {
     boolean isPlanned = best.value(StandbyProtocol.PROMOTION).equals(Optional.of("planned"));
+    boolean lacksLogs = !isPlanned && best.value(StandbyProtocol.INCOMPLETE).isPresent();
+    Optional<String> applying =
+        units.stream()
+            .filter(unit -> unit.isSuperseded() && unit.value(StandbyProtocol.POSITION).isPresent())
+            .map(StandbyNode::name)
+            .findFirst();
+    if (lacksLogs && applying.isPresent()) {
+      return new Decision.WaitFor(
+          "%s has applied the source's last logs, which %s may lack"
+              .formatted(applying.get(), best.name()),
+          Instant.MAX,
+          "to give up those logs, run: upm stop " + applying.get());
+    }
     Instant deadline =
         Instant.parse(best.value(StandbyProtocol.RELEASED_AT).orElseThrow())
             .plus(isPlanned ? WAIT_AFTER_HANDOVER : WAIT_AFTER_DISASTER);
@@ -89,7 +106,7 @@ public record DecideStandby(StandbyMemory state, List<StandbyNode> units, Instan
                         .orElse(
                             "the position "
                                 + best.value(StandbyProtocol.POSITION).orElse("of its backup")));
-    if (!isPlanned && best.value(StandbyProtocol.INCOMPLETE).isPresent()) {
+    if (lacksLogs) {
       message += " The source's archive may have later ones, which could not be read or applied.";
     }
     return new Decision.Remember(

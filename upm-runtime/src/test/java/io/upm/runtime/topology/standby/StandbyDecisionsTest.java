@@ -15,6 +15,7 @@ import io.upm.spi.topology.StandbyProtocol;
 import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,5 +140,34 @@ class StandbyDecisionsTest {
 
   private static StandbyMemory after(Decision decision) {
     return new StandbyMemory(((Decision.Remember) decision).memory());
+  }
+
+  @Test
+  void aUnitThatLacksLogsDoesNotWinWhileAnotherStillAppliesThem() {
+    var values = new HashMap<>(released("a", 2, 5).values());
+    values.put(StandbyProtocol.INCOMPLETE, "true");
+    var incomplete = new StandbyNode("a", values);
+    var applying =
+        new StandbyNode("b", Map.of(ROLE, "following", EPOCH, "1", StandbyProtocol.POSITION, "4"));
+    Instant later = NOW.plusSeconds(3600);
+
+    assertThat(new DecideStandby(STANDBY, List.of(incomplete, applying), later).decide())
+        .isInstanceOfSatisfying(
+            Decision.WaitFor.class, wait -> assertThat(wait.unblock()).contains("upm stop b"));
+    assertThat(
+            after(new DecideStandby(STANDBY, List.of(incomplete), later).decide())
+                .memory()
+                .source())
+        .contains("a");
+  }
+
+  @Test
+  void aStoppedOldSourceAndAOneSidedRequestAreNotChanging() {
+    var handedOver = new StandbyMemory(DEMOTING.handedOver("0/7"));
+    var requesting =
+        new StandbyNode("a", Map.of(ROLE, "following", StandbyProtocol.PROMOTION, "requested"));
+
+    assertThat(new DecideStandby(handedOver, List.of(), NOW).isChanging()).isFalse();
+    assertThat(new DecideStandby(STANDBY, List.of(requesting), NOW).isChanging()).isFalse();
   }
 }

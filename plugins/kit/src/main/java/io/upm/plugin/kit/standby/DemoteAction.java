@@ -14,7 +14,7 @@ import java.util.Map;
  * the runtime does that with the result, or else lets the topology make a server writable again.
  */
 public abstract class DemoteAction implements AgentAction<DemoteAction.Parameters> {
-  /** How long archiving may take while nobody can write. */
+  /** How long archiving may take while writes are stopped. */
   protected static final Duration ARCHIVE_TIMEOUT = Duration.ofSeconds(20);
 
   private final ActionDescriptor.Engine engine;

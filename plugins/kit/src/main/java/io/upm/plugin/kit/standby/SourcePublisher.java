@@ -21,7 +21,9 @@ final class SourcePublisher {
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
   private static final Duration HEARTBEATS_INTERVAL = Duration.ofMinutes(1);
 
-  /** Before a handover, this keeps short what the successor has to apply while nobody can write. */
+  /**
+   * Before a handover, this keeps short what the successor has to apply while writes are stopped.
+   */
   private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(4);
 
   /** It allows for the difference between two clusters' clocks. */
@@ -33,10 +35,16 @@ final class SourcePublisher {
   private Instant lastReport = Instant.EPOCH;
   private Instant lastFlush = Instant.EPOCH;
   private String reportedSuccessor = "";
+  private boolean hasRequests;
   private final Map<String, String> description;
 
   SourcePublisher(Map<String, String> inherited) {
     this.description = new HashMap<>(inherited);
+  }
+
+  /** Whether the successor had asked to take over in the last round. */
+  boolean hasRequests() {
+    return hasRequests;
   }
 
   /** Runs one round, and returns health facts. */
@@ -55,7 +63,8 @@ final class SourcePublisher {
                     && one.requestedAt() == epoch
                     && !unit.hasElapsed(MAX_REQUEST_AGE, one.time()))
             .toList();
-    boolean flushes = !requests.isEmpty() && unit.hasElapsed(FLUSH_INTERVAL, lastFlush);
+    hasRequests = !requests.isEmpty();
+    boolean flushes = hasRequests && unit.hasElapsed(FLUSH_INTERVAL, lastFlush);
     if (flushes
         || !successor.equals(reportedSuccessor)
         || unit.hasElapsed(REPORT_INTERVAL, lastReport)

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.client.DesiredPasswords;
+import io.upm.plugin.kit.standby.PromotionTimeouts.Archive;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -12,6 +13,7 @@ import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,12 +31,6 @@ final class StandbyFollower {
   private static final Duration BUSY_INTERVAL = Duration.ofMillis(100);
   private static final Duration MAX_HANDOVER_LAG = Duration.ofSeconds(6);
 
-  /** A source that still runs has fenced itself this long after a claim was published. */
-  private static final Duration FENCING_TIME = Duration.ofSeconds(8);
-
-  /** A forced promotion gives up the archive after it has failed for this long. */
-  private static final Duration ARCHIVE_TIMEOUT = Duration.ofSeconds(30);
-
   /** Ranks any unit that has the source's history above the diverged ones. */
   private static final long NOT_DIVERGED = 1L << 62;
 
@@ -42,9 +38,7 @@ final class StandbyFollower {
   private final SourceWatch source;
   private final FollowerMemory memory;
   private Optional<PrimaryClaim> promotion = Optional.empty();
-  private Instant promotionBegan = Instant.EPOCH;
-  private Instant lastUnpublished = Instant.EPOCH;
-  private Optional<Instant> archiveFailsSince = Optional.empty();
+  private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
   /** The values for the runtime, and the pause until the next round. */
   record Round(Map<String, String> status, Duration pause) {}
@@ -102,8 +96,7 @@ final class StandbyFollower {
           Stream.concat(Stream.of(source.claim()), state.unpublished().stream())
               .filter(claim -> claim.names(own) && claim.epoch() > state.epoch())
               .findFirst();
-      promotionBegan = unit.now();
-      lastUnpublished = unit.now();
+      timeouts = new PromotionTimeouts(unit.now());
     }
     if (promotion.isPresent()) {
       // The user may give up the last logs of a handover too.
@@ -150,7 +143,7 @@ final class StandbyFollower {
             reachableStore(unit).filter(_ -> isCompatible));
     status.put(StandbyProtocol.DELAY_SETTING, Long.toString(peer.delay().toSeconds()));
     if (unit.desired().isEmpty()) {
-      status.put(StandbyProtocol.PROMOTION, "requested");
+      status.put(StandbyProtocol.PROMOTION, isSuccessor(unit) ? "agreed" : "requested");
     }
     StandbyProgress progress = apply(unit, upstream, status);
     obstacle.ifPresent(problem -> status.put(StandbyProtocol.PROBLEM, problem));
@@ -239,6 +232,7 @@ final class StandbyFollower {
     var throughBucket = StandbySettings.throughBucket(source.folder().toString());
     Upstream upstream = upstream(unit, throughBucket, reachableStore(unit));
     String archiveFailure = source.failure();
+    Archive archive = archiveFailure.isEmpty() ? Archive.READABLE : Archive.UNREACHABLE;
     StandbyProgress progress;
     try {
       progress = apply(unit, upstream, status);
@@ -247,26 +241,25 @@ final class StandbyFollower {
       upstream = upstream(unit, throughBucket, Optional.empty());
       progress = apply(unit, upstream, status);
       archiveFailure = StandbyUnit.messageOf(e);
+      archive = e.kind() == PluginException.Kind.USER ? Archive.UNREADABLE : Archive.UNREACHABLE;
     }
-    archiveFailsSince =
-        archiveFailure.isEmpty()
-            ? Optional.empty()
-            : archiveFailsSince.or(() -> Optional.of(unit.now()));
+    timeouts.observe(archive, state, unit.now());
     if (!archiveFailure.isEmpty()) {
-      status.put(StandbyProtocol.PROBLEM, archiveFailure);
+      status.put(
+          StandbyProtocol.PROBLEM,
+          claim.isHandover()
+              ? archiveFailure
+              : "The promotion gives up the remaining logs at %s, unless this is fixed: %s"
+                  .formatted(
+                      timeouts.archiveDeadline().truncatedTo(ChronoUnit.SECONDS), archiveFailure));
     }
     if (progress.problem().isEmpty()) {
       reportPasswords(unit, status);
     }
-    lastUnpublished = state.unpublished().isPresent() ? unit.now() : lastUnpublished;
-    boolean hasFenced =
-        state.unpublished().isEmpty()
-            ? unit.hasElapsed(FENCING_TIME, lastUnpublished)
-            : unit.hasElapsed(ARCHIVE_TIMEOUT, promotionBegan);
-    boolean isDrained =
-        (progress.phase() == Phase.WAITING || progress.phase() == Phase.DIVERGED)
-            && archiveFailsSince.map(since -> unit.hasElapsed(ARCHIVE_TIMEOUT, since)).orElse(true);
-    if (claim.isHandover() ? progress.hasFinalPosition() : isDrained && hasFenced) {
+    boolean isDrained = progress.phase() == Phase.WAITING || progress.phase() == Phase.DIVERGED;
+    if (claim.isHandover()
+        ? progress.hasFinalPosition()
+        : isDrained && timeouts.haveElapsed(unit, state)) {
       return release(unit, state, claim.epoch(), upstream, progress);
     }
     return new Round(
@@ -291,7 +284,9 @@ final class StandbyFollower {
         StandbyProtocol.PROMOTION, upstream.finalPosition().isPresent() ? "planned" : "forced");
     report.put(StandbyProtocol.RELEASED_AT, unit.now().toString());
     putDataUntil(unit, report);
-    if (upstream.store().isEmpty() || !progress.problem().isEmpty()) {
+    if (upstream.store().isEmpty()
+        || !progress.problem().isEmpty()
+        || progress.phase() == Phase.DIVERGED) {
       report.put(StandbyProtocol.INCOMPLETE, "true");
     }
     file.write(unit.instance(), state.released(epoch, report));

@@ -120,7 +120,7 @@ final class StandbyRounds {
     publisher = publisher.or(() -> Optional.of(new SourcePublisher(state.initialFacts())));
     return new Round(
         publisher.orElseThrow().run(unit, state.epoch(), listing, health),
-        unit.desired().isPresent() ? SWITCHOVER_INTERVAL : PRIMARY_INTERVAL);
+        publisher.orElseThrow().hasRequests() ? SWITCHOVER_INTERVAL : PRIMARY_INTERVAL);
   }
 
   private Round runAsStandby(StandbyUnit unit, StandbyState before, RuntimePoll poll) {

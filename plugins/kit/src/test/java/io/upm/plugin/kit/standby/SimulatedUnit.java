@@ -17,6 +17,7 @@ import io.upm.spi.store.StoreLocation;
 import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -44,6 +45,9 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   boolean writable;
   boolean reachesBucket = true;
   boolean serverIsUp = true;
+  boolean hasKey = true;
+  Phase phase = Phase.WAITING;
+  Duration pause = Duration.ZERO;
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
   long archived;
@@ -94,7 +98,9 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   void runRound() {
     try {
-      status = rounds.run(unit(), Health.down(""), new RuntimePoll(poll)).status();
+      var round = rounds.run(unit(), Health.down(""), new RuntimePoll(poll));
+      status = round.status();
+      pause = round.pause();
     } catch (PluginException e) {
       status = Map.of(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
     }
@@ -148,10 +154,13 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     if (!serverIsUp) {
       throw PluginException.retryable("The server is starting.", null);
     }
+    if (!hasKey && source.store().isPresent()) {
+      throw PluginException.user("The log has another key.");
+    }
     followed = Optional.of(source);
     applied = source.store().isPresent() ? Math.max(applied, archived) : applied;
     return new StandbyProgress(
-        Phase.WAITING,
+        phase,
         Long.toString(applied),
         applied,
         source.report().map(SourceReport::time).orElse(Instant.EPOCH),

@@ -154,6 +154,50 @@ class StandbyRoundsTest {
   }
 
   @Test
+  void aForcedPromotionLeavesTimeToAddAMissingKey() {
+    west.archived = 9;
+    west.hasKey = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(300, west);
+    assertThat(west.status.get(StandbyProtocol.PROBLEM))
+        .contains("another key", "2027-01-01T00:10:11Z");
+
+    west.hasKey = true;
+    run(2, west);
+    assertThat(west.state().release())
+        .containsEntry(StandbyProtocol.POSITION, "9")
+        .doesNotContainKey(StandbyProtocol.INCOMPLETE);
+  }
+
+  @Test
+  void aLostKeyDoesNotPreventAForcedPromotion() {
+    west.hasKey = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(605, west);
+    assertThat(west.state().release()).containsKey(StandbyProtocol.INCOMPLETE);
+  }
+
+  @Test
+  void aDivergedUnitReportsThatItLacksLogs() {
+    west.phase = StandbyProgress.Phase.DIVERGED;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(15, west);
+    assertThat(west.state().release()).containsKey(StandbyProtocol.INCOMPLETE);
+  }
+
+  @Test
+  void aSourcePollsFasterOnlyOnceItsStandbyAsksToTakeOver() {
+    Duration usual = east.pause;
+    east.settings.put(StandbyProtocol.SOURCE_SETTING, west.folder());
+    run(15, east, west);
+    assertThat(east.pause).isEqualTo(usual);
+
+    requestSwitchover(east, west);
+    assertThat(east.pause).isLessThan(usual);
+    assertThat(west.status).containsEntry(StandbyProtocol.PROMOTION, "agreed");
+  }
+
+  @Test
   void aSourceHasTimeToFenceItselfAfterALateMarker() {
     west.reachesBucket = false;
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");

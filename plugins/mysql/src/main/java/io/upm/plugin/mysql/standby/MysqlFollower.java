@@ -153,16 +153,17 @@ final class MysqlFollower implements AutoCloseable {
     Optional<BinlogFeed.Link> next =
         feed.next(source.folder(), source.store().orElseThrow(), executed, source.context());
     Optional<BinlogFeed.Link> link =
-        next.filter(one -> executed.contains(one.base()))
+        next.filter(one -> executed.contains(one.base().gtids()))
             .or(() -> nextOfOwnArchive(source, executed, archived));
     if (link.isEmpty()) {
       problem =
           source.gap(
               MessageText.truncate(
                   "the transactions "
-                      + next.map(BinlogFeed.Link::base).orElse(archived).minus(executed)));
+                      + next.map(one -> one.base().gtids()).orElse(archived).minus(executed)));
       return false;
     }
+    advanceTo(link.get().base().until());
     if (source.delay().isPositive()
         && link.get().end().until().plus(source.delay()).isAfter(now())) {
       return false;
@@ -181,7 +182,8 @@ final class MysqlFollower implements AutoCloseable {
     return BinlogFeed.head(own.backupLocation(), store)
         .flatMap(
             _ -> new BinlogFeed().next(own.backupLocation(), store, executed, source.context()))
-        .filter(link -> executed.contains(link.base()) && archived.contains(link.end().gtids()));
+        .filter(link ->
+            executed.contains(link.base().gtids()) && archived.contains(link.end().gtids()));
   }
 
   /** The new log keeps the applied transactions out of the first file that this set archives. */

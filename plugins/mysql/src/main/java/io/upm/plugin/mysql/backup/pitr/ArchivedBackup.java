@@ -21,6 +21,9 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
   /** The position key for the GTID set that it continues from. */
   public static final String GTID_BASE = "gtidBase";
 
+  /** The position key for the time up to which {@link #GTID_BASE} has every commit. */
+  static final String BASE_UNTIL = "baseUntil";
+
   /** The position key for the commit time of its last transaction. */
   public static final String LAST = "lastTransaction";
 
@@ -91,5 +94,10 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
 
   String position(String name) {
     return manifest.position().getOrDefault(name, "");
+  }
+
+  /** Returns the epoch if the manifest doesn't have that time. */
+  Instant baseUntil() {
+    return position(BASE_UNTIL).isEmpty() ? Instant.EPOCH : Instant.parse(position(BASE_UNTIL));
   }
 }

@@ -25,7 +25,7 @@ public final class BinlogFeed {
    *
    * @param base the transactions that must be applied before it
    */
-  public record Link(FoundBackup file, GtidSet base, Position end) {
+  public record Link(FoundBackup file, Position base, Position end) {
     /**
      * Downloads the file without an incomplete last transaction, and returns the offset of the
      * first one that the server lacks.
@@ -78,7 +78,7 @@ public final class BinlogFeed {
         .map(link ->
             new Link(
                 FoundBackup.of(link.place(), link.manifest(), store, secret),
-                link.baseGtids(),
+                new Position(link.baseGtids(), link.baseUntil()),
                 new Position(link.gtids(), link.until())));
   }
 

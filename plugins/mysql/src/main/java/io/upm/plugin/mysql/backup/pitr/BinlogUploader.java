@@ -199,6 +199,7 @@ final class BinlogUploader {
         position.put(BinlogArchive.SEQUENCE, String.valueOf(first + index));
         var ofLink = new HashMap<>(position);
         ofLink.put(ArchivedBackup.GTID_BASE, head.gtids().toString());
+        ofLink.put(ArchivedBackup.BASE_UNTIL, head.until().toString());
         upload.times().last().ifPresent(time -> ofLink.put(ArchivedBackup.LAST, time.toString()));
         archive
             .store()
