@@ -176,8 +176,13 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
 
   /** An exiting process keeps its files and their locks until its last thread has ended. */
   private static boolean hasThreads(ProcessHandle process) {
-    String[] threads = Path.of("/proc/%d/task".formatted(process.pid())).toFile().list();
-    return process.isAlive() && threads != null && threads.length > 1;
+    try {
+      String status = Files.readString(Path.of("/proc/%d/status".formatted(process.pid())));
+      return process.isAlive()
+          && !(status.contains("State:\tZ") && status.contains("Threads:\t1\n"));
+    } catch (IOException gone) {
+      return false;
+    }
   }
 
   /** Returns the server's processes, without zombies, which nothing reaps here. */
