@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup;
 import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.engine.PrivateServerOptions;
 import io.upm.plugin.mysql.engine.ServerLog;
 import io.upm.spi.PluginException;
@@ -122,7 +123,13 @@ public final class PrivateServer implements AutoCloseable {
       Instance instance, ProcessRunner processes, Path directory, List<String> command) {
     var server =
         new PrivateServer(
-            processes, directory, socket(instance), new ProcessSpec(command, Map.of(), directory));
+            processes,
+            directory,
+            socket(instance),
+            new ProcessSpec(
+                command,
+                MallocArenas.environment(instance.limits(), instance.settings()),
+                directory));
     try {
       // The recovery of a large copy may take hours.
       new DirectoryProgress(directory, STALL_TIMEOUT)

@@ -14,6 +14,7 @@ import io.upm.plugin.mysql.activity.MysqlActivity;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.live.LiveVariables;
 import io.upm.plugin.mysql.live.OptionFile;
@@ -144,7 +145,10 @@ public final class MysqlLifecycle implements EngineLifecycle {
     certificate.forget();
     superuser.forget();
     UnlistedSettings.forget(instance);
-    return new ProcessSpec(command(instance), Map.of(), instance.layout().data());
+    return new ProcessSpec(
+        command(instance),
+        MallocArenas.environment(instance.limits(), instance.settings()),
+        instance.layout().data());
   }
 
   /** A standalone server has no other copy that its data could differ from. */
