@@ -69,7 +69,7 @@ class MalformedCallsIT {
       RuntimeCa.Pem runtime = pod.ca().forRuntime();
       var calls = new RawCalls(() -> pod.container().channel(runtime));
       var connections = new RawConnections(runtime, pod.container().grpcPort());
-      HeldConnections before = HeldConnections.by(pod);
+      AgentSnapshot before = AgentSnapshot.of(pod);
       make(attempts, calls, CALLS / WARM_UP);
       connect(connections, SEED + 1, CONNECTIONS / WARM_UP);
       Footprint small = Footprint.of(pod.container().agent());
@@ -86,7 +86,7 @@ class MalformedCallsIT {
       assertThat(after.files()).as("files").isLessThan(small.files() + SLACK);
       assertThat(after.heapBytes()).as("heap").isLessThan(small.heapBytes() + HEAP_SLACK);
       // The cleanup after the last dropped calls may still be running.
-      await().untilAsserted(() -> assertThat(HeldConnections.by(pod)).isEqualTo(before));
+      await().untilAsserted(() -> assertThat(AgentSnapshot.of(pod)).isEqualTo(before));
 
       say(pod, "after");
       pod.runtime().restart(Long.MAX_VALUE);

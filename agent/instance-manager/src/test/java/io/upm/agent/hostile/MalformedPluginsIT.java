@@ -28,7 +28,7 @@ class MalformedPluginsIT {
       AgentPluginZip zip = pod.plugin("1.1.0");
       byte[] good = Files.readAllBytes(zip.path());
       Path file = pod.directory().resolve("hostile.zip");
-      HeldConnections before = HeldConnections.by(pod);
+      AgentSnapshot before = AgentSnapshot.of(pod);
       var random = new SplittableRandom(SEED);
       int unreadable = 0;
       for (int number = 0; number < ZIPS; number++) {
@@ -52,7 +52,7 @@ class MalformedPluginsIT {
         }
       }
 
-      assertThat(HeldConnections.by(pod)).isEqualTo(before);
+      assertThat(AgentSnapshot.of(pod)).isEqualTo(before);
       assertThat(unreadable).isGreaterThan(ZIPS / 2);
       pod.runtime().pushAndActivate(zip);
       pod.runtime()

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
  * @param files the names and sizes of the agent's files, except those that it updates on its own:
  *     the log offsets, and the passwords that the engine was seen to accept
  */
-record HeldConnections(
+record AgentSnapshot(
     InstanceReport report,
     InventoryResponse plugins,
     List<String> journal,
     Map<String, Long> files) {
-  static HeldConnections by(Pod pod) throws IOException {
+  static AgentSnapshot of(Pod pod) throws IOException {
     InstanceReport report = pod.awaitReady();
-    return new HeldConnections(
-        report.toBuilder().clearSequence().clearHealth().build(),
+    return new AgentSnapshot(
+        report.toBuilder().clearSequence().clearHealth().clearContainer().build(),
         pod.runtime().plugins().inventory(InventoryRequest.getDefaultInstance()),
         pod.container().journal(),
         files(pod.container().data().resolve(".upm")));
