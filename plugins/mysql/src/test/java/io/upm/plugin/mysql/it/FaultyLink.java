@@ -88,7 +88,8 @@ final class FaultyLink implements AutoCloseable {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       byte[] piece = new byte[PIECE];
-      for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
+      // A connection that was being opened during end() has not been closed there.
+      for (int n = in.read(piece); n >= 0 && !ended; n = in.read(piece)) {
         count(n);
         out.write(piece, 0, n);
       }
