@@ -39,8 +39,8 @@ final class ClusterCaches implements AutoCloseable {
   /** Marks a Unit of unit-operator. This label exists only in the cache. */
   private static final String LEGACY_LABEL = "former";
 
-  /** Marks a Unit that hibernates. This label exists only in the cache too. */
-  private static final String HIBERNATING_LABEL = "hibernating";
+  /** Marks a Unit that is stopped or hibernates. This label exists only in the cache too. */
+  private static final String STOPPED_LABEL = "stopped";
 
   private final SharedIndexInformer<Unit> units;
   private final SharedIndexInformer<Pod> pods;
@@ -114,8 +114,8 @@ final class ClusterCaches implements AutoCloseable {
     return unitHasLabel(namespace, name, LEGACY_LABEL);
   }
 
-  boolean isHibernating(String namespace, String name) {
-    return unitHasLabel(namespace, name, HIBERNATING_LABEL);
+  boolean isStopped(String namespace, String name) {
+    return unitHasLabel(namespace, name, STOPPED_LABEL);
   }
 
   private boolean unitHasLabel(String namespace, String name, String label) {
@@ -177,8 +177,8 @@ final class ClusterCaches implements AutoCloseable {
             .withResourceVersion(unit.getMetadata().getResourceVersion())
             .withLabels(LegacyOperator.manages(unit) ? Map.of(LEGACY_LABEL, "") : Map.of())
             .addToLabels(
-                unit.getSpec() != null && unit.getSpec().hibernates()
-                    ? Map.of(HIBERNATING_LABEL, "")
+                unit.getSpec() != null && !unit.getSpec().running()
+                    ? Map.of(STOPPED_LABEL, "")
                     : Map.of())
             .build());
     return copy;

@@ -86,7 +86,7 @@ final class StandbyObserver {
                   .adopt(credential.secret(), standby.units()));
     }
     if (readings.keySet().stream()
-        .allMatch(unit -> dependencies.caches().isHibernating(object.namespace(), unit))) {
+        .allMatch(unit -> dependencies.caches().isStopped(object.namespace(), unit))) {
       dependencies.meters().forgetStandby(object.key());
     } else {
       dependencies
