@@ -95,6 +95,26 @@ class ProvisionIT {
   }
 
   @Test
+  void aRotationRecordsTheNewVersionOfItsSecret() {
+    makeUser("app", "");
+    awaitOperation(awaitCall(DatabaseUser.class, "app", "")).succeed("It is invited.", Map.of());
+    var before =
+        Objects.requireNonNull(awaitReason(DatabaseUser.class, "app", "Applied").applied());
+    awaitNoCall(DatabaseUser.class, "app");
+
+    changeSecret();
+    patch(
+        DatabaseUser.class,
+        "app",
+        "{\"metadata\":{\"annotations\":{\"upm.io/rotate-password\":\"now\"}}}");
+    awaitOperation(awaitCall(DatabaseUser.class, "app", "")).succeed("It has changed.", Map.of());
+    awaitNoCall(DatabaseUser.class, "app");
+
+    var after = Objects.requireNonNull(awaitReason(DatabaseUser.class, "app", "Applied").applied());
+    assertThat(after.secretVersion()).isNotEqualTo(before.secretVersion());
+  }
+
+  @Test
   void whatIsToBeDroppedIsDroppedBeforeItsObjectGoes() {
     makeDatabase("shelf", "deletionPolicy: Delete, options: {order: big}");
     awaitOperation(awaitCall(Database.class, "shelf", "")).succeed("it is there", Map.of());

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -173,8 +174,20 @@ final class ProvisionObserver {
   private Optional<String> secretVersion(Declaration declared, PasswordReference where) {
     String namespace = declared.meta().getNamespace();
     Predicate<Keys> hasKey = keys -> keys.names().contains(where.key());
-    // The cache may hold the Secret of a deleted object with the same name.
-    Duration maxAge = declared.status() == null ? Duration.ZERO : SecretKeys.LONG_TTL;
+    boolean hasChanged =
+        Optional.ofNullable(declared.status())
+            .map(ProvisionStatus::applied)
+            .filter(applied ->
+                !applied
+                    .hash()
+                    .equals(
+                        ProvisionCall.hash(
+                            declared, Objects.requireNonNullElse(applied.secretVersion(), ""))))
+            .isPresent();
+    // The cache may hold the Secret of a deleted object with the same name, or the one from before
+    // a
+    // rotation. The connection Secret is updated only for the version that was applied.
+    Duration maxAge = declared.status() == null || hasChanged ? Duration.ZERO : SecretKeys.LONG_TTL;
     return secrets
         .of(namespace, where.name(), maxAge)
         .flatMap(keys ->
