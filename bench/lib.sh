@@ -43,6 +43,7 @@ acceptance_test() {
   UPM_KUBECONFIG=$KUBECONFIG mvn --batch-mode --no-transfer-progress --projects acceptance --also-make verify \
     -Dupm.acceptance=true -Dupm.long=true "-Dit.test=**/acceptance/node/*/$class" "$@" \
     -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false >&2
+  [[ -s $RESULTS ]] || die "$class was skipped. Its report in acceptance/target/failsafe-reports says why."
 }
 
 # fetch_driver ENGINE FOLDER: copies its JDBC driver there.
