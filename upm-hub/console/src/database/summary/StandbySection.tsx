@@ -110,7 +110,7 @@ function MemberCard({ member, source }: { member: StandbyMember; source?: Standb
         ]}
       />
       {message && <p className="upm-message upm-small">{message}</p>}
-      {source && <SwitchoverButton source={source} standby={member} />}
+      {source && reason !== 'Fenced' && <SwitchoverButton source={source} standby={member} />}
     </div>
   );
 }

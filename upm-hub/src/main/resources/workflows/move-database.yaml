@@ -323,7 +323,8 @@ steps:
       peerProject: ${steps.check.value.targetProject}
     effect: {action: switchover.demote}
     remains: >-
-      The source has spec.standbyOf, which has no effect alone. Unless you retry this run, remove that field first.
+      The source has spec.standbyOf, which has no effect alone. Before you request a new move, send {"spec":{"standbyOf":null}} to
+      PATCH /api/v1/clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}
     remainsUntil: promote
   - name: promote
     kind: apply
@@ -388,4 +389,4 @@ steps:
     title: Report the move
     message: >-
       ${parameters.name} now serves in ${steps.check.value.targetCluster}/${steps.check.value.targetProject}. Point its applications there.
-      The source in ${parameters.cluster} is hibernated. Delete it when you no longer need it.
+      The source in ${parameters.cluster} is hibernated. Keep it at least until the target has its first backup.

@@ -1,7 +1,7 @@
 name: switch-over-to-standby
 title: Switch over to a standby
 description: >-
-  Makes a standby in another cluster or project the primary, and its source a standby of it. No write is lost.
+  Makes a standby in another cluster or project the primary, and its source a standby of it. No logged write is lost.
 summary: Switch ${parameters.name} over from ${parameters.cluster}/${parameters.project} to ${steps.check.value.cluster}/${steps.check.value.project}
 parameters:
   type: object
@@ -50,7 +50,8 @@ steps:
       address: ${parameters.address}
     remains: >-
       ${parameters.cluster}/${parameters.project}/${parameters.name} has spec.standbyOf, but accepts writes for as long as the standby has that field too.
-      To finish the switchover, retry this ticket or request a new one. To give it up, remove spec.standbyOf from the source.
+      To finish the switchover, request a new one. To give it up, send {"spec":{"standbyOf":null}} to
+      PATCH /api/v1/clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}
     remainsUntil: promote
   - name: promote
     kind: apply
@@ -65,6 +66,7 @@ steps:
     remains: >-
       Once ${steps.check.value.cluster}/${steps.check.value.project}/${steps.check.value.name} has no spec.standbyOf, it takes over even without this run.
       Don't delete or stop either database before that has ended. The page of either one shows which is the primary, and what it waits for.
+      While the source still accepts writes, removing its spec.standbyOf cancels the switchover.
     remainsUntil: switched
   - name: switched
     kind: await

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -213,6 +214,79 @@ class StandbyApiIT extends WithFreshRecording {
     }
 
     @Test
+    void anApprovalToDeleteAStandbyDoesNotCoverThePrimary() {
+      Supplier<JsonNode> plan =
+          () ->
+              admin
+                  .post(
+                      "/tickets?dryRun=true",
+                      json(
+                          "{'workflow':'delete-database','parameters':{'cluster':'local','project':'sandbox','name':'orders'}}"))
+                  .ok();
+      JsonNode ofStandby = plan.get();
+      switchOver();
+
+      assertThat(plan.get().findValue("digest")).isNotEqualTo(ofStandby.findValue("digest"));
+      assertThat(ofStandby.toString()).contains("local/sandbox/orders is a standby");
+    }
+
+    @Test
+    void warnsOfUnloggedRowsAndOfPasswordsThatWouldChange() {
+      Supplier<String> warnings =
+          () ->
+              admin
+                  .post(
+                      SOURCE + "/switchover?dryRun",
+                      tree("{'role':'standby','peerCluster':'local','peerProject':'sandbox'}"))
+                  .ok()
+                  .path("warnings")
+                  .toString();
+      addSecret("sandbox", "orders-reader-password", "password: previous");
+      assertThat(warnings.get())
+          .contains("unlogged", "orders-reader-password")
+          .doesNotContain("previous");
+
+      patch("shop/secrets/orders-reader-password", "{'stringData':{'password':'previous'}}");
+      assertThat(warnings.get()).doesNotContain("orders-reader-password");
+    }
+
+    @Test
+    void aHalfMadeRequestNeedsAReadyStandbyAndCanBeGivenUp() {
+      demote(admin, "west").ok();
+      patch(
+          STANDBY_SET + "/status",
+          stored(STANDBY_SET)
+              .<ObjectNode>deepCopy()
+              .retain("status")
+              .toString()
+              .replace("\"type\":\"Ready\"", "\"type\":\"Other\""));
+      assertProblem(check(admin), Reason.CONFLICT, "The standby sandbox/orders is not ready");
+
+      admin.patch(SOURCE, json("{'spec':{'standbyOf':null}}")).ok();
+      assertHas(stored(SOURCE_SET), "{'spec':{'standbyOf':null}}");
+    }
+
+    @Test
+    void aSuccessorWithoutRunningUnitsStaysInTheTopology() {
+      demote(admin, "west").ok();
+      promote(admin).ok();
+      eventually(() -> assertThat(admin.get(SOURCE + "/standbys").ok().path("members")).hasSize(2));
+    }
+
+    @Test
+    void warnsThatAFencedSetIsReseededWhenItRejoins() {
+      runtime.report("shop", StandbyReasons.FENCED);
+      assertThat(
+              admin
+                  .patch(
+                      SOURCE + "?dryRun",
+                      json("{'spec':{'standbyOf':{'source':'%s'}}}".formatted(STANDBY_FOLDER)))
+                  .ok()
+                  .toString())
+          .contains("is reseeded");
+    }
+
+    @Test
     void needsTheRoleOwnerInBothProjects() {
       assertUnchanged(() -> {
         for (HubTestClient user : List.of(viewer, operator, developer, owner)) {
@@ -364,6 +438,17 @@ class StandbyApiIT extends WithFreshRecording {
 
       server.delete(pathOf("shop/databaseusers/orders-reader"));
       assertProblem(create(), Reason.CONFLICT, "orders-reader that the source doesn't have");
+    }
+
+    @Test
+    void refusesAStandbyWhoseSpecIsOutdated() {
+      create().ok();
+      String change = "{'spec':{'parameters':{'work_mem':'33MB'}}}";
+      patch(SOURCE_SET, change);
+      assertProblem(create(), Reason.CONFLICT, "differs in parameters");
+
+      patch(STANDBY_SET, change);
+      create().ok();
     }
 
     @Test

@@ -24,6 +24,7 @@ public final class PlannedChange {
   private String command = "";
   private boolean mayLoseData;
   private boolean takesTime;
+  private boolean isOnStandby;
   private Optional<String> confirmation = Optional.empty();
   private Optional<Supplier<PlannedChange>> preparation = Optional.empty();
 
@@ -151,6 +152,16 @@ public final class PlannedChange {
 
   public boolean mayLoseData() {
     return mayLoseData;
+  }
+
+  /** Limits an approval of this change to the time in which its set is a standby. */
+  public PlannedChange onStandby() {
+    isOnStandby = true;
+    return warn("%s/%s/%s is a standby of another set.".formatted(cluster.name(), project, object));
+  }
+
+  public boolean isOnStandby() {
+    return isOnStandby;
   }
 
   public boolean takesTime() {

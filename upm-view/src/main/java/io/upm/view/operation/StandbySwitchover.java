@@ -39,6 +39,11 @@ public record StandbySwitchover(
           "%s is not the primary. %s"
               .formatted(nameOf(source), messageOf(source, ConditionTypes.STANDBY)));
     }
+    if (names(standby, sourceFolder) && conditionOf(standby).isEmpty()) {
+      return Optional.of(
+          "The standby %s has not started to follow yet. %s"
+              .formatted(nameOf(standby), messageOf(standby, ConditionTypes.READY)));
+    }
     if (!isStandby(standby)
         || (standby.getSpec().standbyOf() != null && !names(standby, sourceFolder))) {
       return Optional.of(
@@ -68,11 +73,13 @@ public record StandbySwitchover(
   /** Returns what the switchover waits for; empty once both sets are ready in their new roles. */
   public Optional<String> awaited() {
     if (!isStandby(source)) {
-      return Optional.of(
-          conditionOf(source)
-              .filter(one -> !one.getReason().equals(StandbyReasons.SOURCE))
-              .map(Condition::getMessage)
-              .orElse("The source has not seen the request yet."));
+      return unready("standby", standby)
+          .or(() ->
+              Optional.of(
+                  conditionOf(source)
+                      .filter(one -> !one.getReason().equals(StandbyReasons.SOURCE))
+                      .map(one -> "The source reports: " + one.getMessage())
+                      .orElse("The source has not seen the request yet.")));
     }
     return isStandby(standby)
         ? Optional.of("The source has stopped its writes, and the standby is taking over.")

@@ -57,7 +57,7 @@ final class TopologyOperations {
             .map(one -> "The topology is paused: " + one.getMessage())
             .or(() ->
                 Optional.of(
-                        "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby.")
+                        "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby. If its source is lost, use upm promote.")
                     .filter(_ -> set.isStandby()));
   }
 

@@ -146,6 +146,10 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                 ShellCommand.patch("unitset", set.name(), patch).in(set.project()))
             .write(set.patch(patch))
             .takingTime();
+    if (set.isStandby() && spec.path("standbyOf").has("source")) {
+      change.warn(
+          "A unit with commits that this source lacks is reseeded. Its old data stays in replaced-… on its volume, which needs space for both.");
+    }
     return set.warnOfScaleIn(
         change,
         spec.path("units").asInt(Integer.MAX_VALUE),

@@ -201,6 +201,13 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
         obstacles.add(
             "%s has a standby of %s already. Start it if it hibernates, and request the workflow switch-over-to-standby. Or delete it with its volumes."
                 .formatted(place(), source.name()));
+      } else {
+        List<String> fields = objects.differingFields(existing.get());
+        if (!fields.isEmpty()) {
+          obstacles.add(
+              "%s has a standby of %s whose spec differs in %s from what this move would create. Make them equal, or delete the standby with its volumes."
+                  .formatted(place(), source.name(), String.join(", ", fields)));
+        }
       }
     } else if (existing.filter(this::cameFromSource).isPresent()) {
       obstacles.add(

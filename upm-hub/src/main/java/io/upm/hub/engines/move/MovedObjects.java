@@ -88,6 +88,21 @@ record MovedObjects(
     return manifest;
   }
 
+  /**
+   * Returns the fields in which an existing standby differs from a new one. Volumes may grow by
+   * themselves, so their sizes don't count.
+   */
+  List<String> differingFields(UnitSet standby) {
+    JsonNode desired = emptySet().path("spec");
+    JsonNode actual = UserCluster.toJson(standby).path("spec");
+    return Stream.concat(
+            Stream.of("version", "image", "units", "resources", "parameters", "env", "proxy")
+                .filter(field -> !desired.path(field).equals(actual.path(field))),
+            Stream.of("storageClassName")
+                .filter(field -> !desired.findValues(field).equals(actual.findValues(field))))
+        .toList();
+  }
+
   private ObjectNode emptySet() {
     ObjectNode manifest = copyOf(set());
     manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);

@@ -137,7 +137,8 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   }
 
   public PlannedChange change(String action) {
-    return new PlannedChange(cluster, action, project(), name());
+    var change = new PlannedChange(cluster, action, project(), name());
+    return isStandby() ? change.onStandby() : change;
   }
 
   /**

@@ -60,6 +60,11 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
           .toList();
     }
 
+    /** A successor whose units are stopped no longer says which set it follows. */
+    private boolean isSourceOrSuccessor(String other) {
+      return other.equals(folder) || start.desiredSource().equals(Optional.of(other));
+    }
+
     private boolean mayBeSource(String key) {
       return folder.endsWith("/" + key + "/");
     }
@@ -81,7 +86,7 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
             .map(StandbyStatus::read)
             .filter(status ->
                 status.followedFolder().equals(Optional.of(folder))
-                    || ownFolder(status.set()).equals(Optional.of(folder)))
+                    || ownFolder(status.set()).filter(this::isSourceOrSuccessor).isPresent())
             .map(StandbyTopologyRoutes::describe);
       } catch (ApiProblem problem) {
         // The right to view is cached, and may have been revoked.

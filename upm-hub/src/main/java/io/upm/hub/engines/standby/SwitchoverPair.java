@@ -60,11 +60,20 @@ public record SwitchoverPair(
               .formatted(standby.qualifiedName(), source.qualifiedName()));
     }
     requirePatchable();
+    requireNoObstacle();
     if (!sourceStore.hasCurrentKeyOf(standbyStore)) {
       throw ApiProblem.conflict(
           "%s could not follow %s afterwards, because its backup store lacks that set's encryption key. Add the key to the store's Secret, as encryptionKey.1."
               .formatted(source.qualifiedName(), standby.qualifiedName()));
     }
+  }
+
+  private void requireNoObstacle() {
+    switchover()
+        .obstacle()
+        .ifPresent(obstacle -> {
+          throw ApiProblem.conflict(obstacle);
+        });
   }
 
   private void requirePatchable() {
@@ -79,11 +88,7 @@ public record SwitchoverPair(
     if (follows && sourceNamesStandby() && !StandbySwitchover.isStandby(source.set())) {
       return;
     }
-    switchover()
-        .obstacle()
-        .ifPresent(obstacle -> {
-          throw ApiProblem.conflict(obstacle);
-        });
+    requireNoObstacle();
     if (!follows) {
       throw ApiProblem.conflict(
           "%s doesn't follow %s. Set its spec.standbyOf.source to %s"
@@ -120,15 +125,22 @@ public record SwitchoverPair(
     if (source.desiredSource().isPresent()) {
       patch.withObject("/spec/standbyOf").putNull("delay").put("address", address.orElse(null));
     }
-    return patching(
-            source,
-            "switchover.demote",
-            patch,
-            "Make %s a standby of %s.".formatted(source.qualifiedName(), standby.qualifiedName()))
-        .blame("spec.standbyOf.address", "address")
-        .warn(
-            "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
-                .formatted(standby.qualifiedName()));
+    PlannedChange change =
+        patching(
+                source,
+                "switchover.demote",
+                patch,
+                "Make %s a standby of %s."
+                    .formatted(source.qualifiedName(), standby.qualifiedName()))
+            .blame("spec.standbyOf.address", "address")
+            .warn(
+                "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
+                    .formatted(standby.qualifiedName()))
+            .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
+            .warn(
+                "Any other standby stops following until its spec.standbyOf names the new primary.");
+    new UserPasswords(source, standby).warnings().forEach(change::warn);
+    return change;
   }
 
   /** Plans the standby's patch. */
@@ -152,7 +164,8 @@ public record SwitchoverPair(
 
   private PlannedChange patching(
       RequestedSet set, String action, ObjectNode patch, String summary) {
-    return set.change(action)
+    // A retry must also pass once the roles have changed, so this is not limited to a standby.
+    return new PlannedChange(set.cluster(), action, set.project(), set.name())
         .write(set.patch(patch))
         .takingTime()
         .confirmWith(source.name())

@@ -89,6 +89,10 @@ record ApplyStep(
           "The plan has %s, but the step would make %s."
               .formatted(targetOf(approved), targetOf(actual)));
     }
+    if (!previewed.change().isOnStandby()
+        && run.plan().text().lines().anyMatch(PlanDigestText.ofStandby(actual.step())::equals)) {
+      throw notApproved("%s is no longer a standby.".formatted(actual.object()));
+    }
     if (actual.mayLoseData() && !approved.mayLoseData()) {
       throw notApproved("The step may lose data, which the plan doesn't say.");
     }

@@ -60,6 +60,11 @@ final class PlanDigestText {
     return lines;
   }
 
+  /** Returns the line of a step that changes a standby. */
+  static String ofStandby(String step) {
+    return "  the set of step %s is a standby".formatted(step);
+  }
+
   /** Returns the lines of the writes, sorted, since their order may depend on the primary. */
   static List<String> ofWrites(
       List<ChangePreview.Effect> effects, List<String> varyingFields, RunSecrets secrets) {

@@ -237,6 +237,9 @@ final class RunPlanner {
         PlanDigestText.ofWrites(
             previewed.preview().effects(), previewed.change().varyingFields(), secrets));
     lines.addAll(PlanDigestText.ofPods(previewed.forecast()));
+    if (previewed.change().isOnStandby()) {
+      lines.add(PlanDigestText.ofStandby(previewed.shown().step()));
+    }
     return lines;
   }
 

@@ -167,8 +167,7 @@ public record DecideSource(
               Optional.of("This set must be ready first.").filter(_ -> !report.ready()),
               state
                   .lastFailure()
-                  .map("The switchover is retried. In the last attempt, %s."::formatted),
-              state.promotion()));
+                  .map("The switchover is retried. In the last attempt, %s."::formatted)));
     }
     return state.isPaired()
         ? condition(
