@@ -185,8 +185,7 @@ final class ProvisionObserver {
                             declared, Objects.requireNonNullElse(applied.secretVersion(), ""))))
             .isPresent();
     // The cache may hold the Secret of a deleted object with the same name, or the one from before
-    // a
-    // rotation. The connection Secret is updated only for the version that was applied.
+    // a rotation. The connection Secret is updated only for the version that was applied.
     Duration maxAge = declared.status() == null || hasChanged ? Duration.ZERO : SecretKeys.LONG_TTL;
     return secrets
         .of(namespace, where.name(), maxAge)

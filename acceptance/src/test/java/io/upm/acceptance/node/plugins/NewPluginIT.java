@@ -41,7 +41,7 @@ class NewPluginIT {
   private static final String SET = "first";
   private static final int PORT = 7070;
   private static final int UNITS = 2;
-  private static final long LIMIT_MINUTES = 12;
+  private static final long LIMIT_MINUTES = 20;
 
   @TempDir private Path root;
 

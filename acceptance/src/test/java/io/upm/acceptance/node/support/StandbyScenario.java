@@ -164,6 +164,7 @@ public abstract class StandbyScenario extends StandbyFixture {
     standby.tool.runInProcess("stop", SET).expect(0);
     Set<Long> unarchived = source.writeRows();
     source.tool.runInProcess("stop", SET).expect(0);
+    standby.cluster.await("a stopped standby raises no alert", () -> !standby.hasLagMetric());
     Path archive = archiveOf(source);
     Files.move(archive, archive.resolveSibling("lost"));
     standby.tool.runInProcess("start", SET).expect(0);
@@ -201,8 +202,12 @@ public abstract class StandbyScenario extends StandbyFixture {
   @Order(7)
   public void aGapIsReportedAndItsAdviceWorks() throws IOException {
     assertThat(standby.hasLagMetric()).isTrue();
-    standby.tool.runInProcess("stop", SET).expect(0);
-    standby.cluster.await("a stopped standby raises no alert", () -> !standby.hasLagMetric());
+    // The agent of a server that is only stopped would fetch logs for a few more seconds.
+    standby.cluster.edit("UnitSet", SET, spec -> spec.put("hibernate", true));
+    standby.cluster.await(
+        "no Pod is left",
+        () -> standby.unitNames().stream().allMatch(unit -> standby.cluster.pod(unit).isEmpty()));
+    standby.cluster.await("a hibernated standby raises no alert", () -> !standby.hasLagMetric());
     List<Path> earlier = archivedLogs();
     Set<Long> rows = source.writeRows();
     flushArchive();
@@ -223,8 +228,7 @@ public abstract class StandbyScenario extends StandbyFixture {
         Files.delete(file);
       }
     }
-    standby.tool.runInProcess("start", SET, "--wait=false").expect(0);
-
+    standby.cluster.edit("UnitSet", SET, spec -> spec.put("hibernate", false));
     standby.cluster.await(
         "the gap's message",
         () ->
