@@ -30,6 +30,9 @@ class ApiFuzzIT {
       "path.user" = "vera"
       "path.group" = "dba"
       "query.follow" = "false"
+      # The run registers clusters that never join, and 503 is the right answer for those.
+      "body.targetCluster" = "local"
+      "body.peerCluster" = "local"
       """;
 
   @Test

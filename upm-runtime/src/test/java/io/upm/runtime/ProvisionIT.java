@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -96,21 +97,24 @@ class ProvisionIT {
 
   @Test
   void aRotationRecordsTheNewVersionOfItsSecret() {
-    makeUser("app", "");
-    awaitOperation(awaitCall(DatabaseUser.class, "app", "")).succeed("It is invited.", Map.of());
+    makeUser("rotated", "");
+    awaitOperation(awaitCall(DatabaseUser.class, "rotated", ""))
+        .succeed("It is invited.", Map.of());
     var before =
-        Objects.requireNonNull(awaitReason(DatabaseUser.class, "app", "Applied").applied());
-    awaitNoCall(DatabaseUser.class, "app");
+        Objects.requireNonNull(awaitReason(DatabaseUser.class, "rotated", "Applied").applied());
+    awaitNoCall(DatabaseUser.class, "rotated");
 
     changeSecret();
     patch(
         DatabaseUser.class,
-        "app",
+        "rotated",
         "{\"metadata\":{\"annotations\":{\"upm.io/rotate-password\":\"now\"}}}");
-    awaitOperation(awaitCall(DatabaseUser.class, "app", "")).succeed("It has changed.", Map.of());
-    awaitNoCall(DatabaseUser.class, "app");
+    awaitOperation(awaitCall(DatabaseUser.class, "rotated", ""))
+        .succeed("It has changed.", Map.of());
+    awaitNoCall(DatabaseUser.class, "rotated");
 
-    var after = Objects.requireNonNull(awaitReason(DatabaseUser.class, "app", "Applied").applied());
+    var after =
+        Objects.requireNonNull(awaitReason(DatabaseUser.class, "rotated", "Applied").applied());
     assertThat(after.secretVersion()).isNotEqualTo(before.secretVersion());
   }
 
@@ -358,7 +362,7 @@ class ProvisionIT {
         .withName("keys")
         .patch(
             new PatchContext.Builder().withPatchType(PatchType.JSON_MERGE).build(),
-            "{\"stringData\":{\"app\":\"another\"}}");
+            "{\"stringData\":{\"app\":\"%s\"}}".formatted(UUID.randomUUID()));
   }
 
   private <T extends CustomResource<?, ProvisionStatus>> Resource<T> object(
