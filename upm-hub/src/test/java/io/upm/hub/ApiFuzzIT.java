@@ -31,8 +31,9 @@ class ApiFuzzIT {
       "path.group" = "dba"
       "query.follow" = "false"
       # The run registers clusters that never join, and 503 is the right answer for those.
-      "body.targetCluster" = "local"
-      "body.peerCluster" = "local"
+      [[operations]]
+      include-path-regex = "/(move|switchover)$"
+      checks.not_a_server_error.expected-statuses = ["2xx", "3xx", "4xx", "503"]
       """;
 
   @Test
