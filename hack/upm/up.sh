@@ -108,7 +108,7 @@ missing_builds() {
 # Creates the folder of this run. The last ten are kept, and those of commands that are still running.
 new_logs() {
   local logs old
-  logs=$UPM_CACHE/logs/$(date +%Y%m%d-%H%M%S)-$1
+  logs=$UPM_CACHE/logs/$(date +%Y%m%d-%H%M%S)-$$-$1
   mkdir -p "$logs"
   echo "$$" >"$logs/.pid"
   while read -r old; do
