@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.DatabaseUser;
-import io.upm.api.DatabaseUserSpec;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
@@ -187,10 +186,7 @@ record MovedObjects(
     accounts.map(SecretSpec::cipher).map(SecretSpec.CipherSpec::name).ifPresent(names::add);
     for (DatabaseUser user : source.related().users()) {
       if (!user.isMarkedForDeletion()) {
-        names.add(
-            Optional.ofNullable(user.getSpec().secretRef())
-                .map(DatabaseUserSpec.PasswordReference::name)
-                .orElseGet(() -> Names.userPasswordSecret(user.getMetadata().getName())));
+        names.add(user.passwordReference().name());
       }
     }
     return names;
