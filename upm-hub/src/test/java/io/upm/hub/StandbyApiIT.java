@@ -224,7 +224,19 @@ class StandbyApiIT extends WithFreshRecording {
                           "{'workflow':'delete-database','parameters':{'cluster':'local','project':'sandbox','name':'orders'}}"))
                   .ok();
       JsonNode ofStandby = plan.get();
-      switchOver();
+      demote(admin, "west.example").ok();
+      promote(admin).ok();
+      for (String reason :
+          List.of(
+              StandbyReasons.FOLLOWING,
+              StandbyReasons.PROMOTION_PENDING,
+              StandbyReasons.PROMOTING)) {
+        runtime.report("sandbox", reason);
+        assertThat(plan.get().findValue("digest"))
+            .as(reason)
+            .isNotEqualTo(ofStandby.findValue("digest"));
+      }
+      runtime.reconcile();
 
       assertThat(plan.get().findValue("digest")).isNotEqualTo(ofStandby.findValue("digest"));
       assertThat(ofStandby.toString()).contains("local/sandbox/orders is a standby");

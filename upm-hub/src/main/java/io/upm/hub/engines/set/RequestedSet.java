@@ -1,6 +1,7 @@
 package io.upm.hub.engines.set;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.EngineEdition;
@@ -8,6 +9,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SetTopologySpec;
 import io.upm.api.StandbyOfSpec;
+import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.hub.api.ApiCall;
@@ -138,7 +140,16 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
 
   public PlannedChange change(String action) {
     var change = new PlannedChange(cluster, action, project(), name());
-    return isStandby() ? change.onStandby() : change;
+    return isStandby() && !isTakingOver() ? change.onStandby() : change;
+  }
+
+  /** Whether this standby may become the primary without another request to it. */
+  private boolean isTakingOver() {
+    return switch (StandbySwitchover.conditionOf(set).map(Condition::getReason).orElse("")) {
+      case StandbyReasons.PROMOTION_PENDING, StandbyReasons.PROMOTING -> true;
+      case StandbyReasons.FENCED -> false;
+      default -> desiredSource().isEmpty();
+    };
   }
 
   /**

@@ -91,7 +91,7 @@ record ApplyStep(
     }
     if (!previewed.change().isOnStandby()
         && run.plan().text().lines().anyMatch(PlanDigestText.ofStandby(actual.step())::equals)) {
-      throw notApproved("%s is no longer a standby.".formatted(actual.object()));
+      throw notApproved("%s is no longer a standby, or is taking over.".formatted(actual.object()));
     }
     if (actual.mayLoseData() && !approved.mayLoseData()) {
       throw notApproved("The step may lose data, which the plan doesn't say.");

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Names;
+import io.upm.api.StandbyReasons;
 import io.upm.hub.api.AccountDirectory;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
 import io.upm.hub.recorded.RecordedCluster;
+import io.upm.hub.recorded.RecordedStandbys;
 import io.upm.hub.workflows.definition.WorkflowCatalog;
 import io.upm.hub.workflows.definition.WorkflowParser;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict.Kind;
@@ -232,6 +234,24 @@ class RunsIT {
     assertFails(running, "UnitSet local/shop/orders was deleted and recreated");
     hub.work(waiting);
     assertThat(hub.work(waiting).state()).isEqualTo(RunState.AWAITING_APPROVAL);
+  }
+
+  @Test
+  void aRunStopsWhenItsStandbyIsAskedToTakeOver() {
+    operator.patch(
+        "shop",
+        "unitsets/orders",
+        "{'spec':{'standbyOf':{'source':'%s'}}}".formatted(RecordedStandbys.STANDBY_FOLDER));
+    var runtime = new RecordedStandbys(operator.server());
+    runtime.report("shop", StandbyReasons.FOLLOWING);
+    long ticket = hub.startApproved("upgrade-engine", UPGRADE);
+    hub.work(ticket);
+    operator.patch("shop", "unitsets/orders", "{'spec':{'standbyOf':null}}");
+    operator.reconcile();
+    runtime.report("shop", StandbyReasons.PROMOTION_PENDING);
+
+    assertFails(ticket, "orders is no longer a standby");
+    assertThat(hub.writesOf(ticket)).doesNotContain(PATCH_OF_SET);
   }
 
   @Test
