@@ -74,10 +74,11 @@ final class StandbyObserver {
             POLL_TIMEOUT, node -> new StandbyNode(node.name(), nodes.control(node, request)));
     var standby =
         new DecideStandby(
+            object.namespace(),
             state,
             readings.values().stream().flatMap(reading -> reading.value().stream()).toList(),
             nodes.now());
-    var report = new StandbyReport(standby, readings, object.namespace(), object.name());
+    var report = new StandbyReport(standby, readings, object.name());
     if (isActive) {
       context.topology().credentials(spec).stream()
           .findFirst()

@@ -17,7 +17,8 @@ import java.util.Optional;
  *
  * @param units the units that have answered, the preferred primary first
  */
-public record DecideStandby(StandbyMemory state, List<StandbyNode> units, Instant now) {
+public record DecideStandby(
+    String namespace, StandbyMemory state, List<StandbyNode> units, Instant now) {
   /**
    * After a handover, every released unit has all commits. The others only become its replicas
    * sooner.
@@ -85,7 +86,7 @@ public record DecideStandby(StandbyMemory state, List<StandbyNode> units, Instan
           "%s has applied the source's last logs, which %s may lack"
               .formatted(applying.get(), best.name()),
           Instant.MAX,
-          "to give up those logs, run: upm stop " + applying.get());
+          "to give up those logs, run: upm stop %s -n %s".formatted(applying.get(), namespace));
     }
     Instant deadline =
         Instant.parse(best.value(StandbyProtocol.RELEASED_AT).orElseThrow())

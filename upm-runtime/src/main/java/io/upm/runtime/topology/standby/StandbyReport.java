@@ -21,10 +21,7 @@ import java.util.OptionalLong;
  * @param readings the answer of each unit
  */
 public record StandbyReport(
-    DecideStandby standby,
-    Map<String, Reading<StandbyNode>> readings,
-    String namespace,
-    String set) {
+    DecideStandby standby, Map<String, Reading<StandbyNode>> readings, String set) {
   public TopologyReport report() {
     List<NodeReport> nodes =
         readings.entrySet().stream()
@@ -93,7 +90,7 @@ public record StandbyReport(
     }
     if (!unit.is(StandbyProtocol.FOLLOWING)) {
       return "It doesn't follow the source. If that lasts, run: upm run %s %s --stop-engine -n %s"
-          .formatted(unit.name(), StandbyProtocol.RESEED_ACTION, namespace);
+          .formatted(unit.name(), StandbyProtocol.RESEED_ACTION, standby.namespace());
     }
     return unit.value(StandbyProtocol.PROBLEM)
         .orElse(
@@ -119,7 +116,7 @@ public record StandbyReport(
         ? condition(
             StandbyReasons.PROMOTION_PENDING,
             "This set takes over once %s names it in spec.standbyOf.%s If that set is lost, run: upm promote %s --accept-data-loss -n %s"
-                .formatted(source(), notice, set, namespace))
+                .formatted(source(), notice, set, standby.namespace()))
         : condition(
             StandbyReasons.FOLLOWING, "This set is a standby of %s.%s".formatted(source(), notice));
   }

@@ -86,7 +86,7 @@ class StandbyDecisionsTest {
 
   @Test
   void anEarlierPromotionDoesNotUndoAHandover() {
-    assertThat(new DecideStandby(STANDBY, List.of(released("a", 1, 5)), NOW).decide())
+    assertThat(new DecideStandby("shop", STANDBY, List.of(released("a", 1, 5)), NOW).decide())
         .isInstanceOf(Decision.Nothing.class);
   }
 
@@ -98,9 +98,10 @@ class StandbyDecisionsTest {
             released("b", 2, 6),
             new StandbyNode("c", Map.of(ROLE, "following", EPOCH, "1")));
 
-    assertThat(new DecideStandby(STANDBY, units, NOW.plusSeconds(59)).decide())
+    assertThat(new DecideStandby("shop", STANDBY, units, NOW.plusSeconds(59)).decide())
         .isInstanceOf(Decision.WaitFor.class);
-    StandbyMemory promoted = after(new DecideStandby(STANDBY, units, NOW.plusSeconds(60)).decide());
+    StandbyMemory promoted =
+        after(new DecideStandby("shop", STANDBY, units, NOW.plusSeconds(60)).decide());
     assertThat(promoted.memory().source()).contains("b");
     assertThat(source(promoted, NOW, units.getLast().values()).decide(PROMOTE, Optional.empty()))
         .isEqualTo(PROMOTE);
@@ -151,11 +152,12 @@ class StandbyDecisionsTest {
         new StandbyNode("b", Map.of(ROLE, "following", EPOCH, "1", StandbyProtocol.POSITION, "4"));
     Instant later = NOW.plusSeconds(3600);
 
-    assertThat(new DecideStandby(STANDBY, List.of(incomplete, applying), later).decide())
+    assertThat(new DecideStandby("shop", STANDBY, List.of(incomplete, applying), later).decide())
         .isInstanceOfSatisfying(
-            Decision.WaitFor.class, wait -> assertThat(wait.unblock()).contains("upm stop b"));
+            Decision.WaitFor.class,
+            wait -> assertThat(wait.unblock()).contains("upm stop b -n shop"));
     assertThat(
-            after(new DecideStandby(STANDBY, List.of(incomplete), later).decide())
+            after(new DecideStandby("shop", STANDBY, List.of(incomplete), later).decide())
                 .memory()
                 .source())
         .contains("a");
@@ -167,7 +169,7 @@ class StandbyDecisionsTest {
     var requesting =
         new StandbyNode("a", Map.of(ROLE, "following", StandbyProtocol.PROMOTION, "requested"));
 
-    assertThat(new DecideStandby(handedOver, List.of(), NOW).isChanging()).isFalse();
-    assertThat(new DecideStandby(STANDBY, List.of(requesting), NOW).isChanging()).isFalse();
+    assertThat(new DecideStandby("shop", handedOver, List.of(), NOW).isChanging()).isFalse();
+    assertThat(new DecideStandby("shop", STANDBY, List.of(requesting), NOW).isChanging()).isFalse();
   }
 }
