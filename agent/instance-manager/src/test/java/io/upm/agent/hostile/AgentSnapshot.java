@@ -28,7 +28,11 @@ record AgentSnapshot(
   static AgentSnapshot of(Pod pod) throws IOException {
     InstanceReport report = pod.awaitReady();
     return new AgentSnapshot(
-        report.toBuilder().clearSequence().clearHealth().clearContainer().build(),
+        report.toBuilder()
+            .clearSequence()
+            .clearHealth()
+            .setContainer(report.getContainer().toBuilder().clearVolumes())
+            .build(),
         pod.runtime().plugins().inventory(InventoryRequest.getDefaultInstance()),
         pod.container().journal(),
         files(pod.container().data().resolve(".upm")));
