@@ -172,7 +172,8 @@ class RunningAdviceIT {
     set.awaitReady();
 
     set.run("echo 'written by hand' >>" + MANIFEST);
-    set.ask("SHUTDOWN");
+    // A clean shutdown of Redis 8 would rewrite the manifest.
+    set.run("kill -9 " + set.ask("INFO", "server").replaceFirst("(?s).*process_id:(\\d+).*", "$1"));
     Advised.Line logs = upm.await(set.name(), remedy("LOGS", "exited with code 1. Engine log: "));
     assertThat(logs.type()).contains("written by hand");
     set.run("sed -i '/written by hand/d' " + MANIFEST);
