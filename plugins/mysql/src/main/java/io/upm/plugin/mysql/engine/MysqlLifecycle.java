@@ -193,7 +193,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   /** The server closes its connections and flushes its data, which may take minutes. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
-    return new StopRequest(MysqlShutdown.chooseSignal(instance, accounts), budget);
+    return new StopRequest(MysqlShutdown.prepare(instance, accounts), budget);
   }
 
   @Override

@@ -25,6 +25,8 @@ import java.time.Duration;
  */
 final class MysqlShutdown {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration REPLICATION_START_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration POLL = Duration.ofMillis(20);
   private static final int LOCK_WAIT_SECONDS = 5;
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final String SEMI_SYNC_STATUS =
@@ -32,7 +34,39 @@ final class MysqlShutdown {
 
   private MysqlShutdown() {}
 
-  static Signal chooseSignal(Instance instance, Accounts accounts) {
+  /** Prepares the server for its shutdown, and returns the signal to send at once. */
+  static Signal prepare(Instance instance, Accounts accounts) {
+    Signal signal = chooseSignal(instance, accounts);
+    if (signal == Signal.TERM && MysqlEngine.replicates(instance.mode())) {
+      endReplicationStarts(instance, accounts);
+    }
+    return signal;
+  }
+
+  /**
+   * A server deadlocks if its shutdown begins during {@code START REPLICA} (8.4.2): the shutdown
+   * holds the list of threads, which the new receiver needs. A rollout stops the old source just as
+   * it becomes a replica. Idle clients are disconnected too, because they may be about to send the
+   * statement.
+   */
+  private static void endReplicationStarts(Instance instance, Accounts accounts) {
+    try (MysqlSession session =
+        MysqlSession.open(
+            MysqlLogin.administrator(instance, accounts), REPLICATION_START_TIMEOUT)) {
+      if (session.value("SELECT @@global.read_only").equals("0")) {
+        return;
+      }
+      MysqlClients.disconnectAll(session, "");
+      while (session.rows("SHOW PROCESSLIST").stream()
+          .anyMatch(row -> row.getOrDefault("info", "").startsWith("START REPLICA"))) {
+        session.pause(POLL);
+      }
+    } catch (SQLException e) {
+      // The shutdown is safe anyway, and the agent kills a server that outlasts its grace period.
+    }
+  }
+
+  private static Signal chooseSignal(Instance instance, Accounts accounts) {
     if (!instance.mode().equals(MysqlEngine.SEMI_SYNC)) {
       return Signal.TERM;
     }

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Shuts a real source down while its clients are writing. */
+/** Shuts real servers down while they have clients. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.mysql.it.Trio#ofNewestUnlessLong")
 final class SourceShutdownIT {
@@ -42,6 +43,19 @@ final class SourceShutdownIT {
       DataSafety.verify(
           "the replica has every acknowledged row",
           () -> await().untilAsserted(() -> assertThat(rows(trio.b())).containsAll(acknowledged)));
+    }
+  }
+
+  /** The server would deadlock if the signal arrived during that statement. */
+  @Test
+  void noClientCanStartReplicationOnceTheShutdownIsPrepared() throws SQLException {
+    MysqlUnit replica = trio.c();
+    try (MysqlSession session = replica.admin()) {
+      session.within(MysqlUnit.PATIENCE);
+      assertThat(replica.lifecycle().stop(replica.instance(), MysqlUnit.PATIENCE).signal())
+          .isEqualTo(Signal.TERM);
+
+      assertThatThrownBy(() -> session.run("START REPLICA")).isInstanceOf(SQLException.class);
     }
   }
 
