@@ -71,8 +71,11 @@ final class ScenarioRun implements AutoCloseable {
         .isPresent();
   }
 
+  /** Includes the logs, which are deleted with the sets. */
   String describeSets() {
-    return sets.stream().map(ScenarioSet::status).collect(Collectors.joining("\n"));
+    return sets.stream()
+        .map(set -> set.status() + set.upm("logs", set.name(), "--tail", "40").output())
+        .collect(Collectors.joining("\n"));
   }
 
   void deleteExtraSets() {
