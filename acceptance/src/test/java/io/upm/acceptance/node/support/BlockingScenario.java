@@ -63,7 +63,7 @@ public abstract class BlockingScenario {
       cluster.await("a new password", () -> !password().equals(previous));
       connect().close();
       exportsACustomMetricOnceItsTableMayBeRead();
-      cancelsADumpThatDelaysASwitchover();
+      cancelsADumpThatDelaysASwitchover(store);
       rotatesTheAdministratorsPassword();
     }
   }
@@ -152,18 +152,23 @@ public abstract class BlockingScenario {
     }
   }
 
-  private void cancelsADumpThatDelaysASwitchover() throws SQLException {
+  private void cancelsADumpThatDelaysASwitchover(HostStore store) throws Exception {
     Pattern advice = Pattern.compile("patch\\s+grpccall\\s+(\\S+)");
     try (Connection holder = connect()) {
       run(holder, "BEGIN", tableLock);
       dumpThePrimary("second");
       awaitBlocker();
+      // The object store holds up the dump from here on, because the lock itself would delay
+      // MySQL's switchover.
+      store.freeze();
+    }
+    try (Connection reader = connect()) {
       upm("switchover", "orders", "--wait=false").expect(0);
       cluster.await(
           "the advice",
           Duration.ofSeconds(1),
           () -> advice.matcher(upm("status", "orders").out()).find());
-      run(holder, "SELECT * FROM item");
+      run(reader, "SELECT * FROM item");
       cluster.edit(
           "GrpcCall",
           advice
@@ -173,6 +178,8 @@ public abstract class BlockingScenario {
               .orElseThrow()
               .group(1),
           spec -> spec.put("cancel", true));
+    } finally {
+      store.thaw();
     }
     cluster.await(
         "the switchover",
