@@ -95,3 +95,15 @@ check "… and is named in other runs" says "skipped (Assumption failed: no S3 s
 check "… but isn't remembered as passed" remembered_as "" "passes aborted"
 check "a skipped Go test is named with its reason" says "skipped (root is needed): TestB; 1 passed, 0 failed, 1 skipped" go_outcome
 check "an interrupted run remembers the classes that had ended" after_interruption
+
+# remove_nodes_after FAILED-TARGET
+remove_nodes_after() {
+  suites "
+    LOGS=$(mktemp -d -p "$WORK"); mkdir \$LOGS/outcomes; DUE=(nodes/CliIT alone/DrainIT kit)
+    node() { echo \"node \$1\"; }; second_node() { :; }
+    for target in \"\${DUE[@]}\"; do count \$target 1 0; done
+    count $1 0 1; do_remove_nodes"
+}
+
+check "the nodes are removed once their tests have passed" says "node down" remove_nodes_after kit
+check "the nodes stay for a retry and for debugging" not_says "node down" remove_nodes_after alone/DrainIT

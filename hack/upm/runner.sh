@@ -75,6 +75,7 @@ declare_tests() {
   suite alone "$on_nodes$for_second" "on nodes, one at a time"
   step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
   suite demo demo "demo"
+  step remove_nodes "removal of the nodes" "" "$LANE"
   suite gitops go "health rules for Argo CD and Flux"
   suite musl agent "agent in an image without glibc"
   # These create nodes of their own.
@@ -274,6 +275,20 @@ do_containers() {
   debian_packages "${TEST_PACKAGES[@]}"
   "$REPO/images/podman-setup" up "${CONTAINER_IMAGES[@]}" >"$LOGS/containers.tmp"
   mv "$LOGS/containers.tmp" "$LOGS/containers.env"
+}
+
+needs_nodes() { runs_on_nodes "$1" || [[ $1 == demo ]]; }
+
+has_failed_on_nodes() { needs_nodes "$1" && ! has_passed "$1"; }
+
+# Even idle, the nodes would slow down the suites that are still running.
+do_remove_nodes() {
+  if any_due has_failed_on_nodes; then
+    echo "= they stay, because a test has failed on them"
+    return
+  fi
+  second_node down
+  node down
 }
 
 # More classes than this don't time out by chance.

@@ -47,6 +47,7 @@ run_chosen() {
   if has_only_quick nodes && has_only_quick alone; then NODES=1; else NODES=3; fi
   declare_tests
   mapfile -t steps < <(printf '%s\n' "${DUE[@]%/*}" | sed -n 's/^./test_&/p' | sort -u)
+  if ((!FOREIGN)) && any_due needs_nodes; then steps+=(remove_nodes); fi
   only_steps "${steps[@]}" again
   LOGS=$(new_logs test)
   mkdir -p "$LOGS/outcomes"
@@ -58,7 +59,7 @@ run_chosen() {
   if ((RECORD)); then record_durations; fi
   if ! summarize; then
     if ((DEFAULT_TIER)); then rm -f "$stamp"; fi
-    ((FOREIGN)) || note "The tests' cluster stays for debugging, until \"./upm down\" or the next test run."
+    if ((!FOREIGN)) && any_due has_failed_on_nodes; then note "The tests' cluster stays for debugging, until \"./upm down\" or the next test run."; fi
     return 1
   fi
   if ((DEFAULT_TIER && WHOLE_TIER)); then touch "$stamp"; fi
