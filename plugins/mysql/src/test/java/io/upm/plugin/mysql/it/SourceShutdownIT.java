@@ -46,9 +46,9 @@ final class SourceShutdownIT {
     }
   }
 
-  /** The server would deadlock if the signal arrived during that statement. */
+  /** The server would deadlock if the signal arrived while one runs {@code START REPLICA}. */
   @Test
-  void noClientCanStartReplicationOnceTheShutdownIsPrepared() throws SQLException {
+  void aReplicaClosesIdleSessionsBeforeItsShutdown() throws SQLException {
     MysqlUnit replica = trio.c();
     try (MysqlSession session = replica.admin()) {
       session.within(MysqlUnit.PATIENCE);
