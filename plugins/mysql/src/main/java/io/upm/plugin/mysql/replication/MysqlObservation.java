@@ -19,7 +19,8 @@ import java.util.Set;
  * @param servers the readings by name; each has a state, or the reason why it is unknown
  * @param evidence what is known from beyond a single server's state
  * @param heldAtStart the run ids of killed sources whose agents are holding their start, by name
- * @param longCommitWaits the servers on which a commit has waited for replicas for several seconds
+ * @param longCommitWaits the pending commits of each server on which one has waited for replicas
+ *     for several seconds
  * @param trust which servers can verify each other
  * @param switchoverObstacle what a switchover to the preferred source has to wait for
  * @param switchoverFailures the steps of switchovers that have kept failing
@@ -29,7 +30,7 @@ public record MysqlObservation(
     Map<String, Reading<MysqlServerState>> servers,
     Evidence evidence,
     Map<String, String> heldAtStart,
-    Set<String> longCommitWaits,
+    Map<String, GtidSet> longCommitWaits,
     ReplicationTrust trust,
     Optional<WaitFor> switchoverObstacle,
     List<StepFailure> switchoverFailures) {
@@ -71,7 +72,7 @@ public record MysqlObservation(
     servers = Map.copyOf(servers);
     switchoverFailures = List.copyOf(switchoverFailures);
     heldAtStart = Map.copyOf(heldAtStart);
-    longCommitWaits = Set.copyOf(longCommitWaits);
+    longCommitWaits = Map.copyOf(longCommitWaits);
   }
 
   /** Creates an observation of servers that don't verify each other. */
@@ -80,7 +81,7 @@ public record MysqlObservation(
       Map<String, Reading<MysqlServerState>> servers,
       Evidence evidence,
       Map<String, String> heldAtStart,
-      Set<String> longCommitWaits) {
+      Map<String, GtidSet> longCommitWaits) {
     this(
         at,
         servers,
@@ -98,7 +99,7 @@ public record MysqlObservation(
       Map<String, Reading<MysqlServerState>> servers,
       Evidence evidence,
       Map<String, String> heldAtStart) {
-    this(at, servers, evidence, heldAtStart, Set.of());
+    this(at, servers, evidence, heldAtStart, Map.of());
   }
 
   /** Creates an observation in which no start is held. */

@@ -59,7 +59,7 @@ final class MysqlObserve {
   private final boolean replicaLostSource;
 
   private final Set<String> processEnded = ConcurrentHashMap.newKeySet();
-  private final Set<String> longCommitWaits = ConcurrentHashMap.newKeySet();
+  private final Map<String, GtidSet> longCommitWaits = new ConcurrentHashMap<>();
 
   private MysqlObserve(Nodes nodes, String preferred, ErrantFlushes flushes) {
     this.nodes = nodes;
@@ -240,7 +240,7 @@ final class MysqlObserve {
             MysqlServerState state =
                 ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node));
             if (StuckCommits.hasLongWait(session, state)) {
-              longCommitWaits.add(node.name());
+              longCommitWaits.put(node.name(), StuckCommits.readPending(session, state));
             }
 
             return state;

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param semiSync whether the mode is semi-synchronous
  * @param caughtUp whether the replica has received everything that the source had executed when it
  *     was read
+ * @param pendingOnSource the source's commits that have waited for acknowledgements for long
  * @param user the replication account
  * @param trust which servers can verify each other
  */
@@ -28,6 +29,7 @@ record ReplicaHealth(
     ReachableServer source,
     boolean semiSync,
     boolean caughtUp,
+    GtidSet pendingOnSource,
     String user,
     ReplicationTrust trust) {
   /**
@@ -60,6 +62,7 @@ record ReplicaHealth(
         source,
         situation.semiSync(),
         situation.observation().evidence().caughtUp().contains(replica.name()),
+        situation.observation().longCommitWaits().getOrDefault(source.name(), GtidSet.EMPTY),
         situation.spec().secret().replication(),
         situation.observation().trust());
   }
@@ -104,10 +107,11 @@ record ReplicaHealth(
   /**
    * Returns the transactions that the replica has and the source lacks. A commit that waits for its
    * ack can be received and applied before the source counts it as executed. So the source's own
-   * GTIDs are ignored for a connected replica; the source would have refused it for any others.
+   * GTIDs are ignored for a connected replica; the source would have refused it for any others. A
+   * disconnected replica may have the pending commits, which may wait for just that replica.
    */
   private GtidSet errantTransactions() {
-    GtidSet beyond = replica.transactionsMissingOn(source);
+    GtidSet beyond = replica.transactionsMissingOn(source).minus(pendingOnSource);
     boolean connected =
         isConfigured() && replica.hasChannel(channel -> channel.receiver().isConnected());
     return connected && source.state().isWritable() ? beyond.withoutOrigin(source.uuid()) : beyond;

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.kit.topology.GuardedStep;
+import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.PartialTransaction;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Detects and releases commits that wait for an acknowledgement although a replica has them.
@@ -38,10 +40,23 @@ final class StuckCommits {
   }
 
   /**
+   * Returns the server's own commits that have a GTID and aren't executed yet. It accepts a replica
+   * that has them. {@code gtid_owned} lists them as {@code UUID:NUMBER#THREAD:NUMBER#THREAD}.
+   */
+  static GtidSet readPending(MysqlSession session, MysqlServerState state) throws SQLException {
+    return Pattern.compile(
+            Pattern.quote(state.identity().uuid()) + "(?::[a-z_]\\w*)?(?::\\d+#\\d+)++")
+        .matcher(session.global("gtid_owned"))
+        .results()
+        .map(owned -> GtidSet.parse(owned.group().replaceAll("#\\d+", "")))
+        .reduce(GtidSet.EMPTY, GtidSet::plus);
+  }
+
+  /**
    * Returns the in-sync replicas that have the waiting commits, if they are enough to release them.
    */
   static List<ReachableServer> holders(MysqlSituation situation, ReachableServer source) {
-    if (!situation.observation().longCommitWaits().contains(source.name())) {
+    if (!situation.observation().longCommitWaits().containsKey(source.name())) {
       return List.of();
     }
     List<ReachableServer> holders =

@@ -191,6 +191,9 @@ final class MysqlFollower implements AutoCloseable {
     session.within(LocalMysql.TIMEOUT);
     if (channels.archive().isPresent() || channels.stream().isPresent()) {
       PartialTransaction.stopReplica(session);
+      // The runtime may have made a late unit an in-sync replica. Without its relay log, it is
+      // none.
+      channels.disableSemiSync();
       session.run("RESET REPLICA ALL");
     }
     session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");

@@ -27,9 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests three real servers, managed as the runtime manages them. */
@@ -477,17 +480,21 @@ final class MysqlReplicationIT {
 
   /**
    * The replica received the commit before semi-sync was enabled on it, and no later commit
-   * follows.
+   * follows. If it has disconnected since, that commit must not count as errant.
    */
-  @Test
-  void aCommitThatReplicasHaveDoesNotWaitForEver() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"700, DO 0", "701, STOP REPLICA", "702, STOP REPLICA; RESET REPLICA ALL"})
+  void aCommitThatReplicasHaveDoesNotWaitForEver(int row, String afterwards) throws Exception {
     for (MysqlUnit replica : List.of(b, c)) {
       replica.run("STOP REPLICA");
       replica.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
-    CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> trio.insert(700));
-    b.run("START REPLICA");
-    trio.awaitRow(b, 700);
+    CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> trio.insert(row));
+    for (MysqlUnit replica : List.of(b, c)) {
+      replica.run("START REPLICA");
+      trio.awaitRow(replica, row);
+      Stream.of(afterwards.split(";")).forEach(replica::run);
+    }
     assertThat(commit).isNotDone();
 
     loop.settle();

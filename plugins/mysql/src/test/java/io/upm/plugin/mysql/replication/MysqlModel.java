@@ -130,7 +130,7 @@ final class MysqlModel {
             flushed,
             events),
         Map.of(),
-        Set.of(),
+        Map.of(),
         ReplicationTrust.NONE,
         Optional.empty(),
         switchoverFailures);
