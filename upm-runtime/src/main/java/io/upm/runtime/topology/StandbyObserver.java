@@ -5,6 +5,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.runtime.topology.standby.DecideSource;
 import io.upm.runtime.topology.standby.DecideStandby;
+import io.upm.runtime.topology.standby.LateUnits;
 import io.upm.runtime.topology.standby.StandbyMemory;
 import io.upm.runtime.topology.standby.StandbyNode;
 import io.upm.runtime.topology.standby.StandbyPasswords;
@@ -15,6 +16,7 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class StandbyObserver {
   private final TopologyDependencies dependencies;
   private boolean isChanging;
   private boolean isRequesting;
+  private LateUnits lateUnits = LateUnits.NONE;
 
   StandbyObserver(TopologyDependencies dependencies) {
     this.dependencies = dependencies;
@@ -121,10 +124,19 @@ final class StandbyObserver {
       return planned;
     }
     dependencies.meters().forgetStandby(context.object().key());
-    releaseLateUnits(state, planned.nodes());
-    var source =
-        new DecideSource(state, planned.nodes().all(), planned.report(), planned.nodes().now());
-    Decision decision = source.decide(planned.decision(), demotion(context));
+    List<StandbyNode> units =
+        StandbyNode.fromFacts(planned.nodes().all()).stream()
+            .map(unit ->
+                unit.hasMissedPromotion(state)
+                    ? requestRelease(unit, state, planned.nodes())
+                    : unit)
+            .toList();
+    Instant now = planned.nodes().now();
+    lateUnits = lateUnits.update(state, units, now);
+    Optional<Decision> delay = lateUnits.delay(planned.decision(), now);
+    isChanging |= delay.isPresent();
+    var source = new DecideSource(state, planned.nodes().all(), planned.report(), now);
+    Decision decision = source.decide(delay.orElse(planned.decision()), demotion(context));
     boolean isOverruled = !decision.equals(planned.decision());
     return new ReconcileResult(
         planned.spec(),
@@ -136,26 +148,23 @@ final class StandbyObserver {
         Stream.concat(source.condition().stream(), planned.conditions().stream()).toList());
   }
 
-  /** A unit that was down during its set's promotion still follows the old source. */
-  private static void releaseLateUnits(StandbyMemory state, ObservedNodes nodes) {
-    for (StandbyNode unit : StandbyNode.fromFacts(nodes.all())) {
-      if (unit.isSuperseded() && unit.epoch() < state.epoch()) {
-        try {
-          nodes.on(
-              unit.name(),
-              POLL_TIMEOUT,
-              node ->
-                  nodes.control(
-                      node,
-                      Map.of(
-                          StandbyProtocol.POLL,
-                          "false",
-                          StandbyProtocol.PRIMARY_EPOCH,
-                          Long.toString(state.epoch()))));
-        } catch (PluginException e) {
-          LOG.debug("The next reconciliation notifies {} again: {}", unit.name(), e.getMessage());
-        }
-      }
+  /**
+   * Tells a late unit about the promotion. Returns its answer, which is newer than its last probe.
+   */
+  private static StandbyNode requestRelease(
+      StandbyNode unit, StandbyMemory state, ObservedNodes nodes) {
+    Map<String, String> request =
+        Map.of(
+            StandbyProtocol.POLL,
+            "false",
+            StandbyProtocol.PRIMARY_EPOCH,
+            Long.toString(state.epoch()));
+    try {
+      return new StandbyNode(
+          unit.name(), nodes.on(unit.name(), POLL_TIMEOUT, node -> nodes.control(node, request)));
+    } catch (PluginException e) {
+      LOG.debug("The next reconciliation notifies {} again: {}", unit.name(), e.getMessage());
+      return unit;
     }
   }
 

@@ -34,6 +34,11 @@ public record StandbyNode(String name, Map<String, String> values) {
     return is(StandbyProtocol.FOLLOWING) || is(StandbyProtocol.FENCED);
   }
 
+  /** Whether it still follows the set that was the primary before its own. */
+  public boolean hasMissedPromotion(StandbyMemory state) {
+    return isSuperseded() && epoch() < state.epoch();
+  }
+
   public long epoch() {
     return number(StandbyProtocol.EPOCH).orElse(0L);
   }

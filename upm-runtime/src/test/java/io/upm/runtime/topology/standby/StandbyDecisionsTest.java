@@ -107,6 +107,24 @@ class StandbyDecisionsTest {
         .isEqualTo(PROMOTE);
   }
 
+  @Test
+  void aStepOnALateUnitWaitsForItsReleaseUntilADeadline() {
+    var promoted = new StandbyMemory(STANDBY.promoted(released("b", 2, 6), "It took over."));
+    List<StandbyNode> units =
+        List.of(new StandbyNode("a", Map.of(ROLE, "following", EPOCH, "1")), released("b", 2, 6));
+    Instant later = NOW.plusSeconds(9);
+    LateUnits late = LateUnits.NONE.update(promoted, units, NOW).update(promoted, units, later);
+
+    assertThat(late.delay(PROMOTE, later)).containsInstanceOf(Decision.WaitFor.class);
+    assertThat(late.delay(PROMOTE, NOW.plusSeconds(10))).isEmpty();
+    assertThat(
+            late.delay(
+                new Decision.Perform(new Step("promote", "b", Map.of(), "it is released")), later))
+        .isEmpty();
+    assertThat(late.update(promoted, List.of(released("a", 2, 6)), later).delay(PROMOTE, later))
+        .isEmpty();
+  }
+
   private static StandbyNode released(String name, long epoch, long rank) {
     return new StandbyNode(
         name,
