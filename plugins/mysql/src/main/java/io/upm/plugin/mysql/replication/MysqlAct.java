@@ -201,14 +201,15 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     if (!source.identity().uuid().equals(step.argument(MysqlSteps.SOURCE_UUID))) {
       throw changed("the source was replaced by another server");
     }
-    GtidSet pending =
-        source.semiSync().waiting() == 0
-            ? GtidSet.EMPTY
-            : ask(
-                step.argument(MysqlSteps.SOURCE),
-                step.argument(MysqlSteps.SOURCE_UUID),
-                StuckCommits::readPending);
-    GtidSet errant = replica.received().minus(source.gtids().executed()).minus(pending);
+    GtidSet ahead = replica.received().minus(source.gtids().executed());
+    GtidSet errant =
+        ahead.isEmpty() || source.semiSync().waiting() == 0
+            ? ahead
+            : ahead.minus(
+                ask(
+                    step.argument(MysqlSteps.SOURCE),
+                    step.argument(MysqlSteps.SOURCE_UUID),
+                    StuckCommits::readPending));
     if (!errant.isEmpty()
         && !errant.equals(
             ask(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
 import io.upm.spi.Password;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -479,26 +482,48 @@ final class MysqlReplicationIT {
   }
 
   /**
-   * The replica received the commit before semi-sync was enabled on it, and no later commit
-   * follows. If it has disconnected since, that commit must not count as errant.
+   * The replica received the commits before semi-sync was enabled on it, and no later commit
+   * follows. If it has disconnected since, they must not count as errant.
    */
   @ParameterizedTest
-  @CsvSource({"700, DO 0", "701, STOP REPLICA", "702, STOP REPLICA; RESET REPLICA ALL"})
-  void aCommitThatReplicasHaveDoesNotWaitForEver(int row, String afterwards) throws Exception {
+  @CsvSource({
+    "700, AUTOMATIC, DO 0",
+    "701, AUTOMATIC, STOP REPLICA",
+    "702, AUTOMATIC:batch_1, STOP REPLICA; RESET REPLICA ALL"
+  })
+  void aCommitThatReplicasHaveDoesNotWaitForEver(int row, String gtidNext, String afterwards)
+      throws Exception {
     for (MysqlUnit replica : List.of(b, c)) {
       replica.run("STOP REPLICA");
       replica.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
-    CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> trio.insert(row));
+    List.of(b, c).forEach(replica -> replica.run("START REPLICA"));
+    Future<?> first = startPendingCommit(row, "AUTOMATIC");
+    boolean hasTags = !a.value("SELECT @@version").startsWith("8.0.");
+    Future<?> second = startPendingCommit(row + 10, hasTags ? gtidNext : "AUTOMATIC");
     for (MysqlUnit replica : List.of(b, c)) {
-      replica.run("START REPLICA");
-      trio.awaitRow(replica, row);
       Stream.of(afterwards.split(";")).forEach(replica::run);
     }
-    assertThat(commit).isNotDone();
+    assertThat(List.of(first, second)).noneMatch(Future::isDone);
 
     loop.settle();
 
-    commit.get(20, TimeUnit.SECONDS);
+    first.get(20, TimeUnit.SECONDS);
+    second.get(20, TimeUnit.SECONDS);
+  }
+
+  /** Starts an insert on the source, and waits until both replicas have applied it. */
+  private Future<?> startPendingCommit(int row, String gtidNext) {
+    var commit =
+        new FutureTask<>(() -> {
+          try (MysqlSession session = a.admin()) {
+            session.run("SET gtid_next = ?", gtidNext);
+            session.run("INSERT INTO shop.orders VALUES (?, 'x')", row);
+            return row;
+          }
+        });
+    Thread.startVirtualThread(commit);
+    List.of(b, c).forEach(replica -> trio.awaitRow(replica, row));
+    return commit;
   }
 }
