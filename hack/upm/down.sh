@@ -18,10 +18,12 @@ remove_own() {
   stop_hub_forwarding
   all_control_planes down
   remove_containers
-  if ((!FOREIGN)); then
-    second_node down
-    node down
-  fi
+  if ((!FOREIGN)); then remove_nodes; fi
+}
+
+remove_nodes() {
+  second_node down
+  node down
 }
 
 remove_tests() {

@@ -287,8 +287,7 @@ do_remove_nodes() {
     echo "= they stay, because a test has failed on them"
     return
   fi
-  second_node down
-  node down
+  remove_nodes
 }
 
 # More classes than this don't time out by chance.
