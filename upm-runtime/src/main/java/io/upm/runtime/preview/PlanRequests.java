@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.agent.protocol.v1.ActivitySubject;
 import io.upm.api.Plugin;
 import io.upm.api.UnitSet;
+import io.upm.api.UpmResource;
 import io.upm.host.archive.PluginArchive;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.PluginDirectory;
@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -154,7 +155,7 @@ public final class PlanRequests {
     }
   }
 
-  private <T extends CustomResource<?, ?>> T read(JsonNode request, String field, Class<T> kind)
+  private <T extends UpmResource<?, ?>> T read(JsonNode request, String field, Class<T> kind)
       throws RefusedRequestException {
     JsonNode tree = request.path(field);
     String invalid =
@@ -167,7 +168,13 @@ public final class PlanRequests {
     }
     requireName(field + ".metadata.name", tree.at("/metadata/name").textValue());
     try {
-      return client.getKubernetesSerialization().convertValue(tree, kind);
+      T object = client.getKubernetesSerialization().convertValue(tree, kind);
+      // The client skips the values that it can't read, and a plan without them would be wrong.
+      Optional<String> unreadable = object.whyUnreadable();
+      if (unreadable.isPresent()) {
+        throw badRequest(invalid + " " + unreadable.get());
+      }
+      return object;
     } catch (IllegalArgumentException e) {
       throw badRequest(invalid);
     }
