@@ -2,12 +2,14 @@ package io.upm.runtime.unit;
 
 import static io.upm.api.ConditionTypes.ENGINE_RUNNING;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Reasons;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,6 +43,26 @@ final class EngineCondition {
     return process == AgentView.Process.RUNNING
         ? DesiredCondition.is(ENGINE_RUNNING, "Running", "the engine's process is running")
         : DesiredCondition.not(ENGINE_RUNNING, reason(process), explain(report.get()));
+  }
+
+  /**
+   * Whether this is the condition {@code EngineRunning} of a Pod that was replaced without a status
+   * update in between. Its transition time must not be kept, because provisioning takes that for
+   * the engine's start.
+   */
+  static boolean isOfEarlierPod(Condition condition, UnitView view) {
+    return ENGINE_RUNNING.equals(condition.getType())
+        && Conditions.TRUE.equals(condition.getStatus())
+        && view.currentReport().isPresent()
+        && view.children()
+            .pod()
+            .map(pod -> pod.getMetadata().getCreationTimestamp())
+            .map(Instant::parse)
+            // If the API server's clock is ahead, the status would otherwise change in every
+            // reconciliation.
+            .filter(created -> !created.isAfter(view.now()))
+            .filter(created -> created.isAfter(Instant.parse(condition.getLastTransitionTime())))
+            .isPresent();
   }
 
   static String explain(AgentView.@Nullable Report report) {

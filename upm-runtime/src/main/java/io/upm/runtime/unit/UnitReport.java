@@ -59,7 +59,11 @@ final class UnitReport {
     List<Condition> conditions =
         new ArrayList<>(
             Conditions.merge(
-                last == null ? null : last.conditions(),
+                last == null
+                    ? null
+                    : last.conditions().stream()
+                        .filter(one -> !EngineCondition.isOfEarlierPod(one, view))
+                        .toList(),
                 DefaultLimits.explain(view, desired),
                 generation,
                 view.now()));

@@ -61,6 +61,33 @@ class UnitReportTest {
     assertThat(views.status()).isEqualTo(first);
   }
 
+  /** Declared users are applied again after this time has changed. */
+  @Test
+  void theEngineRunsSinceALaterTimeAfterAnUnobservedPodReplacement() {
+    var views = ready();
+    views.unit.setStatus(views.status());
+    views
+        .pod
+        .orElseThrow()
+        .getMetadata()
+        .setCreationTimestamp(UnitViews.NOW.plusSeconds(50).toString());
+    assertThat(views.status())
+        .as("The Pod's time is in the future.")
+        .isEqualTo(views.unit.getStatus());
+    views.now = UnitViews.NOW.plusSeconds(60);
+
+    UnitStatus status = views.status();
+
+    assertThat(
+            Conditions.find(status.conditions(), "EngineRunning")
+                .orElseThrow()
+                .getLastTransitionTime())
+        .isEqualTo(views.now.toString());
+    views.unit.setStatus(status);
+    views.now = views.now.plusSeconds(60);
+    assertThat(views.status()).isEqualTo(status);
+  }
+
   @Test
   void saysWhyTheEngineIsNotReady() {
     var views = ready();
