@@ -72,6 +72,8 @@ final class Terminal implements AutoCloseable {
     // Java would search its own PATH for the program.
     var builder = new ProcessBuilder(Stream.concat(Stream.of("env"), arguments.stream()).toList());
     builder.environment().putAll(environment);
+    // Over WebSockets, "kubectl exec" can discard an early message, and log that into the output.
+    builder.environment().putIfAbsent("KUBECTL_REMOTE_COMMAND_WEBSOCKETS", "false");
     try {
       Path output = Files.createTempFile("upm-scenario", ".log");
       Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
