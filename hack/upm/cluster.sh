@@ -20,11 +20,11 @@ node() { "$REPO/hack/cluster/cluster" "$@"; }
 
 # control_plane NUMBER ARGUMENT…: an API server beside the cluster, without a node: for tests that would be in the way of an
 # installed runtime, or the runtime in theirs; one for each that runs at the same time. Names have at most eight
-# characters, and the other clusters' octets end at 180.
+# characters, and the other clusters' octets end at 180. Octet 255 is left out, because name servers are often in that range.
 CONTROL_PLANES=2
 
 control_plane() {
-  env -u UPM_STATE UPM_CLUSTER="${UPM_CLUSTER:0:4}api$1" UPM_OCTET="$((181 + (UPM_OCTET + 37 * ($1 - 1)) % 75))" \
+  env -u UPM_STATE UPM_CLUSTER="${UPM_CLUSTER:0:4}api$1" UPM_OCTET="$((181 + (UPM_OCTET + 37 * ($1 - 1)) % 74))" \
     "$REPO/hack/cluster/cluster" "${@:2}"
 }
 
