@@ -29,6 +29,8 @@ final class StuckCommits {
 
   private static final String LONG_WAIT =
       "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync ACK%' AND time >= 5";
+  private static final Pattern BEFORE_UUID =
+      Pattern.compile("(?=[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12})");
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final int CONNECT_POLLS = 50;
 
@@ -41,14 +43,22 @@ final class StuckCommits {
 
   /**
    * Returns the server's own commits that have a GTID and aren't executed yet. It accepts a replica
-   * that has them. {@code gtid_owned} lists them as {@code UUID:NUMBER#THREAD:NUMBER#THREAD}.
+   * that has them.
    */
   static GtidSet readPending(MysqlSession session, MysqlServerState state) throws SQLException {
-    return Pattern.compile(
-            Pattern.quote(state.identity().uuid()) + "(?::[a-z_]\\w*)?(?::\\d+#\\d+)++")
-        .matcher(session.global("gtid_owned"))
-        .results()
-        .map(owned -> GtidSet.parse(owned.group().replaceAll("#\\d+", "")))
+    return parseOwned(session.global("gtid_owned"), state.identity().uuid());
+  }
+
+  /**
+   * Returns one server's GTIDs in {@code gtid_owned}. Its groups are {@code
+   * UUID[:TAG]:NUMBER#THREAD:NUMBER#THREAD}, and nothing separates a thread's id from the next
+   * UUID.
+   */
+  static GtidSet parseOwned(String owned, String uuid) {
+    return BEFORE_UUID
+        .splitAsStream(owned)
+        .filter(group -> group.startsWith(uuid))
+        .map(group -> GtidSet.parse(group.replaceAll("#\\d+", "")))
         .reduce(GtidSet.EMPTY, GtidSet::plus);
   }
 
