@@ -18,12 +18,10 @@ remove_own() {
   stop_hub_forwarding
   all_control_planes down
   remove_containers
-  if ((!FOREIGN)); then remove_nodes; fi
-}
-
-remove_nodes() {
-  second_node down
-  node down
+  if ((!FOREIGN)); then
+    second_node down
+    node down
+  fi
 }
 
 remove_tests() {

@@ -287,7 +287,8 @@ do_remove_nodes() {
     echo "= they stay, because a test has failed on them"
     return
   fi
-  remove_nodes
+  second_node down
+  node down
 }
 
 # More classes than this don't time out by chance.
