@@ -240,11 +240,11 @@
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin>
-          <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+          <artifactId>maven-surefire-plugin</artifactId><version>3.5.5</version>
           <configuration><reportsDirectory>${upm.reports}/surefire-reports</reportsDirectory></configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+          <artifactId>maven-failsafe-plugin</artifactId><version>3.5.5</version>
           <configuration>
             <includes><include>${upm.integration.tests}</include></includes>
             <reportsDirectory>${upm.reports}/failsafe-reports</reportsDirectory>

@@ -100,7 +100,9 @@
                 <id>default</id>
                 <configuration>
                   <groups>side-by-side &amp; !authors</groups>
-                  <runOrder>alphabetical</runOrder>
+                  <!-- "./upm test" writes the classes' durations into .surefire-nodes. -->
+                  <runOrder>balanced</runOrder>
+                  <runOrderStatisticsFileChecksum>nodes</runOrderStatisticsFileChecksum>
                   <!-- With three, Pods that request little CPU starve on two cores. -->
                   <forkCount>2</forkCount>
                 </configuration>

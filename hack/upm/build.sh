@@ -11,8 +11,9 @@ PLUGIN_ZIPS=$REPO/target/plugins
 # What building and testing takes beside what hack/cluster needs.
 BUILD_PACKAGES=(unzip zip binutils buildah mmdebstrap debian-archive-keyring iproute2 util-linux procps openssl curl ca-certificates)
 TEST_PACKAGES=(podman conmon)
-# A test for find: the folders that hold no sources.
-NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist -o -path '*/console/src/api' \) -o -name .git \))
+# A test for find: the folders and files that are not sources.
+NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist -o -path '*/console/src/api' \) -o -name .git
+  -o -name .jqwik-database -o -name .surefire-nodes \))
 
 # Huge pages save a JVM many page faults. It would warn about this flag on a kernel that offers none.
 huge_pages_flag() { if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then echo -XX:+UseTransparentHugePages; fi; }
@@ -35,7 +36,7 @@ debian_packages() {
 fingerprint_of() {
   (
     cd "$REPO" || exit
-    find "$@" "${NOT_SOURCES[@]}" -prune -o -type f ! -name .jqwik-database -print0 |
+    find "$@" "${NOT_SOURCES[@]}" -prune -o -type f -print0 |
       sort -z | xargs -0r sha256sum | sha256sum | cut -c1-32
   )
 }
@@ -76,7 +77,8 @@ do_java() {
   local fingerprint due left_out=(acceptance)
   if java_is_built; then
     echo "= nothing has changed"
-    collect_plugins
+    # Tests may be reading them.
+    [[ -d $PLUGIN_ZIPS ]] || collect_plugins
     return
   fi
   # Taken before: what is edited meanwhile counts as changed.

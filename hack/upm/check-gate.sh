@@ -16,8 +16,8 @@ shards_have_every_target_once() {
 shards_fit_into_an_hour() {
   suites 'count=$(grep -m1 -oP -- "--shard 1/\K\d+" "$REPO/docs/internals/testing.md")
     for index in $(seq "$count"); do
-      parse_test_options --all "--shard=$index/$count"; seconds=$SETUP_SECONDS
-      for target in "${!CHOSEN[@]}"; do seconds=$((seconds + ${COST[$target]})); done
+      parse_test_options --all "--shard=$index/$count"
+      seconds=$((SETUP_SECONDS + $(planned_seconds "${!CHOSEN[@]}")))
       ((seconds < 3600)) || die "Shard $index/$count takes $seconds s."
     done'
 }

@@ -8,11 +8,11 @@ IMAGE_SECONDS=30
 # The estimate for a class that runs only with --long.
 LENGTHY_SECONDS=600
 
-# Fills COST with the seconds that each target adds to a run, and IS_ESTIMATED for those without a recorded duration.
+# Fills DURATION with the seconds that each target takes, COST with those that it adds to its lane, and IS_ESTIMATED if they aren't recorded.
 read_costs() {
   local target name seconds patterns=()
   local -A known=()
-  declare -gA COST=() IS_ESTIMATED=()
+  declare -gA DURATION=() COST=() IS_ESTIMATED=()
   while read -r name seconds; do
     known["$name"]=$seconds
     if [[ $name == *\** ]]; then patterns+=("$name"); fi
@@ -26,7 +26,12 @@ read_costs() {
       IS_ESTIMATED[$target]=1
       seconds=${known["$(first_match "$name" "${patterns[@]}")"]}
     fi
-    if has_tag "${target#*/}" side-by-side; then seconds=$((seconds / 2)); fi
+    DURATION[$target]=$seconds
+    # These are the forkCounts of the POMs.
+    case $target in
+      agent/* | mysql/* | redis/*) seconds=$((seconds / 3)) ;;
+      nodes/* | runtime/*) if has_tag "${target#*/}" side-by-side; then seconds=$((seconds / 2)); fi ;;
+    esac
     COST[$target]=$seconds
   done
 }
@@ -40,25 +45,55 @@ first_match() {
   done
 }
 
-# describe_cost TARGET…
-describe_cost() {
-  local target seconds=0 estimated=0
-  for target; do seconds=$((seconds + ${COST[$target]})) estimated=$((estimated + ${IS_ESTIMATED[$target]:-0})); done
-  echo "These $# targets take about $(((seconds + 59) / 60)) min after the build and the setup. $estimated of them have no recorded duration."
+# lane_of TARGET: prints its lane, as declare_tests arranges the second tier.
+lane_of() {
+  case ${1%/*} in
+    nodes) echo nodes ;;
+    alone | demo) echo alone ;;
+    *) if [[ " agent ${ENGINES[*]} " == *" ${1%/*} "* ]]; then echo servers; else echo other; fi ;;
+  esac
 }
 
-# keep_shard I/N: sorts the chosen targets by engine, so that a shard needs few images, and cuts that list into parts of equal cost. Earlier
-# results don't count, so every machine gets the same shards.
+# planned_seconds TARGET…: "alone" and "servers" start when "nodes" has ended, and "other" runs beside all of them.
+planned_seconds() {
+  local target
+  for target; do echo "$(lane_of "$target") ${COST[$target]} ${DURATION[$target]}"; done | awk '
+    function max(a, b) { return a > b ? a : b }
+    function seconds(lane) { return max(sum[lane], longest[lane]) }
+    { sum[$1] += $2; longest[$1] = max(longest[$1], $3) }
+    END { print max(seconds("nodes") + max(seconds("alone"), seconds("servers")), seconds("other")) + 0 }'
+}
+
+# describe_cost TARGET…
+describe_cost() {
+  local target estimated=0
+  for target; do estimated=$((estimated + ${IS_ESTIMATED[$target]:-0})); done
+  echo "These $# targets take about $((($(planned_seconds "$@") + 59) / 60)) min after the build and the setup. $estimated of them have no recorded duration."
+}
+
+# print_run_order TARGET…: prints a statistics file with which Failsafe starts the longest class first, so that it doesn't run alone at the end.
+print_run_order() {
+  local target class
+  read_costs
+  for target; do
+    class=${CLASS_FILE[${target#*/}]#*/src/test/java/} class=${class%.java}
+    echo "1,$((${DURATION[$target]} * 1000)),${class//\//.},all"
+  done
+}
+
+# keep_shard I/N: each shard gets an equal part of every lane, so that the lanes overlap. A lane is sorted by engine, so that a shard needs few
+# images. Earlier results don't count, so every machine gets the same shards.
 keep_shard() {
-  local shard=${1// /} index count target total=1 before=0
+  local shard=${1// /} index count target
   if [[ $shard =~ ^0*([1-9][0-9]?)/0*([1-9][0-9]?)$ ]]; then index=${BASH_REMATCH[1]} count=${BASH_REMATCH[2]}; fi
   ((${index:-1} <= ${count:-0})) || die "test: --shard is \"$1\", but must be I/N, such as 2/8. I is from 1 to N, and N at most 99."
   read_costs
-  for target in "${!CHOSEN[@]}"; do total=$((total + ${COST[$target]})); done
-  while read -r _ target; do
-    (((before + ${COST[$target]} / 2) * count / total + 1 == index)) || unset 'CHOSEN[$target]'
-    before=$((before + ${COST[$target]}))
-  done < <(for target in "${!CHOSEN[@]}"; do echo "$(engine_of "$target") $target"; done | LC_ALL=C sort)
+  while read -r target; do unset 'CHOSEN[$target]'; done < <(
+    for target in "${!CHOSEN[@]}"; do echo "$(lane_of "$target") $(engine_of "$target") $target ${COST[$target]}"; done | LC_ALL=C sort |
+      awk -v shard="$index" -v count="$count" '
+        { lane[$3] = $1; middle[$3] = total[$1] + $4 / 2; total[$1] += $4 }
+        END { for (target in lane) if (int(middle[target] * count / (total[lane[target]] + 1)) + 1 != shard) print target }'
+  )
 }
 
 # Writes the durations of this run's passed targets into DURATIONS.

@@ -70,7 +70,7 @@ targets_reading() {
 print_fingerprints() {
   local salt=$1
   shift
-  (cd "$REPO" && find . "${NOT_SOURCES[@]}" -prune -o -type f ! -name .jqwik-database -printf '%P\0' | sort -z | xargs -0 sha256sum) |
+  (cd "$REPO" && find . "${NOT_SOURCES[@]}" -prune -o -type f -printf '%P\0' | sort -z | xargs -0 sha256sum) |
     awk -v salt="$salt" "$INPUTS_CONTAINING"'
       FILENAME == "-" { inputs_containing(substr($0, 67), found); for (input in found) files[input, ++count[input]] = $0; next }
       $1 != target { end_target(); target = $1; printf "%s ", target; fflush(); print target, salt | "sha256sum" }

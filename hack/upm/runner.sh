@@ -5,9 +5,9 @@
 declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integration-test@alone"
   [alone]=failsafe:integration-test@alone [authors]=failsafe:integration-test@authors)
 
-# Suites run in two lanes, so that the processors are busy and nothing starves: tests that wait for processes time out on a machine that runs
-# everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
-# ones start after them.
+# Suites run in lanes, so that the processors are busy and nothing starves: tests that wait for processes time out on a machine that runs
+# everything at once. The short suites come first, in two lanes. Then the long suites that need no engine use the CPU time that the tests on nodes
+# leave. Servers in containers would starve beside two tests on nodes, so they wait for those that run one at a time.
 declare_tests() {
   local engine short_suites on_nodes=$INSTALLED for_agent="java go" for_hub="java programs" for_cli="java programs servers" for_second=
   if any_due needs_hub; then HUB=1; else HUB=0; fi
@@ -58,7 +58,6 @@ declare_tests() {
   suite view java "status and operations"
   suite link java "link"
   suite acceptance java "architecture and docs"
-  suite authors "java programs" "plugin authors' projects"
   if has_only_quick agent; then suite agent "$for_agent" "agent"; fi
   for engine in "${ENGINES[@]}"; do
     if has_only_quick "$engine"; then suite "$engine" java "$engine plugin"; fi
@@ -70,12 +69,16 @@ declare_tests() {
   if has_only_quick cli; then suite cli "java programs" "command line tool"; fi
   if has_only_quick hub; then suite hub "$for_hub" "hub"; fi
   LANE+=$short_suites
+  short_suites=$LANE
   suite nodes "$on_nodes" "on nodes, side by side"
   local after_nodes=$LANE
   suite alone "$on_nodes$for_second" "on nodes, one at a time"
   step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
   suite demo demo "demo"
   step remove_nodes "removal of the nodes" "" "$LANE"
+
+  LANE=$short_suites
+  suite authors "java programs" "plugin authors' projects"
   suite gitops go "health rules for Argo CD and Flux"
   suite musl agent "agent in an image without glibc"
   # These create nodes of their own.
@@ -213,6 +216,7 @@ java_tests() {
     fi
     if [[ $target == */* && $target != *PackageIT ]]; then MAVEN_PREFIX=(); fi
   done
+  if [[ $SUITE == nodes ]]; then print_run_order "$@" >"$REPO/acceptance/.surefire-nodes"; fi
   # shellcheck disable=SC2206 # one word each
   if [[ -n $classes ]]; then goals+=(${IT_GOALS[$SUITE]:-failsafe:integration-test@default} "-Dupm.integration.tests=$classes"); fi
   test_maven --projects "${JAVA_FOLDER[$SUITE]:-acceptance}" "-Dupm.reports=$reports" "-DtempDir=surefire-$SUITE" "${goals[@]}" 2>&1 |

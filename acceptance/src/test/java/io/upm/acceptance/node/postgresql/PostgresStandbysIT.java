@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client writes through the Service of a PostgreSQL set while its primary changes. */
+@Tag("side-by-side")
 @Tag("postgresql")
 class PostgresStandbysIT {
   private static final int PATIENCE_MILLIS = 2000;
