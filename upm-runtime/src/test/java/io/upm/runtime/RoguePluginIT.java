@@ -13,6 +13,7 @@ import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.toy.RoguePlugin;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,9 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class RoguePluginIT {
   private static final int SAMPLES = 25;
-
-  /** Latencies below this are machine noise, and aren't worth comparing. */
-  private static final Duration FLOOR = Duration.ofMillis(150);
 
   /** The failure that the UnitSet's status reports for each engine version. */
   private static final Map<String, String> THROWN =
@@ -73,7 +71,7 @@ class RoguePluginIT {
   }
 
   @Test
-  void slowsNoOtherEngineAndIsNamed() {
+  void blocksNoOtherEngineAndIsNamed() throws IOException {
     scene.install("1.0.0");
     await().atMost(SOON).until(() -> scene.serving().isPresent());
     scene.cluster().apply("good", "spec/type=toy", "spec/version=1.2.3", "spec/units=1");
@@ -98,18 +96,18 @@ class RoguePluginIT {
         "it exceeds its log rate limit");
     Duration later = median(2 * SAMPLES);
 
-    assertThat(List.of(atFirst, later))
-        .as("normally %s, then %s and %s", normal, atFirst, later)
-        .allSatisfy(one -> assertThat(one).isLessThan(worst(normal)));
     assertThat(scene.events()).contains("Misbehaves");
+    // bench/rogue-plugin/run compares the latencies, which needs a quiet machine.
+    String report = System.getenv("UPM_LATENCY_REPORT");
+    if (report != null) {
+      Files.writeString(
+          Path.of(report),
+          "%d %d %d%n".formatted(normal.toMillis(), atFirst.toMillis(), later.toMillis()));
+    }
   }
 
   private void awaitTrouble(String... parts) {
     await().atMost(SOON).untilAsserted(() -> assertThat(trouble()).contains(parts));
-  }
-
-  private static Duration worst(Duration normal) {
-    return (normal.compareTo(FLOOR) < 0 ? FLOOR : normal).multipliedBy(2);
   }
 
   private static String set(String version) {
