@@ -22,6 +22,20 @@ shards_fit_into_an_hour() {
     done'
 }
 
+shards_have_a_part_of_every_lane() {
+  suites 'for index in 1 2 3; do
+      parse_test_options --all "--shard=$index/3"
+      lanes=$(for target in "${!CHOSEN[@]}"; do lane_of "$target"; done | sort -u | xargs)
+      [[ $lanes == "alone nodes other servers" ]] || die "Shard $index has only these lanes: $lanes."
+    done'
+}
+
+# plans SECONDS "TARGET SECONDS"…: whether a run of targets with these durations is planned to take that long.
+plans() {
+  printf '%s\n' "${@:2}" >"$WORK/durations"
+  diff <(echo "$1") <(suites "DURATIONS=$WORK/durations"'; read_catalogue; TARGETS=($(cut -d" " -f1 "$DURATIONS")); read_costs; planned_seconds "${TARGETS[@]}"')
+}
+
 recorded_targets_exist() {
   local target
   while read -r target _; do
@@ -56,6 +70,13 @@ check "the gate's walk doesn't count as a pass of the scenario suite" says "due:
   verdict nodes/RedisScenariosIT 'GATE=1; plan_targets ignore-cache; remember_result nodes/RedisScenariosIT passed 1; GATE=0'
 check "the gate refuses another selection" says "--gate chooses its own tests" listed --gate redis
 check "the shards have every target once" shards_have_every_target_once
+check "each shard has a part of every lane" shards_have_a_part_of_every_lane
+check "two processes share the tests on nodes" plans 100 "nodes/CliIT 80" "nodes/BackupIT 60" "nodes/AdviceIT 60"
+check "… but not one class" plans 80 "nodes/CliIT 80"
+check "lanes overlap in the plan" plans 130 "nodes/CliIT 80" "alone/DrainIT 30" "kafka/SingleNodeIT 50" "release 100"
+check "… and in the run" not_says test_nodes suites 'DUE=(); CONTAINER_IMAGES=(); DEMO_TITLE=; declare_tests; echo "${STEP_LATER[test_release]}"'
+check "Failsafe gets the duration of a class under its full name" says "000,io.upm.acceptance.node.common.CliIT," \
+  suites 'read_catalogue; print_run_order nodes/CliIT'
 check "by the durations, each shard fits into an hour" shards_fit_into_an_hour
 check "a shard that doesn't exist is refused" says 'is "4/3", but must be I/N' listed --all --shard 4/3
 check "a missing shard is refused" says 'must be I/N' listed --all --shard
