@@ -1,6 +1,11 @@
 package io.upm.acceptance.node.elasticsearch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.FirstWrite;
+import io.upm.acceptance.node.support.Tool;
+import io.upm.plugin.elasticsearch.ElasticsearchPlugin;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -22,5 +27,21 @@ class ElasticsearchFirstWriteIT extends FirstWrite {
   @Override
   public List<String> createOptions() {
     return List.of("--parameter", "cluster.routing.allocation.disk.threshold_enabled=OFF");
+  }
+
+  /** A self-test that went on without replicas would stop the only copy of a shard. */
+  @Override
+  public void afterFirstWrite(Cluster cluster, Tool upm) {
+    String withoutReplicas =
+        """
+        PUT /_cluster/settings
+        {"persistent": {"cluster.routing.allocation.enable": "primaries"}}
+        """;
+    upm.connect(withoutReplicas, SET).expect(0);
+
+    Tool.Result setup =
+        upm.connect(new ElasticsearchPlugin().selfTest().orElseThrow().setup(), SET);
+
+    assertThat(setup.expect(1).out()).contains("yellow", "unassigned_shards");
   }
 }
