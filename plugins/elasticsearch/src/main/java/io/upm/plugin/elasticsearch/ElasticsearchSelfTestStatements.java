@@ -4,11 +4,15 @@ import io.upm.spi.engine.SelfTestProfile;
 
 /** The statements of {@code upm selftest}. Each row is a document. */
 final class ElasticsearchSelfTestStatements {
-  /** Every node gets shards, so the elected master holds data when the test stops it. */
+  /**
+   * Every node gets shards, so the elected master holds data when the test stops it. The health
+   * request fails unless every replica is active, which {@code wait_for_active_shards} would not.
+   */
   private static final String SETUP =
       """
-      PUT /selftest?wait_for_active_shards=all
+      PUT /selftest
       {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}
+      GET /_cluster/health?wait_for_status=green&timeout=60s
       """;
 
   private static final String DOCUMENT =
