@@ -46,23 +46,32 @@ final class EngineCondition {
   }
 
   /**
-   * Whether this is the condition {@code EngineRunning} of a Pod that was replaced without a status
-   * update in between. Its transition time must not be kept, because provisioning takes that for
-   * the engine's start.
+   * Whether this is the condition {@code EngineRunning} of an engine that was restarted without a
+   * status update in between. Its transition time must not be kept, because provisioning takes that
+   * for the engine's start.
    */
-  static boolean isOfEarlierPod(Condition condition, UnitView view) {
+  static boolean isOfEarlierRun(Condition condition, UnitView view) {
     return ENGINE_RUNNING.equals(condition.getType())
         && Conditions.TRUE.equals(condition.getStatus())
-        && view.currentReport().isPresent()
-        && view.children()
-            .pod()
-            .map(pod -> pod.getMetadata().getCreationTimestamp())
-            .map(Instant::parse)
-            // If the API server's clock is ahead, the status would otherwise change in every
+        && view.currentReport()
+            .flatMap(report -> startTime(report, view))
+            // If the other clock is ahead, the status would otherwise change in every
             // reconciliation.
-            .filter(created -> !created.isAfter(view.now()))
-            .filter(created -> created.isAfter(Instant.parse(condition.getLastTransitionTime())))
+            .filter(start -> !start.isAfter(view.now()))
+            .filter(start -> start.isAfter(Instant.parse(condition.getLastTransitionTime())))
             .isPresent();
+  }
+
+  /** Returns the engine's start in whole seconds, as in a condition, or else the Pod's creation. */
+  private static Optional<Instant> startTime(AgentView.Report report, UnitView view) {
+    return report
+        .run()
+        .map(run -> Instant.ofEpochSecond(run.startedMillis() / 1000))
+        .or(() ->
+            view.children()
+                .pod()
+                .map(pod -> pod.getMetadata().getCreationTimestamp())
+                .map(Instant::parse));
   }
 
   static String explain(AgentView.@Nullable Report report) {

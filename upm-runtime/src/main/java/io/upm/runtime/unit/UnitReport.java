@@ -62,7 +62,7 @@ final class UnitReport {
                 last == null
                     ? null
                     : last.conditions().stream()
-                        .filter(one -> !EngineCondition.isOfEarlierPod(one, view))
+                        .filter(one -> !EngineCondition.isOfEarlierRun(one, view))
                         .toList(),
                 DefaultLimits.explain(view, desired),
                 generation,

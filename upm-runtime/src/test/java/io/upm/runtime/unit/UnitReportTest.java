@@ -71,9 +71,19 @@ class UnitReportTest {
         .orElseThrow()
         .getMetadata()
         .setCreationTimestamp(UnitViews.NOW.plusSeconds(50).toString());
-    assertThat(views.status())
-        .as("The Pod's time is in the future.")
-        .isEqualTo(views.unit.getStatus());
+    assertEngineRunsSinceALaterTime(views);
+  }
+
+  @Test
+  void theEngineRunsSinceALaterTimeAfterAnUnobservedRestart() {
+    var views = ready();
+    views.unit.setStatus(views.status());
+    views.agentReports(new AgentView.EngineRun(7, UnitViews.NOW.plusMillis(60_400).toEpochMilli()));
+    assertEngineRunsSinceALaterTime(views);
+  }
+
+  private static void assertEngineRunsSinceALaterTime(UnitViews views) {
+    assertThat(views.status()).as("The start is in the future.").isEqualTo(views.unit.getStatus());
     views.now = UnitViews.NOW.plusSeconds(60);
 
     UnitStatus status = views.status();

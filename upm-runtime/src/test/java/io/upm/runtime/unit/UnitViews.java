@@ -67,6 +67,7 @@ public final class UnitViews {
   public AgentImage agentImage = new AgentImage("upm-agent:1", true);
   Optional<Backup> backup = Optional.empty();
   ContainerFindings container = ContainerFindings.NONE;
+  private Optional<AgentView.EngineRun> run = Optional.empty();
   Instant now = NOW;
 
   public UnitViews(String... changes) {
@@ -223,6 +224,11 @@ public final class UnitViews {
     agentReports(Optional.empty(), List.of());
   }
 
+  void agentReports(AgentView.EngineRun engineRun) {
+    run = Optional.of(engineRun);
+    agentReports(Optional.empty(), List.of());
+  }
+
   private void agentReports(Optional<AgentView.Tree> tree, List<AgentView.FullVolume> full) {
     AgentView.Report report = report(AgentView.Process.RUNNING, true);
     agent =
@@ -244,7 +250,7 @@ public final class UnitViews {
                         report.config(),
                         report.accounts(),
                         tree,
-                        Optional.empty(),
+                        run,
                         full,
                         Optional.empty(),
                         container))));
