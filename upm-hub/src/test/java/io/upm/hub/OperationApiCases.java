@@ -12,6 +12,8 @@ import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operations: what is offered, and what each writes to the API server. */
 abstract class OperationApiCases extends OnRecordedHub {
@@ -181,6 +183,24 @@ abstract class OperationApiCases extends OnRecordedHub {
 
     start("start", "{}").ok();
     assertHas(stored("shop/units/orders-2"), "{'spec':{'startup':true}}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stopsTheRemainingUnitsIfAScaleInDeletesOne(boolean duringDryRun) {
+    String last = "shop/units/orders-2";
+    patch(last, "{'metadata':{'finalizers':null}}");
+    cluster.beforeEachRequest(request -> {
+      if (request.method().equals("PATCH") && request.path().contains("dryRun") == duringDryRun) {
+        server.delete(pathOf(last));
+      }
+    });
+
+    owner.post(ORDERS + "/operations?confirm=orders", Map.of("operation", "stop")).ok();
+
+    assertThat(exists(last)).isFalse();
+    assertHas(stored("shop/units/orders-0"), "{'spec':{'startup':false}}");
+    assertHas(stored("shop/units/orders-1"), "{'spec':{'startup':false}}");
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.upm.cli.change;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Unit;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
@@ -17,6 +19,7 @@ import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
 import io.upm.view.planner.StartStopPlanner;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -96,7 +99,15 @@ final class StartStopAction {
   }
 
   private static void send(KubernetesClient client, Target target, StartStopPlanner.Patch patch) {
-    new Patches(client, target.namespace()).patch(patch.kind(), patch.name(), patch.body());
+    try {
+      new Patches(client, target.namespace()).patch(patch.kind(), patch.name(), patch.body());
+    } catch (KubernetesClientException e) {
+      // A scale-in may have deleted the unit since the read. The others still need their patches.
+      boolean oneOfSeveral = target.whole() && patch.kind().equals(Unit.class);
+      if (!oneOfSeveral || e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 
   /** Has the runtime shut the set down and delete its Pods. */

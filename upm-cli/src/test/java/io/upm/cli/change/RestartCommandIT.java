@@ -8,11 +8,8 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Unit;
-import io.upm.cli.UpmCli;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,36 +70,8 @@ class RestartCommandIT {
     restartAfter(() -> pod().withGracePeriod(0).delete());
   }
 
-  /** The command prints the order between its read and its deletion, so the change runs there. */
   private void restartAfter(Runnable change) {
-    var err = new StringWriter();
-    var out =
-        new StringWriter() {
-          boolean changed;
-
-          @Override
-          public void flush() {
-            if (!changed) {
-              changed = true;
-              change.run();
-            }
-          }
-        };
-    int code =
-        UpmCli.commandLine()
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(err))
-            .execute(
-                "restart",
-                "unit/" + UNIT,
-                "--wait=false",
-                "-n",
-                cluster.namespace(),
-                "--kubeconfig",
-                TestCluster.kubeconfig());
-
-    assertThat(code).as(err.toString()).isZero();
-    assertThat(out.changed).isTrue();
+    RacingCommand.run(cluster, change, "restart", "unit/" + UNIT, "--wait=false");
   }
 
   private boolean hasLivePod() {

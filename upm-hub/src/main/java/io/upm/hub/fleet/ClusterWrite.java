@@ -104,6 +104,14 @@ public record ClusterWrite(
     return KubernetesErrors.namesUnknownField(cluster.text(response)) && !response.succeeded();
   }
 
+  /**
+   * Whether the write counts as done if its object is gone. A scale-in can delete a Unit at any
+   * time, and that must not keep a change from reaching the other units.
+   */
+  public boolean toleratesMissingObject() {
+    return verb == Verb.DELETE || (verb == Verb.MERGE && kind().equals("Unit"));
+  }
+
   /** Whether cached permissions are outdated after it. */
   public boolean changesRights() {
     return kind().endsWith("RoleBinding");
@@ -116,7 +124,7 @@ public record ClusterWrite(
     GatewayResponse response =
         cluster.send(verb.method, path(mode), verb.contentType, payload(mode).toString());
     String answer = cluster.text(response);
-    if (verb == Verb.DELETE && response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+    if (toleratesMissingObject() && response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
       return new Written(HubJson.object(), List.of());
     }
     if (!response.succeeded()) {

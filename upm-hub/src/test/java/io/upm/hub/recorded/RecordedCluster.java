@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.Config;
 import io.upm.hub.api.HubJson;
+import io.upm.link.GatewayRequest;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,7 @@ public final class RecordedCluster implements AutoCloseable {
   private final RecordedObjects objects;
   private final ScheduledExecutorService kubelets =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+  private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
 
   private RecordedCluster(String kubeconfig, @Nullable FileChannel lock)
       throws IOException, InterruptedException {
@@ -126,7 +129,17 @@ public final class RecordedCluster implements AutoCloseable {
 
   /** Undoes all changes to the recorded objects, and deletes those that were added. */
   public void reset() {
+    beforeRequest = _ -> {};
     objects.load();
+  }
+
+  /** Lets a test change the cluster just before each request of a hub, until the next reset. */
+  public void beforeEachRequest(Consumer<GatewayRequest> action) {
+    beforeRequest = action;
+  }
+
+  void announce(GatewayRequest request) {
+    beforeRequest.accept(request);
   }
 
   /** Returns the file with the credentials of a cluster administrator. */

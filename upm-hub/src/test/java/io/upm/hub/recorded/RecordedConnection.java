@@ -14,7 +14,7 @@ public final class RecordedConnection implements AutoCloseable {
   public RecordedConnection(RecordedCluster cluster) {
     client = new ApiServerClient(cluster.hubCredentials(cluster.url().toString()));
     real = new KubernetesGateway(client, Optional.empty());
-    gateway = new RecordedGateway(real, cluster.server());
+    gateway = new RecordedGateway(real, cluster);
   }
 
   public ClusterGateway gateway() {

@@ -37,18 +37,21 @@ final class RecordedGateway implements ClusterGateway {
   /** About how long the recorded units had been running. */
   private static final Duration UPTIME = Duration.ofMinutes(5);
 
+  private final RecordedCluster cluster;
   private final ClusterGateway real;
   private final RecordedPlans plans;
   private final RecordedFiles files = new RecordedFiles();
   private final Instant started = Instant.now();
 
-  RecordedGateway(ClusterGateway real, DirectApiServer server) {
+  RecordedGateway(ClusterGateway real, RecordedCluster cluster) {
+    this.cluster = cluster;
     this.real = real;
-    this.plans = new RecordedPlans(server);
+    this.plans = new RecordedPlans(cluster.server());
   }
 
   @Override
   public GatewayResponse send(GatewayRequest request) throws IOException {
+    cluster.announce(request);
     Matcher log = LOG.matcher(request.path());
     return switch (request.kind()) {
       case PLAN ->

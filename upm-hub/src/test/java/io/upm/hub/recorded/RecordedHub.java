@@ -73,7 +73,7 @@ public final class RecordedHub implements AutoCloseable {
                   feed,
                   database,
                   cluster.hubCredentials(apiServer.toString()),
-                  gateway -> new RecordedGateway(gateway, cluster.server()));
+                  gateway -> new RecordedGateway(gateway, cluster));
             });
   }
 

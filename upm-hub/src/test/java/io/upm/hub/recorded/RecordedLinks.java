@@ -29,7 +29,7 @@ public final class RecordedLinks implements AutoCloseable {
   public RecordedLinks(RecordedCluster cluster) {
     server = new ApiServerClient(cluster.hubCredentials(cluster.url().toString()));
     real = new KubernetesGateway(server, Optional.empty());
-    gateway = new RecordedGateway(real, cluster.server());
+    gateway = new RecordedGateway(real, cluster);
   }
 
   /** Registers a cluster, and returns its join token. */

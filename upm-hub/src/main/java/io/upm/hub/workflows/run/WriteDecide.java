@@ -69,6 +69,9 @@ final class WriteDecide {
     if (journal.sent() == 0 && (cancelling || retried || outdated || changed)) {
       return new Discard();
     }
+    if (!live.exists() && write.toleratesMissingObject()) {
+      return new Happened();
+    }
     return creates || (live.exists() && (!replaced || isWrittenByStep(journal, live)))
         ? new Send()
         : new Refuse("%s was deleted while the run was changing it.".formatted(object));
