@@ -30,13 +30,13 @@ final class KafkaSet implements AutoCloseable {
   static final int PARTITIONS = 6;
 
   /**
-   * Longer timeouts for a machine that is busy with other tests. The JVM flag halves the cost of a
+   * Longer timeouts for a machine that is busy with other tests. The JVM flags halve the cost of a
    * start.
    */
   static final String PATIENT =
       """
         parameters: {broker_session_timeout_ms: 9000, controller_quorum_fetch_timeout_ms: 5000}
-        env: [{name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1"}]
+        env: [{name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"}]
       """;
 
   private static final String DECLARED =

@@ -31,9 +31,9 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public String manifest() throws IOException {
-    // The scenarios start some forty servers, and this option makes each start cheaper.
+    // The scenarios start some forty servers, and these options make each start cheaper.
     return example("zookeeper.yaml")
-        + "  env: [{name: JDK_JAVA_OPTIONS, value: '-XX:TieredStopAtLevel=1'}]\n";
+        + "  env: [{name: JDK_JAVA_OPTIONS, value: '-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'}]\n";
   }
 
   @Override

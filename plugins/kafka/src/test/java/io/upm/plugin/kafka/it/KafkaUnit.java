@@ -52,7 +52,12 @@ final class KafkaUnit implements AutoCloseable {
   static final String NODE_PASSWORD = "node's $ecret\n";
 
   /** These JVM options halve the cost of a start. */
-  private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+  private static final List<String> CHEAP =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
 
   final Map<String, String> passwords =
       new ConcurrentHashMap<>(Map.of("admin", ADMIN_PASSWORD, "replication", NODE_PASSWORD));

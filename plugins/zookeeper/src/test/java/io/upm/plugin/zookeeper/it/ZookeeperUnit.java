@@ -44,7 +44,12 @@ public final class ZookeeperUnit implements AutoCloseable {
   public static final String ADMIN_PASSWORD = "a\"b\\c ${java.home} //;ü\n";
 
   /** These JVM options halve the cost of a start. */
-  private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+  private static final List<String> CHEAP =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
 
   private final Map<String, String> passwords =
       new HashMap<>(
