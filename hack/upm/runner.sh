@@ -242,6 +242,9 @@ test_maven() {
   if ((LONG)); then
     long=(-Dupm.long=true -Dupm.simulation.histories=50000 -Dupm.faults.kills=200 -Dupm.walk.edits=500 -Dupm.fuzz.calls=9500 -Dupm.fuzz.connections=500
       -Dupm.fuzz.zips=300 -Dupm.narrowing.pairs=60000 -Djqwik.tries.default=2000)
+  elif ((!GATE)); then
+    # The gate walks for the full time on one engine, and --long on all of them.
+    local -x UPM_WALK_MINUTES=${UPM_WALK_MINUTES:-2}
   fi
   use_go_cache
   if [[ -e $LOGS/containers.env ]]; then

@@ -9,11 +9,12 @@ import io.upm.acceptance.node.support.ElasticsearchLedger;
 import io.upm.acceptance.node.support.ElasticsearchSet;
 import io.upm.acceptance.node.support.NumberedWriter;
 import io.upm.acceptance.node.support.Tool;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shrinks and drains the UnitSets of a cluster. */
 @Tag("side-by-side")
@@ -22,6 +23,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("opensearch-2")
 class ElasticsearchScaleInIT {
   private static final String FINALIZER = "acceptance.upm.io/hold";
+  private static final List<String> VERSIONS = List.of("9.5.3", "7.17.29", "2.19.4");
+
+  static List<String> newestUnlessLong() {
+    return Boolean.getBoolean("upm.long") ? VERSIONS : List.of(VERSIONS.getFirst());
+  }
+
+  static List<String> openSearchUnlessLong() {
+    return Boolean.getBoolean("upm.long") ? VERSIONS : List.of(VERSIONS.getLast());
+  }
 
   @Test
   void stoppedVoterLeavesTheVotingConfiguration() {
@@ -37,7 +47,7 @@ class ElasticsearchScaleInIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9.5.3", "7.17.29", "2.19.4"})
+  @MethodSource("newestUnlessLong")
   void shardsAndVotesLeaveBeforeTheirUnits(String version) {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-drain-" + version.charAt(0))) {
       var set = new ElasticsearchSet(cluster, "search").apply(version, "cluster", 2);
@@ -71,7 +81,7 @@ class ElasticsearchScaleInIT {
 
   /** Units are deleted one at a time, so a finalizer on the last Pod keeps the one before it. */
   @ParameterizedTest
-  @ValueSource(strings = {"9.5.3", "7.17.29", "2.19.4"})
+  @MethodSource("openSearchUnlessLong")
   void releasedUnitThatReturnsGetsNoVote(String version) {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-return-" + version.charAt(0))) {
       var set = new ElasticsearchSet(cluster, "search").apply(version, "cluster", 3);

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrades clusters of several UnitSets while a client writes. */
 @Tag("side-by-side")
@@ -24,8 +25,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ElasticsearchUpgradeIT {
   private static final String REMOVED_IN_8 = "cluster.routing.allocation.disk.include_relocations";
 
+  /** The upgrade from version 7 has all the checks, and the others repeat a part of them. */
+  static List<Arguments> oldestUnlessLong() {
+    var all =
+        List.of(
+            Arguments.of("7.17.29", "8.19.21"),
+            Arguments.of("8.19.21", "9.5.3"),
+            Arguments.of("2.19.4", "3.4.0"));
+    return Boolean.getBoolean("upm.long") ? all : List.of(all.getFirst());
+  }
+
   @ParameterizedTest
-  @CsvSource({"8.19.21, 9.5.3", "7.17.29, 8.19.21", "2.19.4, 3.4.0"})
+  @MethodSource("oldestUnlessLong")
   void dataNodesAreUpgradedBeforeTheMaster(String from, String to) {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-from-" + from.charAt(0))) {
       var masters = new ElasticsearchSet(cluster, "masters").apply(from, "master", 1);
