@@ -8,7 +8,6 @@ gate_after() {
 }
 
 shards_have_every_target_once() {
-  # Two calls of "suites" at once would overwrite each other's script.
   suites 'read_catalogue; printf "%s\n" "${TARGETS[@]}"' | sort >"$WORK/targets"
   diff "$WORK/targets" \
     <(suites 'for shard in 1/3 " 2 / 3" 03/3; do parse_test_options --all --shard "$shard"; printf "%s\n" "${!CHOSEN[@]}"; done' | sort)
