@@ -14,7 +14,7 @@ interface DeclarationScenarios {
           "renames a declared object, drops its database or user by hand, and recreates the set",
       result = "The rename drops nothing. What is Ready exists in the engine.",
       needs = Prerequisite.DECLARATION)
-  @Order(188)
+  @Order(200)
   default void declaredObjectsSurviveARenameAndAreRecreated(ScenarioRun run) throws Exception {
     ScenarioSet set = run.sharedSet();
     Declaration declaration = run.engine.declaration().require();
