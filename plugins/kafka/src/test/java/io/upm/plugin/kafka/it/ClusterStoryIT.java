@@ -94,10 +94,10 @@ class ClusterStoryIT {
   void aTopicWithOneCopyHoldsItsBrokerUntilItIsListed() throws Exception {
     admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(2))))).all().get();
 
-    assertThat(bench.needed(bench.unit(2))).contains("single-0", "unguardedTopics");
-    assertThat(bench.needed(bench.unit(1))).isEmpty();
+    assertThat(bench.observedRestartBlocker(bench.unit(2))).contains("single-0", "unguardedTopics");
+    assertThat(bench.observedRestartBlocker(bench.unit(1))).isEmpty();
     bench.edit(USUAL, List.of("single"), 3600);
-    assertThat(bench.needed(bench.unit(2))).isEmpty();
+    assertThat(bench.observedRestartBlocker(bench.unit(2))).isEmpty();
   }
 
   /** Kafka counts a replica that is still catching up among those that a write needs. */

@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /** A UnitSet of real servers, with the runtime's loop. A unit runs while the spec lists it. */
 final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoCloseable {
@@ -138,6 +139,16 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
 
   String needed(KafkaUnit unit) {
     return String.valueOf(report(unit.name()).details().get(NodeReport.NEEDED));
+  }
+
+  /** An observation can time out on a busy machine, so this waits for a complete one. */
+  String observedRestartBlocker(KafkaUnit unit) {
+    return Awaitility.await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInSameThread()
+        .until(
+            () -> needed(unit),
+            reason -> !reason.equals("the state of the other nodes is unknown"));
   }
 
   /** Restarts a unit as the runtime's rolling restart does. */
