@@ -8,8 +8,7 @@ gate_after() {
 }
 
 shards_have_every_target_once() {
-  suites 'read_catalogue; printf "%s\n" "${TARGETS[@]}"' | sort >"$WORK/targets"
-  diff "$WORK/targets" \
+  diff <(suites 'read_catalogue; printf "%s\n" "${TARGETS[@]}"' | sort) \
     <(suites 'for shard in 1/3 " 2 / 3" 03/3; do parse_test_options --all --shard "$shard"; printf "%s\n" "${!CHOSEN[@]}"; done' | sort)
 }
 
