@@ -19,8 +19,7 @@ import java.util.Set;
  * @param servers the readings by name; each has a state, or the reason why it is unknown
  * @param evidence what is known from beyond a single server's state
  * @param heldAtStart the run ids of killed sources whose agents are holding their start, by name
- * @param longCommitWaits the pending commits of each server on which one has waited for replicas
- *     for several seconds
+ * @param commitWaits the commits that wait for replicas, by server name
  * @param trust which servers can verify each other
  * @param switchoverObstacle what a switchover to the preferred source has to wait for
  * @param switchoverFailures the steps of switchovers that have kept failing
@@ -30,10 +29,19 @@ public record MysqlObservation(
     Map<String, Reading<MysqlServerState>> servers,
     Evidence evidence,
     Map<String, String> heldAtStart,
-    Map<String, GtidSet> longCommitWaits,
+    Map<String, CommitWait> commitWaits,
     ReplicationTrust trust,
     Optional<WaitFor> switchoverObstacle,
     List<StepFailure> switchoverFailures) {
+  /**
+   * Describes the commits that wait for replicas on one server.
+   *
+   * @param isLong whether one of them has waited for several seconds
+   */
+  public record CommitWait(GtidSet pending, boolean isLong) {
+    static final CommitWait NONE = new CommitWait(GtidSet.EMPTY, /* isLong= */ false);
+  }
+
   /** The last failure of a step. */
   public record StepFailure(Instant at, String message) {}
 
@@ -72,7 +80,7 @@ public record MysqlObservation(
     servers = Map.copyOf(servers);
     switchoverFailures = List.copyOf(switchoverFailures);
     heldAtStart = Map.copyOf(heldAtStart);
-    longCommitWaits = Map.copyOf(longCommitWaits);
+    commitWaits = Map.copyOf(commitWaits);
   }
 
   /** Creates an observation of servers that don't verify each other. */
@@ -81,19 +89,19 @@ public record MysqlObservation(
       Map<String, Reading<MysqlServerState>> servers,
       Evidence evidence,
       Map<String, String> heldAtStart,
-      Map<String, GtidSet> longCommitWaits) {
+      Map<String, CommitWait> commitWaits) {
     this(
         at,
         servers,
         evidence,
         heldAtStart,
-        longCommitWaits,
+        commitWaits,
         ReplicationTrust.NONE,
         Optional.empty(),
         List.of());
   }
 
-  /** Creates an observation in which no commit has waited for long. */
+  /** Creates an observation in which no commit waits. */
   public MysqlObservation(
       Instant at,
       Map<String, Reading<MysqlServerState>> servers,
@@ -106,5 +114,9 @@ public record MysqlObservation(
   public MysqlObservation(
       Instant at, Map<String, Reading<MysqlServerState>> servers, Evidence evidence) {
     this(at, servers, evidence, Map.of());
+  }
+
+  CommitWait commitWaitOn(String server) {
+    return commitWaits.getOrDefault(server, CommitWait.NONE);
   }
 }

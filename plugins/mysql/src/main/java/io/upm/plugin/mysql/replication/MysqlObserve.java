@@ -59,7 +59,7 @@ final class MysqlObserve {
   private final boolean replicaLostSource;
 
   private final Set<String> processEnded = ConcurrentHashMap.newKeySet();
-  private final Map<String, GtidSet> longCommitWaits = new ConcurrentHashMap<>();
+  private final Map<String, MysqlObservation.CommitWait> commitWaits = new ConcurrentHashMap<>();
 
   private MysqlObserve(Nodes nodes, String preferred, ErrantFlushes flushes) {
     this.nodes = nodes;
@@ -100,7 +100,7 @@ final class MysqlObserve {
             flushed,
             ReportedEvents.of(nodes)),
         killedSources(),
-        longCommitWaits,
+        commitWaits,
         new ReplicationTrust(nodes.all()),
         findSwitchoverObstacle(readings),
         readings.values().stream()
@@ -239,8 +239,8 @@ final class MysqlObserve {
           session -> {
             MysqlServerState state =
                 ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node));
-            if (StuckCommits.hasLongWait(session, state)) {
-              longCommitWaits.put(node.name(), StuckCommits.readPending(session, state));
+            if (state.semiSync().waiting() > 0) {
+              commitWaits.put(node.name(), StuckCommits.readWait(session, state));
             }
 
             return state;

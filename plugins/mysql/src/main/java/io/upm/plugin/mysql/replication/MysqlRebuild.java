@@ -124,7 +124,7 @@ final class MysqlRebuild {
     String donor = found.get();
     if (donor.equals(source.name())
         && source.state().semiSync().lacksReplicas()
-        && situation.observation().longCommitWaits().containsKey(donor)) {
+        && situation.observation().commitWaitOn(donor).isLong()) {
       return situation.waitFor(
           "no commit on %s waits for a replica, because that would block the clone of %s"
               .formatted(donor, server.name()),

@@ -20,7 +20,7 @@ import java.util.Set;
  * @param semiSync whether the mode is semi-synchronous
  * @param caughtUp whether the replica has received everything that the source had executed when it
  *     was read
- * @param pendingOnSource the source's commits that have waited for acknowledgements for long
+ * @param pendingOnSource the source's commits that wait for acknowledgements
  * @param user the replication account
  * @param trust which servers can verify each other
  */
@@ -62,7 +62,7 @@ record ReplicaHealth(
         source,
         situation.semiSync(),
         situation.observation().evidence().caughtUp().contains(replica.name()),
-        situation.observation().longCommitWaits().getOrDefault(source.name(), GtidSet.EMPTY),
+        situation.observation().commitWaitOn(source.name()).pending(),
         situation.spec().secret().replication(),
         situation.observation().trust());
   }

@@ -36,9 +36,10 @@ final class StuckCommits {
 
   private StuckCommits() {}
 
-  /** Whether a statement that began several seconds ago waits for an acknowledgement. */
-  static boolean hasLongWait(MysqlSession session, MysqlServerState state) throws SQLException {
-    return state.semiSync().waiting() > 0 && !session.rows(LONG_WAIT).isEmpty();
+  static MysqlObservation.CommitWait readWait(MysqlSession session, MysqlServerState state)
+      throws SQLException {
+    return new MysqlObservation.CommitWait(
+        readPending(session, state), !session.rows(LONG_WAIT).isEmpty());
   }
 
   /**
@@ -66,7 +67,7 @@ final class StuckCommits {
    * Returns the in-sync replicas that have the waiting commits, if they are enough to release them.
    */
   static List<ReachableServer> holders(MysqlSituation situation, ReachableServer source) {
-    if (!situation.observation().longCommitWaits().containsKey(source.name())) {
+    if (!situation.observation().commitWaitOn(source.name()).isLong()) {
       return List.of();
     }
     List<ReachableServer> holders =

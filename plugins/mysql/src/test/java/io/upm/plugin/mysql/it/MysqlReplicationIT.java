@@ -505,11 +505,13 @@ final class MysqlReplicationIT {
       Stream.of(afterwards.split(";")).forEach(replica::run);
     }
     assertThat(List.of(first, second)).noneMatch(Future::isDone);
+    String earlyReport = loop.report().toString();
 
     loop.settle();
 
     first.get(20, TimeUnit.SECONDS);
     second.get(20, TimeUnit.SECONDS);
+    assertThat(earlyReport).doesNotContain("errant");
   }
 
   /** Starts an insert on the source, and waits until both replicas have applied it. */
