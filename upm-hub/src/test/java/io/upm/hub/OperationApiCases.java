@@ -189,18 +189,30 @@ abstract class OperationApiCases extends OnRecordedHub {
   @ValueSource(booleans = {true, false})
   void stopsTheRemainingUnitsIfAScaleInDeletesOne(boolean duringDryRun) {
     String last = "shop/units/orders-2";
-    patch(last, "{'metadata':{'finalizers':null}}");
-    cluster.beforeEachRequest(request -> {
-      if (request.method().equals("PATCH") && request.path().contains("dryRun") == duringDryRun) {
-        server.delete(pathOf(last));
-      }
-    });
+    deleteBeforeFirstPatch(last, duringDryRun);
 
     owner.post(ORDERS + "/operations?confirm=orders", Map.of("operation", "stop")).ok();
 
     assertThat(exists(last)).isFalse();
     assertHas(stored("shop/units/orders-0"), "{'spec':{'startup':false}}");
     assertHas(stored("shop/units/orders-1"), "{'spec':{'startup':false}}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void refusesToRestartAUnitThatAScaleInDeletes(boolean duringDryRun) {
+    deleteBeforeFirstPatch("shop/units/orders-2", duringDryRun);
+
+    assertProblem(start("restart", "{'unit':'orders-2'}"), Reason.NOT_FOUND, "orders-2");
+  }
+
+  private void deleteBeforeFirstPatch(String unit, boolean duringDryRun) {
+    patch(unit, "{'metadata':{'finalizers':null}}");
+    cluster.beforeEachRequest(request -> {
+      if (request.method().equals("PATCH") && request.path().contains("dryRun") == duringDryRun) {
+        server.delete(pathOf(unit));
+      }
+    });
   }
 
   @Test

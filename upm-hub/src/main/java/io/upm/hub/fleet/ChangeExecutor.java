@@ -176,6 +176,12 @@ public final class ChangeExecutor {
                         String.join(", ", done), write.kind(), write.name(), problem.detail()),
                 problem.errors());
       }
+      // A missing Unit is skipped only so that the change reaches the other units.
+      if (change.writes().size() == 1
+          && write.verb() == ClusterWrite.Verb.MERGE
+          && object.isEmpty()) {
+        throw ApiProblem.notFound(write.kind(), write.name());
+      }
       done.add(write.kind() + " " + write.name());
       if (created == null && write.verb() == ClusterWrite.Verb.CREATE) {
         created = new ChangeReport.Created(write.kind(), object.at("/metadata/name").asText());
