@@ -43,11 +43,14 @@ recorded_targets_exist() {
   done < <(grep -v '^#\|\*' "$TREE/hack/upm/durations")
 }
 
-records_a_duration() {
+# records SECONDS "PASSED FAILED SKIPPED": whether that is the duration of a class that had 99 s, after a run of 11.5 s with these counts.
+records() {
+  rm -rf "$WORK/recorded"
   mkdir -p "$WORK"/recorded/{outcomes,reports/hub/failsafe-reports}
   echo '<testsuite name="a.ConsoleIT" time="11.5">' >"$WORK/recorded/reports/hub/failsafe-reports/TEST-a.ConsoleIT.xml"
-  suites "LOGS=$WORK/recorded; DUE=(hub/ConsoleIT); count hub/ConsoleIT 1 0; record_durations" &&
-    [[ $(grep '^hub/ConsoleIT ' "$TREE/hack/upm/durations") == "hub/ConsoleIT 12" ]]
+  printf '%s\n' '* 45' 'hub/ConsoleIT 99' >"$WORK/durations"
+  suites "DURATIONS=$WORK/durations LOGS=$WORK/recorded; DUE=(hub/ConsoleIT); count hub/ConsoleIT $2; record_durations" &&
+    [[ $(grep '^hub/ConsoleIT ' "$WORK/durations") == "hub/ConsoleIT $1" ]]
 }
 
 SHARED_BACKUP=plugins/kit/src/main/java/io/upm/plugin/kit/backup/Place.java
@@ -81,4 +84,5 @@ check "by the durations, each shard fits into an hour" shards_fit_into_an_hour
 check "a shard that doesn't exist is refused" says 'is "4/3", but must be I/N' listed --all --shard 4/3
 check "a missing shard is refused" says 'must be I/N' listed --all --shard
 check "every recorded duration belongs to a target" recorded_targets_exist
-check "a measured duration replaces the recorded one" records_a_duration
+check "a measured duration replaces the recorded one" records 12 "1 0 1"
+check "… but not if all tests were skipped" records 99 "0 0 2"

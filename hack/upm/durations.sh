@@ -103,6 +103,8 @@ record_durations() {
     grep '^#\|\*' "$DURATIONS"
     {
       for target in "${DUE[@]}"; do
+        # A class that is skipped here, such as for lack of ProxySQL, takes its time on other machines.
+        if [[ $(sum_counts "$target") == "0 "* ]]; then continue; fi
         if is_shortened "$target"; then suffix=:short; else suffix=; fi
         # A retried class has two reports.
         if has_passed "$target" && ! grep -qs " ${target#*/}: " "$LOGS/unsteady"; then echo "$target$suffix $(measured_seconds "$target")"; fi
