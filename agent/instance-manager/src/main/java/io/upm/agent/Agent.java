@@ -21,6 +21,7 @@ import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.plugin.DefaultAgentContext;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.PluginStore;
+import io.upm.agent.plugin.ProbationFiles;
 import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.report.StatusHolder;
@@ -38,6 +39,7 @@ import io.upm.agent.state.StateDirectory;
 import io.upm.agent.store.Mover;
 import io.upm.agent.supervise.EngineTarget;
 import io.upm.agent.supervise.EngineTargetCache;
+import io.upm.agent.supervise.PluginProbation;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.supervise.SupervisorDependencies;
 import io.upm.agent.tree.AgentSelfUpgrade;
@@ -77,6 +79,8 @@ public final class Agent implements AutoCloseable {
   private final PluginStore store;
   private final PluginHost host;
   private final PluginSlot slot;
+  private final PluginProbation probation;
+  private final Runnable exitForNewAgent;
   private final Supervisor supervisor;
   private final EngineTargetCache targets;
   private final Operations operations;
@@ -111,6 +115,14 @@ public final class Agent implements AutoCloseable {
     var agentContext =
         new DefaultAgentContext(processes, accounts, Clock.systemUTC(), this::openLogStore);
     this.slot = new PluginSlot(store, host, agentContext);
+    this.probation =
+        new PluginProbation(
+            slot,
+            new ProbationFiles(state.probation(), run),
+            board,
+            this::target,
+            Clock.systemUTC());
+    this.exitForNewAgent = identity.exitForUpgrade();
     this.inspector = new ContainerInspector(agentContext, run);
     Path launcher = settings.files().launcher();
     var engine = new DetachedEngine(launcher, run, "engine", Clock.systemUTC());
@@ -124,7 +136,16 @@ public final class Agent implements AutoCloseable {
     this.supervisor =
         new Supervisor(
             new SupervisorDependencies(
-                documents, slot, engine, companion, configs, live, served, passwordRotator, board),
+                documents,
+                slot,
+                probation,
+                engine,
+                companion,
+                configs,
+                live,
+                served,
+                passwordRotator,
+                board),
             run,
             settings.stopBudget());
     this.operations =
@@ -210,7 +231,7 @@ public final class Agent implements AutoCloseable {
                     CertificateExpiry.readAll(volumes()),
                     new ContainerUsage(Path.of("/sys/fs/cgroup")).read()));
     startRpcServer();
-    slot.recover(documents.current().map(InstanceDocument::plugin));
+    probation.recover(documents.current().map(InstanceDocument::plugin));
     logs.start();
     housekeeper.start();
     activitySocket.start();
@@ -293,7 +314,10 @@ public final class Agent implements AutoCloseable {
     if (endpoints != null) {
       endpoints.close();
     }
-    host.close();
+    // Waiting for a hung call would only keep the Pod unready.
+    if (!probation.needsNewAgent()) {
+      host.close();
+    }
   }
 
   private void runHousekeeping() {
@@ -303,6 +327,7 @@ public final class Agent implements AutoCloseable {
         mounted.offerIfChanged(documents);
         startRpcServer();
         selfUpgrade.ifPresent(AgentSelfUpgrade::exitIfUpgradeAvailable);
+        checkPlugin();
         heap.trimIfGrown();
         List<VolumeUsage> usage = volumes.scrape();
         checkVolumes(usage);
@@ -310,6 +335,15 @@ public final class Agent implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void checkPlugin() {
+    probation.checkDeadlines();
+    if (probation.needsNewAgent() && operations.closeIfIdle()) {
+      LOG.error(
+          "the agent restarts, because a call of a replaced plugin doesn't end; the engine keeps running");
+      exitForNewAgent.run();
     }
   }
 
@@ -345,6 +379,7 @@ public final class Agent implements AutoCloseable {
               board,
               store,
               slot,
+              probation,
               operations,
               mover,
               activity,

@@ -85,7 +85,8 @@ final class DegradedAgent implements AutoCloseable {
             status.config(),
             status.accounts(),
             status.fullVolumes(),
-            ContainerReport.getDefaultInstance()));
+            ContainerReport.getDefaultInstance(),
+            status.probation()));
     board.markInitialized();
     if (rpc != null) {
       return;

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -48,6 +49,11 @@ public final class LoadedPlugin {
   private final ReentrantLock lifecycle = new ReentrantLock();
   private volatile @Nullable Contents contents;
   private volatile PluginPhase phase = PluginPhase.ACTIVE;
+  private final Set<RunningCall> calls = ConcurrentHashMap.newKeySet();
+  private volatile BiConsumer<String, RuntimeException> onFault = (_, _) -> {};
+
+  /** A call in flight, which began at this {@link System#nanoTime}. */
+  public record RunningCall(String operation, Thread thread, long beganNanos) {}
 
   /**
    * The references that are released at unload. The codec is created lazily, so that an agent that
@@ -116,6 +122,20 @@ public final class LoadedPlugin {
   /** Returns the names of the operations in flight. */
   public List<String> running() {
     return gate.running();
+  }
+
+  /** Returns the calls that have been in flight for longer than the limit. */
+  public List<RunningCall> runningLongerThan(Duration limit) {
+    long now = System.nanoTime();
+    return calls.stream().filter(call -> now - call.beganNanos() > limit.toNanos()).toList();
+  }
+
+  /**
+   * Sets a listener that gets the operation and the exception of each fault, on the failing call's
+   * thread.
+   */
+  public void onFault(BiConsumer<String, RuntimeException> listener) {
+    onFault = listener;
   }
 
   /**
@@ -331,9 +351,18 @@ public final class LoadedPlugin {
     if (!gate.enter(operation, entry)) {
       throw new PluginDrainedException(key, operation);
     }
+    var call = new RunningCall(operation, Thread.currentThread(), System.nanoTime());
+    calls.add(call);
     try {
       return runWithPluginLoader(operation, code);
+    } catch (PluginException | PluginFault e) {
+      // An interrupted call was cancelled, whatever the plugin has made of that.
+      if (faults(operation) > 0 && !call.thread().isInterrupted()) {
+        onFault.accept(operation, e);
+      }
+      throw e;
     } finally {
+      calls.remove(call);
       gate.leave(operation);
     }
   }

@@ -9,7 +9,7 @@ import io.upm.host.archive.PluginKey;
 public final class PluginDrainedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  PluginDrainedException(PluginKey key, String operation) {
+  public PluginDrainedException(PluginKey key, String operation) {
     super("plugin %s is draining and accepts no new calls (%s)".formatted(key, operation));
   }
 }

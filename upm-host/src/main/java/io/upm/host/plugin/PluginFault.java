@@ -12,17 +12,20 @@ public sealed class PluginFault extends RuntimeException permits StuckCallExcept
 
   private final transient PluginKey key;
   private final String operation;
+  private final String summary;
 
   PluginFault(PluginKey key, String operation, Throwable cause) {
     super(
         "plugin %s failed in %s: %s".formatted(key, operation, DetachedThrowable.summary(cause)),
         DetachedThrowable.copyOf(cause));
+    this.summary = DetachedThrowable.summary(cause);
     this.key = key;
     this.operation = operation;
   }
 
   PluginFault(PluginKey key, String operation, String message) {
     super(message);
+    this.summary = message;
     this.key = key;
     this.operation = operation;
   }
@@ -34,5 +37,10 @@ public sealed class PluginFault extends RuntimeException permits StuckCallExcept
   /** Returns the name of the failed call. */
   public String operation() {
     return operation;
+  }
+
+  /** Returns what went wrong, for a message that names the plugin and the operation itself. */
+  public String summary() {
+    return summary;
   }
 }

@@ -97,6 +97,12 @@ public final class ConfigApplier {
     return digest;
   }
 
+  /** Renders a document's configuration without storing it. */
+  public static List<ConfigFile> render(
+      ActivePlugin plugin, InstanceDocument document, Instance instance) {
+    return render(plugin, checkedInput(plugin, document.parameters(), instance));
+  }
+
   /** Activates a stored configuration. */
   public void activate(String digest) throws IOException {
     if (files.activeDigest().filter(digest::equals).isEmpty()) {
@@ -118,12 +124,7 @@ public final class ConfigApplier {
       ActivePlugin plugin, InstanceDocument document, Instance instance, EngineView engineView)
       throws IOException {
     Map<String, String> given = document.parameters();
-    var normalized = new ConfigInput(instance, read(plugin, instance, all -> all.normalize(given)));
-    List<Problem> problems = problems(plugin, normalized);
-    if (!problems.isEmpty()) {
-      throw PluginException.user(
-          problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
-    }
+    ConfigInput normalized = checkedInput(plugin, given, instance);
     for (var values : read(plugin, instance, all -> LegacyParameterValues.of(all, given))) {
       var legacy = new ConfigInput(instance, values);
       if (problems(plugin, legacy).isEmpty()) {
@@ -134,6 +135,17 @@ public final class ConfigApplier {
       }
     }
     return render(plugin, normalized);
+  }
+
+  private static ConfigInput checkedInput(
+      ActivePlugin plugin, Map<String, String> given, Instance instance) {
+    var normalized = new ConfigInput(instance, read(plugin, instance, all -> all.normalize(given)));
+    List<Problem> problems = problems(plugin, normalized);
+    if (!problems.isEmpty()) {
+      throw PluginException.user(
+          problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
+    }
+    return normalized;
   }
 
   private static <T> T read(
@@ -165,7 +177,9 @@ public final class ConfigApplier {
   }
 
   private static List<ConfigFile> render(ActivePlugin plugin, ConfigInput input) {
-    return plugin.plugin().call("render configuration", engine -> engine.config().render(input));
+    return plugin
+        .plugin()
+        .call("render configuration", engine -> List.copyOf(engine.config().render(input)));
   }
 
   private void validateWithEngine(ActivePlugin plugin, Instance instance, Path staged) {

@@ -7,13 +7,16 @@ import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginFault;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginLoadException;
+import io.upm.host.plugin.PluginPhase;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +37,13 @@ public final class PluginSlot {
   private volatile @Nullable ActivePlugin active;
   private volatile String problem = "";
   private volatile Runnable onChange = () -> {};
+  private volatile FaultListener onFault = (_, _, _) -> {};
+  private final AtomicInteger retiring = new AtomicInteger();
+
+  /** Is notified of each fault of a loaded plugin, on the failing call's thread. */
+  public interface FaultListener {
+    void accept(LoadedPlugin plugin, String operation, RuntimeException fault);
+  }
 
   public PluginSlot(PluginStore store, PluginHost host, AgentContext context) {
     this.store = store;
@@ -44,6 +54,10 @@ public final class PluginSlot {
   /** Sets a listener that runs after each change, on the thread that made it. */
   public void onChange(Runnable listener) {
     onChange = listener;
+  }
+
+  public void onFault(FaultListener listener) {
+    onFault = listener;
   }
 
   public Optional<ActivePlugin> active() {
@@ -87,30 +101,27 @@ public final class PluginSlot {
    * @throws PluginException or {@link PluginFault} if it fails to create its lifecycle
    * @throws IllegalArgumentException if the stored archive has another id or version
    */
-  public void activate(PluginKey key) throws IOException {
-    ActivePlugin before;
-    synchronized (this) {
-      before = active;
-      if (before != null && before.key().equals(key)) {
-        return;
+  public synchronized void activate(PluginKey key) throws IOException {
+    if (active().filter(current -> current.key().equals(key)).isEmpty()) {
+      LoadedPlugin plugin = load(key);
+      try {
+        switchTo(createLifecycle(plugin));
+      } catch (PluginException | PluginFault e) {
+        retire(plugin);
+        throw e;
       }
-      var archive = store.archive(key);
-      if (!archive.key().equals(key)) {
-        throw new IllegalArgumentException(
-            "the archive of plugin %s contains %s".formatted(key, archive.key()));
-      }
-      active = load(archive);
-      if (before != null) {
-        rejectNewCalls(before.plugin());
-      }
-      problem = "";
-      store.recordActive(key);
-      LOG.info("plugin {} is in use", key);
     }
+  }
+
+  /** Makes a loaded plugin the active one, and retires the previous one. */
+  public synchronized void switchTo(ActivePlugin next) throws IOException {
+    Optional<ActivePlugin> before = active();
+    active = next;
+    problem = "";
+    before.map(ActivePlugin::plugin).ifPresent(this::retire);
+    LOG.info("plugin {} is in use", next.key());
     onChange.run();
-    if (before != null) {
-      Thread.ofVirtual().name("retire " + before.key()).start(() -> drainAndUnload(before));
-    }
+    store.recordActive(next.key());
   }
 
   /** Returns whether the active plugin has this digest. */
@@ -119,14 +130,40 @@ public final class PluginSlot {
     return current != null && current.key().digest().equals(digest);
   }
 
-  private ActivePlugin load(PluginArchive archive) {
-    LoadedPlugin plugin = host.load(archive);
-    try {
-      return new ActivePlugin(plugin, plugin.hold("lifecycle", p -> p.lifecycle(context)));
-    } catch (PluginException | PluginFault e) {
-      plugin.unload();
-      throw e;
+  /** Loads a stored plugin without activating it. The caller activates or retires it. */
+  public LoadedPlugin load(PluginKey key) {
+    PluginArchive archive = store.archive(key);
+    if (!archive.key().equals(key)) {
+      throw new IllegalArgumentException(
+          "the archive of plugin %s contains %s".formatted(key, archive.key()));
     }
+    LoadedPlugin plugin = host.load(archive);
+    plugin.onFault((operation, fault) -> onFault.accept(plugin, operation, fault));
+    return plugin;
+  }
+
+  public ActivePlugin createLifecycle(LoadedPlugin plugin) {
+    return new ActivePlugin(
+        plugin,
+        plugin.hold("lifecycle", loaded -> Objects.requireNonNull(loaded.lifecycle(context))));
+  }
+
+  /** Retires the plugins that were loaded beside the active one. */
+  public synchronized void retireInactive() {
+    host.loaded().stream()
+        .filter(plugin -> plugin.phase() == PluginPhase.ACTIVE && !uses(plugin.key().digest()))
+        .forEach(this::retire);
+  }
+
+  /** Returns the loaded plugins, including retired ones whose calls have not ended. */
+  public List<LoadedPlugin> loaded() {
+    return host.loaded();
+  }
+
+  private void retire(LoadedPlugin plugin) {
+    rejectNewCalls(plugin);
+    retiring.incrementAndGet();
+    Thread.ofVirtual().name("retire " + plugin.key()).start(() -> drainAndUnload(plugin));
   }
 
   /**
@@ -141,14 +178,17 @@ public final class PluginSlot {
     }
   }
 
-  private void drainAndUnload(ActivePlugin old) {
+  private void drainAndUnload(LoadedPlugin old) {
     try {
-      if (old.plugin().drain(DRAIN_TIMEOUT)) {
-        old.plugin().unload();
-        host.prune();
+      if (old.drain(DRAIN_TIMEOUT)) {
+        old.unload();
+        // Another instance of the same build may still be running an action from the same files.
+        if (retiring.decrementAndGet() == 0) {
+          host.prune();
+        }
         LOG.info("plugin {} is unloaded", old.key());
       } else {
-        LOG.error("plugin {} is still busy with {}", old.key(), old.plugin().running());
+        LOG.error("plugin {} is still busy with {}", old.key(), old.running());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

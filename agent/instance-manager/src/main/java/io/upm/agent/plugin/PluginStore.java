@@ -88,17 +88,21 @@ public final class PluginStore {
     LOG.info("stored plugin {}", key);
   }
 
-  private static String line(PluginKey key) {
+  static PluginKey parseKey(String line) {
+    String[] parts = line.strip().split(" ", -1);
+    if (parts.length != 3) {
+      throw new IllegalArgumentException("expected three fields");
+    }
+    return new PluginKey(parts[0], parts[1], parts[2]);
+  }
+
+  static String line(PluginKey key) {
     return key.id() + " " + key.version() + " " + key.digest() + "\n";
   }
 
   private static Optional<PluginKey> read(Path file) throws IOException {
     try {
-      String[] parts = Files.readString(file).strip().split(" ", -1);
-      if (parts.length != 3) {
-        throw new IllegalArgumentException("expected three fields");
-      }
-      return Optional.of(new PluginKey(parts[0], parts[1], parts[2]));
+      return Optional.of(parseKey(Files.readString(file)));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IllegalArgumentException e) {

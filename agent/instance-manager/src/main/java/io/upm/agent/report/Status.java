@@ -1,6 +1,7 @@
 package io.upm.agent.report;
 
 import io.upm.agent.protocol.v1.ContainerReport;
+import io.upm.agent.protocol.v1.ProbationReport;
 import io.upm.host.archive.PluginKey;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param accounts state of its passwords
  * @param fullVolumes volumes that are almost out of space
  * @param container missing programs and OOM kills
+ * @param probation how the plugin works
  */
 public record Status(
     Optional<PluginKey> plugin,
@@ -28,7 +30,8 @@ public record Status(
     Config config,
     Accounts accounts,
     List<FullVolume> fullVolumes,
-    ContainerReport container) {
+    ContainerReport container,
+    ProbationReport probation) {
   /** The initial status. */
   public static final Status NONE =
       new Status(
@@ -39,7 +42,8 @@ public record Status(
           new Config("", false, List.of(), "", 0, List.of()),
           Accounts.NONE,
           List.of(),
-          ContainerReport.getDefaultInstance());
+          ContainerReport.getDefaultInstance(),
+          ProbationReport.getDefaultInstance());
 
   public Status {
     fullVolumes = List.copyOf(fullVolumes);
@@ -162,12 +166,34 @@ public record Status(
 
   /** Returns a copy with other full volumes. */
   public Status withFullVolumes(List<FullVolume> others) {
-    return new Status(plugin, revision, process, probe, config, accounts, others, container);
+    return new Status(
+        plugin, revision, process, probe, config, accounts, others, container, probation);
   }
 
   /** Returns a copy with other findings about the container. */
   public Status withContainer(ContainerReport other) {
-    return new Status(plugin, revision, process, probe, config, accounts, fullVolumes, other);
+    return new Status(
+        plugin, revision, process, probe, config, accounts, fullVolumes, other, probation);
+  }
+
+  /** Returns a copy with other findings about the plugin. */
+  public Status withProbation(ProbationReport other) {
+    return new Status(
+        plugin, revision, process, probe, config, accounts, fullVolumes, container, other);
+  }
+
+  /** Returns a copy with a newer probe. */
+  public Status withProbe(Probe newer) {
+    return new Status(
+        plugin,
+        revision,
+        process,
+        Optional.of(newer),
+        config,
+        accounts,
+        fullVolumes,
+        container,
+        probation);
   }
 
   /**
@@ -183,7 +209,8 @@ public record Status(
         config,
         accounts,
         fullVolumes,
-        container);
+        container,
+        probation);
   }
 
   private static Probe withoutGauges(Probe probe) {

@@ -45,6 +45,7 @@ final class AgentReports {
             .setEngineStartedMillis(status.process().startedMillis())
             .setConfig(config(status.config()))
             .setContainer(status.container())
+            .setProbation(status.probation())
             .setAccounts(accounts(status.accounts()));
     status.plugin().ifPresent(key -> report.setPlugin(ref(key)));
     status.fullVolumes().forEach(volume -> report.addFullVolumes(fullVolume(volume)));

@@ -14,14 +14,17 @@ import io.upm.agent.protocol.v1.InventoryResponse;
 import io.upm.agent.protocol.v1.PluginServiceGrpc.PluginServiceImplBase;
 import io.upm.agent.protocol.v1.PushRequest;
 import io.upm.agent.protocol.v1.PushResponse;
+import io.upm.agent.supervise.PluginProbation;
 import java.io.IOException;
 
 /** The gRPC service that uploads, activates and deletes plugins. */
 final class PluginEndpoint extends PluginServiceImplBase {
   private final PluginStore store;
   private final PluginSlot slot;
+  private final PluginProbation probation;
 
-  PluginEndpoint(PluginStore store, PluginSlot slot) {
+  PluginEndpoint(PluginStore store, PluginSlot slot, PluginProbation probation) {
+    this.probation = probation;
     this.store = store;
     this.slot = slot;
   }
@@ -51,7 +54,7 @@ final class PluginEndpoint extends PluginServiceImplBase {
     respond(
         observer,
         () -> {
-          slot.activate(AgentReports.key(request.getRef()));
+          probation.activate(AgentReports.key(request.getRef()));
           return ActivateResponse.getDefaultInstance();
         });
   }
@@ -64,25 +67,26 @@ final class PluginEndpoint extends PluginServiceImplBase {
           if (!request.getDigest().matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException("invalid digest: " + request.getDigest());
           }
-          if (slot.uses(request.getDigest())) {
+          if (slot.uses(request.getDigest()) || probation.isFallback(request.getDigest())) {
             throw Status.FAILED_PRECONDITION
                 .withDescription("the plugin is in use")
                 .asRuntimeException();
           }
           store.delete(request.getDigest());
+          probation.forgetRejection(request.getDigest());
           return DropResponse.getDefaultInstance();
         });
   }
 
   private interface Handler<T> {
-    T get() throws IOException;
+    T get() throws IOException, InterruptedException;
   }
 
   private static <T> void respond(StreamObserver<T> observer, Handler<T> handler) {
     T message;
     try {
       message = handler.get();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       observer.onError(GrpcErrors.of(e));
       return;
     }

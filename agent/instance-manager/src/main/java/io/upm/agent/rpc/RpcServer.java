@@ -10,6 +10,7 @@ import io.upm.agent.plugin.PluginStore;
 import io.upm.agent.report.StatusHolder;
 import io.upm.agent.scrape.ActivityReader;
 import io.upm.agent.store.Mover;
+import io.upm.agent.supervise.PluginProbation;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.tree.AgentInstallation;
 import java.io.IOException;
@@ -49,6 +50,7 @@ public final class RpcServer implements AutoCloseable {
    * @param board the observed state
    * @param store the stored plugins
    * @param slot the active plugin
+   * @param probation activates other plugins
    * @param operations runs actions
    * @param mover accesses object stores
    * @param activity reads the engine's sessions
@@ -60,6 +62,7 @@ public final class RpcServer implements AutoCloseable {
       StatusHolder board,
       PluginStore store,
       PluginSlot slot,
+      PluginProbation probation,
       Operations operations,
       Mover mover,
       ActivityReader activity,
@@ -92,7 +95,7 @@ public final class RpcServer implements AutoCloseable {
                 services.supervisor(),
                 services.board(),
                 new AgentReports(version, services.tree())),
-            new PluginEndpoint(services.store(), services.slot()),
+            new PluginEndpoint(services.store(), services.slot(), services.probation()),
             new ActionEndpoint(services.operations()),
             new ActivityEndpoint(services.activity()),
             new StoreEndpoint(services.mover())),

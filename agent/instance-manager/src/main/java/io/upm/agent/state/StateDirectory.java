@@ -75,6 +75,11 @@ public record StateDirectory(Path data) {
     return root().resolve("plugins");
   }
 
+  /** The plugin version that is on probation, and the one to return to. */
+  public Path probation() {
+    return root().resolve("plugin-probation");
+  }
+
   /** The unpacked plugins, by digest. */
   public Path expanded() {
     return root().resolve("expanded");

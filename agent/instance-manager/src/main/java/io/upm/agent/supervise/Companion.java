@@ -10,6 +10,7 @@ import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,7 +77,9 @@ final class Companion {
           target
               .plugin()
               .lifecycle()
-              .call("companion", lifecycle -> lifecycle.companion(target.instance()));
+              .call(
+                  "companion",
+                  lifecycle -> Objects.requireNonNull(lifecycle.companion(target.instance())));
       revision = target.document().revision();
       if (run != null) {
         if (spec.isEmpty()) {

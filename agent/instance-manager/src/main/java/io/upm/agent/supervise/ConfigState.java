@@ -35,7 +35,9 @@ final class ConfigState {
   private final ConfigApplier applier;
   private final LiveConfig live;
   private final VerifiedConfig verified;
+  private final PluginProbation probation;
   private EngineTarget.@Nullable Key lastAttempt;
+  private @Nullable EngineTarget lastAccepted;
   private String digest = "";
   private String checkedDigest = "";
   private String refused = "";
@@ -53,6 +55,7 @@ final class ConfigState {
     this.applier = parts.configs();
     this.live = parts.live();
     this.verified = parts.verified();
+    this.probation = parts.probation();
   }
 
   /** Loads the configuration that a previous agent activated. */
@@ -102,6 +105,7 @@ final class ConfigState {
               target.instance(),
               new CurrentEngineView(target, initialized, run, responding));
       checkedDigest = initialized ? digest : checkedDigest;
+      lastAccepted = target;
       refused = "";
       if (!digest.equals(before)) {
         LOG.info("configuration {} is active", digest.substring(0, 12));
@@ -124,8 +128,18 @@ final class ConfigState {
       LOG.warn("keeping the last good configuration: {}", refused);
       if (e.kind() != PluginException.Kind.USER) {
         retryAtNanos = nowNanos + RETRY_INTERVAL.toNanos();
+      } else if (wasAcceptedByOtherPlugin(target)) {
+        probation.reject(target.plugin().key(), "its configuration is refused: " + refused);
       }
     }
+  }
+
+  private boolean wasAcceptedByOtherPlugin(EngineTarget target) {
+    EngineTarget last = lastAccepted;
+    return last != null
+        && !last.plugin().key().equals(target.plugin().key())
+        && last.instance().equals(target.instance())
+        && last.document().parameters().equals(target.document().parameters());
   }
 
   /** The engine and data that a desired configuration is applied to. */

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class EngineReconciler {
   private final EngineState engine;
   private final Companion companion;
   private final ConfigState config;
+  private final StartCrossCheck starts;
   private final RestartRequests restarts = new RestartRequests();
   private volatile @Nullable ProbeTarget watched;
   private RestartBackoff backoff = RestartBackoff.none(System.nanoTime());
@@ -77,6 +79,7 @@ final class EngineReconciler {
     this.engine = new EngineState(dependencies.engine());
     this.companion = new Companion(dependencies.companion());
     this.config = new ConfigState(dependencies);
+    this.starts = new StartCrossCheck(dependencies.probation());
   }
 
   /** Adopts the processes and configuration of a previous agent. */
@@ -130,6 +133,7 @@ final class EngineReconciler {
   void onProbeAnswered(EngineRun engineRun) {
     try {
       if (engine.recordAnswer(engineRun)) {
+        starts.onEngineAnswered();
         config.onFirstAnswer(engineRun);
       }
     } catch (IOException e) {
@@ -157,6 +161,11 @@ final class EngineReconciler {
       Inputs inputs = readInputs();
       EngineSituation situation = situation(inputs);
       EngineStep step = EngineDecision.next(situation);
+      if (missesKnownData(step)
+          && starts.tryOtherVersion(
+              inputs.target().orElseThrow().plugin().key(), "isInitialized finds no data")) {
+        return EngineStep.PAUSE;
+      }
       if (restarts.isPending()) {
         restarts.failIfUnreachable(step, restartBlocker(inputs));
       }
@@ -183,6 +192,18 @@ final class EngineReconciler {
     return EngineStep.PAUSE;
   }
 
+  private boolean missesKnownData(EngineStep step) throws IOException {
+    return (step == EngineStep.INITIALIZE || step == EngineStep.AWAIT_RESTORE)
+        && dependencies.verified().digest().isPresent();
+  }
+
+  private void onFailedStart() {
+    dependencies
+        .plugins()
+        .active()
+        .ifPresent(plugin -> starts.onFailedStart(plugin.key(), lastProblem.reason()));
+  }
+
   private void onEngineExit(EngineState.Exit ended) {
     config.onEngineExit();
     failedStartSuffix = ended.nextStartSuffix();
@@ -193,6 +214,9 @@ final class EngineReconciler {
     LOG.warn("the engine {} unexpectedly", ended.how());
     backoff = backoff.afterCrash(System.nanoTime(), ended.recoveredFor());
     lastProblem = new Problem(Phase.CRASHED, "the engine " + ended.how());
+    if (!ended.answered()) {
+      onFailedStart();
+    }
   }
 
   private Inputs readInputs() {
@@ -320,7 +344,10 @@ final class EngineReconciler {
   private void start(EngineTarget target) throws IOException {
     createDirectories(target);
     ProcessSpec spec =
-        target.plugin().lifecycle().call("start", lifecycle -> lifecycle.start(target.instance()));
+        target
+            .plugin()
+            .lifecycle()
+            .call("start", lifecycle -> Objects.requireNonNull(lifecycle.start(target.instance())));
     engine.start(spec, config.digest(), System.nanoTime());
     lastProblem = Problem.NONE;
     restarts.completeAll();
@@ -341,6 +368,9 @@ final class EngineReconciler {
     paused = true;
     lastProblem = new Problem(Phase.BLOCKED, reason);
     restarts.failAll(reason);
+    if (engine.run().isEmpty()) {
+      onFailedStart();
+    }
   }
 
   private void publishStatus(EngineStep step, Inputs inputs) {
@@ -377,7 +407,8 @@ final class EngineReconciler {
                 files,
                 dependencies.accounts().status(),
                 before.fullVolumes(),
-                before.container()));
+                before.container(),
+                before.probation()));
   }
 
   /**

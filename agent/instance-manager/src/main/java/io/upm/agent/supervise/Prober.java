@@ -7,10 +7,9 @@ import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,15 +32,22 @@ final class Prober {
   /** A probe limits itself to 3 seconds. One that does not is cancelled after this time. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final Health TIMED_OUT = Health.down("the probe timed out");
+
   private final Supplier<Optional<ProbeTarget>> watched;
   private final StatusHolder board;
   private final Consumer<ProbeTarget> onAnswer;
+  private final ProbeCrossCheck crossCheck;
 
   /**
    * @param onAnswer called for each probe that the engine answered
    */
   Prober(
-      Supplier<Optional<ProbeTarget>> watched, StatusHolder board, Consumer<ProbeTarget> onAnswer) {
+      Supplier<Optional<ProbeTarget>> watched,
+      StatusHolder board,
+      Consumer<ProbeTarget> onAnswer,
+      ProbeCrossCheck crossCheck) {
+    this.crossCheck = crossCheck;
     this.watched = watched;
     this.board = board;
     this.onAnswer = onAnswer;
@@ -103,39 +109,59 @@ final class Prober {
 
   private boolean probe(ProbeTarget current) throws InterruptedException {
     long begin = System.nanoTime();
-    var call = new FutureTask<>(() -> callProbe(current));
-    Thread thread = Thread.ofVirtual().name("probe").start(call);
-    Optional<Health> found;
+    Health health;
     try {
-      found = call.get(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      call.cancel(true);
-      publishResult(current, Health.down("the probe timed out"), begin);
-      // Do not start more probes while one ignores the interrupt.
-      thread.join();
-      return true;
-    } catch (ExecutionException e) {
-      LOG.error("probe", e);
-      found = Optional.of(Health.down("the probe failed: " + e.getCause()));
-    }
-    found.ifPresent(health -> publishResult(current, health, begin));
-    return found.map(Health::alive).orElse(false);
-  }
-
-  private static Optional<Health> callProbe(ProbeTarget current) {
-    EngineTarget target = current.target();
-    try {
-      return Optional.of(
-          target
-              .plugin()
-              .lifecycle()
-              .call("probe", lifecycle -> lifecycle.probe(target.instance())));
+      health = callProbe(current.target());
     } catch (PluginDrainedException e) {
       // The next probe calls the new plugin.
-      return Optional.empty();
-    } catch (PluginException | PluginFault e) {
-      return Optional.of(Health.down(String.valueOf(e.getMessage())));
+      return false;
+    } catch (RuntimeException e) {
+      if (PluginFaults.isFault(e)) {
+        health = lastHealth(current, String.valueOf(e.getMessage()));
+        publishResult(current, health, begin);
+        return health.alive();
+      }
+      health = Health.down(String.valueOf(e.getMessage()));
     }
+    if (crossCheck.accepts(current, health, board.latest().value())) {
+      publishResult(current, health, begin);
+    }
+    return health.alive();
+  }
+
+  private static Health callProbe(EngineTarget target) throws InterruptedException {
+    // Do not start more probes while one ignores its interrupt.
+    if (target.plugin().plugin().running().contains("probe")) {
+      Thread.sleep(INTERVAL);
+      return TIMED_OUT;
+    }
+    try {
+      return AbandonableCall.run(
+          PROBE_TIMEOUT,
+          () ->
+              target
+                  .plugin()
+                  .lifecycle()
+                  .call(
+                      "probe",
+                      lifecycle ->
+                          Objects.requireNonNull(
+                              lifecycle.probe(target.instance()), "it returned null")));
+    } catch (TimeoutException e) {
+      return TIMED_OUT;
+    }
+  }
+
+  /** A fault of the plugin says nothing about the engine, so the same process keeps its health. */
+  private Health lastHealth(ProbeTarget current, String fault) {
+    Status status = board.latest().value();
+    return status
+        .probe()
+        .filter(_ -> status.process().pid() == current.run().pid())
+        .map(Status.Probe::health)
+        .map(last ->
+            new Health(last.alive(), last.ready(), last.role(), fault, last.facts(), Map.of()))
+        .orElseGet(() -> Health.down(fault));
   }
 
   private void publishResult(ProbeTarget current, Health health, long begin) {
@@ -143,18 +169,8 @@ final class Prober {
     if (health.alive()) {
       onAnswer.accept(current);
     }
-    board.update(status ->
-        status.process().pid() == current.run().pid()
-            ? new Status(
-                status.plugin(),
-                status.revision(),
-                status.process(),
-                Optional.of(probe),
-                status.config(),
-                status.accounts(),
-                status.fullVolumes(),
-                status.container())
-            : status);
+    board.update(
+        status -> status.process().pid() == current.run().pid() ? status.withProbe(probe) : status);
     board.markInitialized();
   }
 }

@@ -7,6 +7,7 @@ import io.upm.agent.supervise.EngineSituation.Engine;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,9 @@ record StartBlocker(Optional<Health> awaited) {
           engineTarget
               .plugin()
               .lifecycle()
-              .call("awaits", lifecycle -> lifecycle.awaits(engineTarget.instance())));
+              .call(
+                  "awaits",
+                  lifecycle -> Objects.requireNonNull(lifecycle.awaits(engineTarget.instance()))));
     } catch (PluginException | PluginFault e) {
       LOG.warn(
           "the plugin failed to report what the engine's start is waiting for: {}", e.getMessage());

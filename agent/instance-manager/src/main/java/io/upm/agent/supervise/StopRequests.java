@@ -4,6 +4,7 @@ import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.StopRequest;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,10 @@ final class StopRequests {
             engineTarget
                 .plugin()
                 .lifecycle()
-                .call("stop", lifecycle -> lifecycle.stop(engineTarget.instance(), budget));
+                .call(
+                    "stop",
+                    lifecycle ->
+                        Objects.requireNonNull(lifecycle.stop(engineTarget.instance(), budget)));
       } catch (PluginException | PluginFault e) {
         LOG.warn("the plugin failed to report how to stop the engine: {}", e.getMessage());
       }

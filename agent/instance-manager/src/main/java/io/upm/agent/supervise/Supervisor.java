@@ -71,7 +71,12 @@ public final class Supervisor implements EngineGate {
     dependencies.plugins().onChange(() -> mailbox.add(reconciler::retryNow));
     Thread.ofVirtual().name("supervisor").start(this::runLoop);
     Thread.ofVirtual().name("exits").start(this::watchExits);
-    new Prober(this::watched, dependencies.board(), this::onProbeAnswered).start();
+    new Prober(
+            this::watched,
+            dependencies.board(),
+            this::onProbeAnswered,
+            new ProbeCrossCheck(dependencies.probation(), dependencies.engine()::exists))
+        .start();
   }
 
   /** Stops the engine, and then the loop. */

@@ -14,6 +14,7 @@ import io.upm.agent.report.StatusHolder;
  *
  * @param documents the desired state
  * @param plugins the active plugin
+ * @param probation returns to the previous plugin if the active one fails
  * @param engine the engine's process
  * @param companion the plugin's optional second process
  * @param configs renders and activates configurations
@@ -25,6 +26,7 @@ import io.upm.agent.report.StatusHolder;
 public record SupervisorDependencies(
     DocumentStore documents,
     PluginSlot plugins,
+    PluginProbation probation,
     DetachedEngine engine,
     DetachedEngine companion,
     ConfigApplier configs,

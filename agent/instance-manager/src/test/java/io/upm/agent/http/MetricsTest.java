@@ -125,6 +125,7 @@ class MetricsTest {
         Status.NONE.config(),
         Status.NONE.accounts(),
         Status.NONE.fullVolumes(),
-        ContainerReport.getDefaultInstance());
+        ContainerReport.getDefaultInstance(),
+        Status.NONE.probation());
   }
 }

@@ -74,7 +74,8 @@ class StatusHolderTest {
         status.config(),
         status.accounts(),
         status.fullVolumes(),
-        ContainerReport.getDefaultInstance());
+        ContainerReport.getDefaultInstance(),
+        status.probation());
   }
 
   private static Status probed(Status status, String gauge, String fact) {
@@ -87,6 +88,7 @@ class StatusHolderTest {
         status.config(),
         status.accounts(),
         status.fullVolumes(),
-        ContainerReport.getDefaultInstance());
+        ContainerReport.getDefaultInstance(),
+        status.probation());
   }
 }

@@ -37,7 +37,7 @@ final class TestLifecycle implements EngineLifecycle {
 
   @Override
   public boolean isInitialized(Instance instance) {
-    return Files.isDirectory(database(instance));
+    return Files.isDirectory(database(instance)) && !hasFault("overlooks-data");
   }
 
   @Override
@@ -113,6 +113,20 @@ final class TestLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
+    if (hasFault("fills-heap")) {
+      var hoard = new ArrayList<byte[]>();
+      while (hoard.add(new byte[1 << 20])) {
+        Thread.onSpinWait();
+      }
+    }
+    if (hasFault("spins")) {
+      while (true) {
+        Thread.onSpinWait();
+      }
+    }
+    if (Files.exists(instance.layout().data().resolve("probe-throws"))) {
+      throw new NumberFormatException("a misspelled statistic");
+    }
     try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       channel.connect(UnixDomainSocketAddress.of(socket(instance)));
       var reader = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
@@ -164,5 +178,9 @@ final class TestLifecycle implements EngineLifecycle {
 
   private static Path socket(Instance instance) {
     return instance.layout().run().resolve("engine.sock");
+  }
+
+  private static boolean hasFault(String resource) {
+    return TestLifecycle.class.getResource("/" + resource) != null;
   }
 }

@@ -1,0 +1,59 @@
+package io.upm.agent.supervise;
+
+import io.upm.host.archive.PluginKey;
+import java.util.Optional;
+
+/**
+ * Lets the previous plugin version start an engine that the version on probation fails to start.
+ * The new version is rejected if that works. Otherwise the cause is elsewhere, and it becomes
+ * active again. Not thread-safe.
+ */
+final class StartCrossCheck {
+  private static final int ATTEMPTS = 2;
+
+  private final PluginProbation probation;
+
+  private int failures;
+  private boolean compared;
+  private Optional<Suspect> suspect = Optional.empty();
+
+  private record Suspect(PluginKey plugin, String failure) {}
+
+  StartCrossCheck(PluginProbation probation) {
+    this.probation = probation;
+  }
+
+  void onFailedStart(PluginKey active, String failure) {
+    if (++failures >= ATTEMPTS) {
+      tryOtherVersion(active, failure);
+    }
+  }
+
+  /**
+   * Returns whether another version is active now. The versions are compared once for each outage.
+   */
+  boolean tryOtherVersion(PluginKey active, String failure) {
+    if (suspect.isPresent()) {
+      probation.resume(suspect.get().plugin());
+      suspect = Optional.empty();
+      return true;
+    }
+    if (compared || probation.fallbackOf(active).isEmpty()) {
+      return false;
+    }
+    compared = true;
+    suspect = Optional.of(new Suspect(active, failure));
+    probation.suspend(active);
+    return true;
+  }
+
+  void onEngineAnswered() {
+    suspect.ifPresent(one ->
+        probation.reject(
+            one.plugin(), "only the previous version could start the engine: " + one.failure()));
+    suspect = Optional.empty();
+    probation.onEngineStarted();
+    failures = 0;
+    compared = false;
+  }
+}
