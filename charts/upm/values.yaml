@@ -48,8 +48,8 @@ plugins:
   # Registries, as host:port, that are accessed without TLS.
   unencryptedRegistries: []
   cache:
-    # The cache of downloaded plugins. By default it is lost with the Pod, and the next Pod downloads them again. A PVC keeps them, so
-    # the source doesn't have to be available then. It needs ReadWriteMany if the replicas run on several nodes.
+    # The cache of downloaded plugins. By default it is lost with the Pod, and the next Pod reads their copies in ConfigMaps.
+    # A PVC keeps them too. It needs ReadWriteMany if the replicas run on several nodes.
     existingClaim: ""
     sizeLimit: 1Gi
 

@@ -117,6 +117,10 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update, patch]
+  # The copies of installed plugins.
+  - apiGroups: [""]
+    resources: [configmaps]
+    verbs: [get, list, create, patch, delete]
   # The certificate authority, upm-ca.
   - apiGroups: [""]
     resources: [secrets]

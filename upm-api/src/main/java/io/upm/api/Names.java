@@ -72,6 +72,9 @@ public final class Names {
   /** On a GrpcCall: the Unit whose empty data volume it restores. */
   public static final String LABEL_RESTORES = "upm.io/restores";
 
+  /** Marks the ConfigMaps that hold a copy of a plugin's zip. */
+  public static final String LABEL_PLUGIN_ARCHIVE = "upm.io/plugin-archive";
+
   /** On a Backup: the BackupSchedule that created it. */
   public static final String LABEL_BACKUP_SCHEDULE = "upm.io/backup-schedule";
 

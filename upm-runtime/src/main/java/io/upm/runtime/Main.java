@@ -33,9 +33,10 @@ import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.pki.CaSecret;
 import io.upm.runtime.pki.CertificateAuthority;
+import io.upm.runtime.plan.PluginCompatibility;
 import io.upm.runtime.plugin.InstalledPlugins;
-import io.upm.runtime.plugin.PluginReconciler;
 import io.upm.runtime.plugin.PluginSettings;
+import io.upm.runtime.plugin.PluginUsers;
 import io.upm.runtime.plugin.source.PluginTrust;
 import io.upm.runtime.preview.PlanEndpoint;
 import io.upm.runtime.preview.PlanRequests;
@@ -156,7 +157,10 @@ public final class Main {
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(
                             environment(client, "databaseuser"), plugins, units.index(), objects),
-                        Optional.of(plugins(client, installed, sets))));
+                        Optional.of(
+                            installed.reconciler(
+                                new Events(client, "plugin", config.instance()),
+                                pluginUsers(client, plugins, sets, units)))));
             var health =
                 new HealthServer(
                     config.metricsPort(),
@@ -170,6 +174,7 @@ public final class Main {
               scheduler, new ServedEngines(client, plugins, config.namespace()), plugins);
           topologies.prepare();
           controllers.startInformers();
+          scheduleArchiveCleanup(scheduler, installed, sets);
           election.start(leader ->
               onLeaderChange(leader, deadLeaderDetector, topologies, controllers, publisher));
           webhook.server().start();
@@ -204,9 +209,28 @@ public final class Main {
         registry);
   }
 
-  private PluginReconciler plugins(
-      KubernetesClient client, InstalledPlugins installed, UnitSetReconciler sets) {
-    return installed.reconciler(new Events(client, "plugin", config.instance()), sets::uses);
+  private PluginUsers pluginUsers(
+      KubernetesClient client,
+      PluginDirectory plugins,
+      UnitSetReconciler sets,
+      UnitReconciler units) {
+    var compatibility =
+        new PluginCompatibility(
+            client, plugins, config.workDirectory().resolveSibling("upm-compatibility"));
+    return new PluginUsers(sets::uses, units.pluginRollout(), compatibility::findInvalidated);
+  }
+
+  private void scheduleArchiveCleanup(
+      ScheduledExecutorService scheduler, InstalledPlugins installed, UnitSetReconciler sets) {
+    scheduler.scheduleWithFixedDelay(
+        () -> {
+          if (term.isLeader() && !stopping) {
+            installed.deleteUnusedArchives(sets.uses());
+          }
+        },
+        MAINTENANCE_INTERVAL_MINUTES,
+        MAINTENANCE_INTERVAL_MINUTES,
+        TimeUnit.MINUTES);
   }
 
   private void onLeaderChange(

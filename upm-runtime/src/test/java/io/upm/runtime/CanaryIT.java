@@ -295,8 +295,8 @@ class CanaryIT {
                     .runtime()
                     .agents()
                     .desired(new UnitKey(scene.cluster().namespace(), set + "-0"))
-                    .flatMap(wanted -> wanted.engine())
-                    .map(engine -> engine.plugin().version())
+                    .flatMap(wanted -> wanted.plugin())
+                    .map(zip -> zip.key().version())
                     .orElse("none")));
     return versions;
   }

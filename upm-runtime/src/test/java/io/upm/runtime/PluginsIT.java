@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.api.Names;
 import io.upm.api.PluginPackageSpec;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.runtime.engine.ToyZip;
+import io.upm.runtime.plan.WorkDirectories;
+import io.upm.runtime.plugin.UnitSetUse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -197,5 +201,35 @@ class PluginsIT extends TwoVersions {
 
     scene.install("1.1.0");
     scene.awaitServing("1.1.0");
+  }
+
+  @Test
+  void surviveTheLossOfTheirSourceAndCacheUntilTheyAreRemoved() throws Exception {
+    scene.install("1.1.0");
+    scene.awaitServing("1.1.0");
+    scene.runtime().installed().deleteUnusedArchives(List.of());
+    scene.stop();
+    Files.delete(scene.file("1.1.0"));
+    WorkDirectories.delete(root.resolve("cache"));
+
+    scene.start();
+    assertThat(scene.serving()).contains("1.1.0");
+
+    var copies =
+        scene
+            .cluster()
+            .client()
+            .configMaps()
+            .inNamespace(scene.cluster().namespace())
+            .withLabel(Names.LABEL_PLUGIN_ARCHIVE);
+    scene.next();
+    scene
+        .runtime()
+        .installed()
+        .deleteUnusedArchives(
+            List.of(new UnitSetUse("shop", "orphan", "toy", "1.2.3", "", Map.of())));
+    assertThat(copies.list().getItems()).hasSize(2);
+    scene.runtime().installed().deleteUnusedArchives(List.of());
+    assertThat(copies.list().getItems()).isEmpty();
   }
 }

@@ -12,8 +12,10 @@ import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.plan.PluginCompatibility;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginSettings;
+import io.upm.runtime.plugin.PluginUsers;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
@@ -111,7 +113,16 @@ final class RunningPlugins implements AutoCloseable {
                     units.index(),
                     new RunningControllers.NoTopologies()),
                 Optional.of(
-                    installed.reconciler(new Events(client, "plugin", "test"), sets::uses))));
+                    installed.reconciler(
+                        new Events(client, "plugin", "test"),
+                        new PluginUsers(
+                            sets::uses,
+                            units.pluginRollout(),
+                            new PluginCompatibility(
+                                    client,
+                                    plugins,
+                                    root.resolve("compatibility-" + UUID.randomUUID()))
+                                ::findInvalidated)))));
     election = RunningControllers.elect(client, scope, controllers, () -> {});
   }
 

@@ -60,6 +60,7 @@ public final class PluginRemoveCommand extends BaseCommand {
       }
       installation.remove();
       spec.commandLine().getOut().printf("plugin %s was removed%n", id);
+if (orphan) { spec.commandLine().getErr().println("Unless the runtime bundles this plugin, its UnitSets now have no failover and no backups. A lost Pod of a primary with replicas, or of a replica, is not recreated until you reinstall it."); spec.commandLine().getErr().flush(); }
       spec.commandLine().getOut().flush();
       return ExitCodes.OK;
     }

@@ -14,13 +14,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Upgrades a plugin to another version. The current version stays active"
           + " until the new one has passed all checks. If the new one is rejected,"
-          + " nothing changes."
+          + " nothing changes. Units then change one at a time, and a version that fails is rolled back."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
-      "1:rejected, or not finished within --timeout",
+      "1:rejected, rolled back, or not finished within --timeout",
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER

@@ -1,5 +1,7 @@
 package io.upm.hub.fleet;
 
+import io.upm.api.Conditions;
+import io.upm.api.ConditionTypes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
@@ -81,7 +83,8 @@ public record PluginRoutes(ClusterFleet fleet, EngineCatalog engines) {
   private static PluginItem item(UserCluster cluster, Plugin plugin) {
     Optional<PluginPackageStatus> status = Optional.ofNullable(plugin.getStatus());
     PluginInstallProgress progress = PluginInstallProgress.of(plugin);
-    String activeDigest = status.map(PluginPackageStatus::digest).orElse("");
+    Optional<String> fault = status.filter(_ -> progress.done()).flatMap(one -> Conditions.find(one.conditions(), ConditionTypes.HEALTHY)).filter(healthy -> Conditions.FALSE.equals(healthy.getStatus())).map(healthy -> healthy.getMessage());
+String activeDigest = status.map(PluginPackageStatus::digest).orElse("");
     Optional<String> engine = engineOf(plugin);
     return new PluginItem(
         plugin.getMetadata().getName(),
@@ -90,8 +93,7 @@ public record PluginRoutes(ClusterFleet fleet, EngineCatalog engines) {
         status.map(PluginPackageStatus::version).orElse(null),
         plugin.getSpec().version(),
         new Redaction(List.of()).text(plugin.getSpec().source()),
-        progress.done() ? "ready" : progress.rejected() ? "failed" : "working",
-        progress.message(),
+        progress.rejected() || fault.isPresent() ? "failed" : progress.done() ? "ready" : "working", fault.orElse(progress.message()),
         engine.map(type -> setsOf(cluster, type)).orElse(0L),
         status.stream()
             .flatMap(one -> one.versions().stream())

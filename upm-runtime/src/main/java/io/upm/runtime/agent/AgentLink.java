@@ -218,12 +218,8 @@ final class AgentLink implements AutoCloseable {
   }
 
   private static boolean isOutOfDate(DesiredAgent desiredState, AgentView.Report report) {
-    boolean otherPlugin =
-        desiredState
-            .engine()
-            .map(engine -> !engine.plugin().digest().equals(report.pluginDigest()))
-            .orElse(false);
-    return otherPlugin
+    return desiredState.pluginToActivate(report).isPresent()
+        || desiredState.pluginToDrop(report).isPresent()
         || report.revision() < desiredState.revision()
         || AgentSync.needsRestart(desiredState, report);
   }

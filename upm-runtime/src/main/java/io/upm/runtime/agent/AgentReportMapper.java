@@ -6,6 +6,7 @@ import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.protocol.v1.FullVolume;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.InstanceReport;
+import io.upm.agent.protocol.v1.ProbationReport;
 import io.upm.agent.protocol.v1.ProcessState;
 import io.upm.api.FailureCause;
 import io.upm.spi.Password;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
 
 /** Converts agents' protocol messages to the runtime's types. Has no side effects. */
 final class AgentReportMapper {
+  /** The text is copied into a Plugin's status and Events. */
+  private static final int MAX_FAILURE_LENGTH = 500;
+
   private AgentReportMapper() {}
 
   static AgentView.Report of(InstanceReport message) {
@@ -43,7 +47,19 @@ final class AgentReportMapper {
                 new AgentView.EngineRun(message.getEnginePid(), message.getEngineStartedMillis())),
         message.getFullVolumesList().stream().map(AgentReportMapper::fullVolume).toList(),
         failureCause(message),
-        container(message.getContainer()));
+        container(message.getContainer()),
+        probation(message));
+  }
+
+  private static AgentProbation probation(InstanceReport message) {
+    ProbationReport report = message.getProbation();
+    String failure = report.getFailure();
+    return new AgentProbation(
+        message.hasProbation(),
+        report.getVerifying(),
+        report.getFallbackDigest(),
+        report.getFailed().getDigest(),
+        failure.substring(0, Math.min(failure.length(), MAX_FAILURE_LENGTH)));
   }
 
   private static ContainerFindings container(ContainerReport message) {
@@ -112,7 +128,8 @@ final class AgentReportMapper {
         report.run(),
         report.fullVolumes(),
         report.failureCause(),
-        report.container());
+        report.container(),
+        report.probation());
   }
 
   private static AgentView.FullVolume fullVolume(FullVolume message) {

@@ -7,6 +7,7 @@ import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.upm.agent.protocol.v1.ActivateRequest;
 import io.upm.agent.protocol.v1.ConfigureRequest;
+import io.upm.agent.protocol.v1.DropRequest;
 import io.upm.agent.protocol.v1.InstanceServiceGrpc;
 import io.upm.agent.protocol.v1.InventoryRequest;
 import io.upm.agent.protocol.v1.InventoryResponse;
@@ -16,10 +17,10 @@ import io.upm.agent.protocol.v1.PushRequest;
 import io.upm.agent.protocol.v1.PushResponse;
 import io.upm.agent.protocol.v1.RestartRequest;
 import io.upm.host.archive.PluginKey;
-import io.upm.runtime.engine.Engine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Brings an agent up to date: uploads the plugin, activates it, sends the instance document, and
@@ -71,17 +72,29 @@ final class AgentSync {
    */
   void sync(DesiredAgent desired, AgentView.Report reported)
       throws SyncException, InterruptedException {
-    if (desired.engine().isPresent()) {
-      Engine engine = desired.engine().get();
-      if (!engine.plugin().digest().equals(reported.pluginDigest())) {
-        sync(engine);
-      }
+    Optional<DesiredAgent.Zip> plugin = desired.pluginToActivate(reported);
+    if (plugin.isPresent()) {
+      sync(plugin.get());
     }
     if (reported.revision() < desired.revision()) {
       configure(desired);
     }
     if (needsRestart(desired, reported)) {
       restart(desired);
+    }
+    Optional<String> rejected = desired.pluginToDrop(reported);
+    if (rejected.isPresent()) {
+      drop(rejected.get());
+    }
+  }
+
+  private void drop(String digest) throws SyncException {
+    try {
+      PluginServiceGrpc.newBlockingV2Stub(channel)
+          .withDeadlineAfter(callTimeout)
+          .drop(DropRequest.newBuilder().setDigest(digest).build());
+    } catch (StatusException e) {
+      throw new SyncException("a rejected plugin could not be deleted", e);
     }
   }
 
@@ -102,8 +115,8 @@ final class AgentSync {
     }
   }
 
-  private void sync(Engine engine) throws SyncException, InterruptedException {
-    PluginRef ref = ref(engine.plugin());
+  private void sync(DesiredAgent.Zip zip) throws SyncException, InterruptedException {
+    PluginRef ref = ref(zip.key());
     var plugins = PluginServiceGrpc.newBlockingV2Stub(channel);
     try {
       InventoryResponse inventory =
@@ -111,24 +124,24 @@ final class AgentSync {
       boolean stored =
           inventory.getKeptList().stream().anyMatch(one -> one.getDigest().equals(ref.getDigest()));
       if (!stored) {
-        push(engine, ref);
+        push(zip, ref);
       }
     } catch (StatusException | IOException e) {
-      throw new SyncException("plugin " + engine.plugin() + " could not be pushed", e);
+      throw new SyncException("plugin " + zip.key() + " could not be pushed", e);
     }
     try {
       plugins
           .withDeadlineAfter(ACTIVATION_TIMEOUT)
           .activate(ActivateRequest.newBuilder().setRef(ref).build());
     } catch (StatusException e) {
-      throw new SyncException("plugin " + engine.plugin() + " could not be activated", e);
+      throw new SyncException("plugin " + zip.key() + " could not be activated", e);
     }
   }
 
-  private void push(Engine engine, PluginRef ref)
+  private void push(DesiredAgent.Zip zip, PluginRef ref)
       throws StatusException, IOException, InterruptedException {
     try (PluginPushLimiter.Permit permit = pushLimiter.acquire()) {
-      push(pushLimiter.chunks(engine), ref);
+      push(pushLimiter.chunks(zip), ref);
     }
   }
 

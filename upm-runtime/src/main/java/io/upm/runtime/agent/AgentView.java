@@ -50,6 +50,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
    * @param failureCause the reason in machine-readable form; empty if it has no code, or the agent
    *     is older
    * @param container what the agent observes about its container
+   * @param probation how the plugin works there
    */
   public record Report(
       String agentVersion,
@@ -66,7 +67,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       Optional<EngineRun> run,
       List<FullVolume> fullVolumes,
       Optional<FailureCause> failureCause,
-      ContainerFindings container) {
+      ContainerFindings container,
+      AgentProbation probation) {
     public Report {
       fullVolumes = List.copyOf(fullVolumes);
     }
@@ -98,7 +100,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
           Optional.empty(),
           List.of(),
           Optional.empty(),
-          ContainerFindings.NONE);
+          ContainerFindings.NONE,
+          AgentProbation.NONE);
     }
   }
 

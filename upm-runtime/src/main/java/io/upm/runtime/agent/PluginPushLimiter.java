@@ -1,7 +1,6 @@
 package io.upm.runtime.agent;
 
 import com.google.protobuf.ByteString;
-import io.upm.runtime.engine.Engine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
@@ -37,22 +36,22 @@ final class PluginPushLimiter {
     return permits::release;
   }
 
-  /** Returns the archive of an engine's plugin in message-sized chunks. */
-  List<ByteString> chunks(Engine engine) throws IOException {
-    String digest = engine.plugin().digest();
+  /** Returns the archive of a plugin in message-sized chunks. */
+  List<ByteString> chunks(DesiredAgent.Zip plugin) throws IOException {
+    String digest = plugin.key().digest();
     WeakReference<List<ByteString>> cached = zips.get(digest);
     @Nullable List<ByteString> chunks = cached == null ? null : cached.get();
     if (chunks == null) {
-      chunks = read(engine);
+      chunks = read(plugin);
       zips.values().removeIf(one -> one.get() == null);
       zips.put(digest, new WeakReference<>(chunks));
     }
     return chunks;
   }
 
-  private static List<ByteString> read(Engine engine) throws IOException {
+  private static List<ByteString> read(DesiredAgent.Zip plugin) throws IOException {
     var chunks = new ArrayList<ByteString>();
-    try (InputStream zip = Files.newInputStream(engine.archive())) {
+    try (InputStream zip = Files.newInputStream(plugin.path())) {
       for (byte[] chunk = zip.readNBytes(CHUNK_BYTES);
           chunk.length > 0;
           chunk = zip.readNBytes(CHUNK_BYTES)) {

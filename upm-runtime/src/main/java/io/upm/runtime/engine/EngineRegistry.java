@@ -1,5 +1,7 @@
 package io.upm.runtime.engine;
 
+import io.upm.host.archive.PluginKey;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,4 +44,12 @@ public interface EngineRegistry {
 
   /** Calls the listener with the engine's name whenever a plugin is added, changed or removed. */
   void onChange(Consumer<String> listener);
+
+  /**
+   * Returns the archive of a plugin that is no longer installed, if the cluster still has it. It is
+   * not loaded here.
+   */
+  default Optional<Path> storedArchive(PluginKey plugin) {
+    return Optional.empty();
+  }
 }

@@ -53,6 +53,8 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private final List<Runnable> loadListeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock scanning = new ReentrantLock();
   private final Map<String, PluginInstallation> installed = new TreeMap<>();
+  private final FallbackVersions fallbacks = new FallbackVersions(this::retireIfInactive);
+  private volatile Function<PluginKey, Optional<Path>> storedArchives = _ -> Optional.empty();
   private BuiltInPlugins builtIn = BuiltInPlugins.NONE;
   private volatile Function<SetRef, Optional<Map<String, String>>> labels = set -> Optional.empty();
   private volatile Snapshot snapshot = new Snapshot(Map.of(), List.of());
@@ -200,6 +202,27 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
    */
   public void setLabelLookup(Function<SetRef, Optional<Map<String, String>>> source) {
     labels = source;
+  }
+
+  /** Sets the function that answers {@link #storedArchive}. */
+  public void setArchiveLookup(Function<PluginKey, Optional<Path>> source) {
+    storedArchives = source;
+  }
+
+  @Override
+  public Optional<Path> storedArchive(PluginKey plugin) {
+    return storedArchives.apply(plugin);
+  }
+
+  public FallbackVersions fallbacks() {
+    return fallbacks;
+  }
+
+  private void retireIfInactive(PluginEngine build) {
+    if (build.loaded().phase() == PluginPhase.ACTIVE
+        && engines().stream().noneMatch(engine -> engine.plugin().equals(build.plugin()))) {
+      retired.add(build.loaded());
+    }
   }
 
   @Override

@@ -44,9 +44,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An engine, backed by its loaded plugin. */
 public final class PluginEngine implements Engine {
+  private static final Logger LOG = LoggerFactory.getLogger(PluginEngine.class);
   private static final int MAX_CACHED_CATALOGS = 32;
 
   private final PluginArchive archive;
@@ -430,6 +433,10 @@ public final class PluginEngine implements Engine {
     return loaded;
   }
 
+  public CircuitBreaker breaker() {
+    return breaker;
+  }
+
   Optional<Canary> canary() {
     return canary;
   }
@@ -460,6 +467,9 @@ public final class PluginEngine implements Engine {
   /** Records a call that failed outside of {@link #counted}. */
   public void recordFault(String operation, PluginFault fault) {
     faults.increment();
+    if (breaker.isFirstFailureOf(operation)) {
+      LOG.error("plugin {} has a fault in {}", plugin(), operation, fault);
+    }
     breaker.recordFailure(operation, String.valueOf(fault.getMessage()));
   }
 

@@ -113,6 +113,14 @@ final class PluginVersions {
     return known.isEmpty() || known.get().loaded().phase() == PluginPhase.ACTIVE;
   }
 
+  /** Loads exactly this build. The caller retires it. */
+  Optional<PluginEngine> load(String engine, PluginKey build) {
+    return archives.stream()
+        .filter(archive -> archive.key().equals(build))
+        .findFirst()
+        .flatMap(archive -> load(engine, archive));
+  }
+
   private Optional<PluginEngine> load(String engine, PluginArchive archive) {
     try {
       LoadedPlugin loaded = host.load(archive);

@@ -11,9 +11,11 @@ import io.upm.runtime.engine.CanaryRule;
 import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.plugin.DecideRollback.Rollback;
+import io.upm.runtime.rollout.RolloutProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides the progress of a canary rollout, in which a build is active for some UnitSets before
@@ -22,9 +24,10 @@ import java.util.Optional;
  * <ol>
  *   <li>Only a version that is new to this Plugin gets a canary, and only while another version is
  *       active.
- *   <li>It is rolled back if its circuit breaker trips or its failed calls exceed the budget.
- *   <li>After the pause, it is promoted to all UnitSets. A canary without UnitSets proves nothing,
- *       so the pause starts with the first one.
+ *   <li>It is rolled back if it fails in the runtime or in an agent, if its failed calls exceed the
+ *       budget, or if one of its units loses its readiness.
+ *   <li>After the pause, it is promoted to all UnitSets, once all its units are ready with it. A
+ *       canary without UnitSets proves nothing, so the pause starts with the first one.
  * </ol>
  */
 final class DecideCanary {
@@ -51,7 +54,7 @@ final class DecideCanary {
     if (failure.isPresent()) {
       return Optional.of(DecideRollback.rolledBack(view, rollbackToActive(view, failure.get())));
     }
-    return waitOrPromote(view, canaryStart(view, rollout));
+    return waitOrPromote(view, canaryStart(view, rollout), view.callsOf(digest).agents());
   }
 
   /** Returns whether a canary of the spec's version is in progress. */
@@ -127,10 +130,11 @@ final class DecideCanary {
   }
 
   private static Optional<String> failure(PluginView view, String digest) {
-    CircuitBreaker.CallCounts tally = view.callCounts(digest);
+    CircuitBreaker.CallCounts tally = view.callsOf(digest).callCounts();
     int budget = spec(view).errorBudgetOrDefault();
-    return view.trip(digest)
-        .map(CircuitBreaker.Trip::sentence)
+    return view.callsOf(digest)
+        .failure()
+        .or(view.callsOf(digest).agents()::lostReadiness)
         .or(() ->
             Optional.of(
                     "%d of its %d calls failed, and the budget is %d percent"
@@ -142,12 +146,22 @@ final class DecideCanary {
     return new Rollback(activeVersion(view), reason);
   }
 
-  private static Optional<PluginDecision> waitOrPromote(PluginView view, Instant since) {
+  private static Optional<PluginDecision> waitOrPromote(
+      PluginView view, Instant since, RolloutProgress agents) {
     Instant end = since.plus(spec(view).pauseOrDefault());
     int sets = countCanarySets(view);
     boolean pauseOver = !view.now().isBefore(end);
     if (pauseOver && sets > 0) {
-      return Optional.empty();
+      return Stream.concat(agents.pending().stream(), agents.unready().stream())
+          .findFirst()
+          .map(obstacle ->
+              waiting(
+                      view,
+                      "the canary version %s is not promoted yet: %s"
+                          .formatted(version(view), obstacle))
+                  .awaiting(
+                      "all units of the canary are ready with it",
+                      "fix that unit, or change spec.rollout so that it doesn't select its UnitSet"));
     }
     return Optional.of(
         pauseOver

@@ -9,6 +9,7 @@ import io.upm.runtime.definition.CrdCompatibility;
 import io.upm.runtime.engine.PluginLoadCheck.Result;
 import io.upm.runtime.plugin.DecideRollback.Rollback;
 import io.upm.runtime.plugin.source.PluginSource;
+import io.upm.runtime.rollout.RolloutProgress;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
@@ -29,10 +30,13 @@ import java.util.stream.Collectors;
  *   <li>A build is not allowed if it narrows one of its CRDs. The exception is a build that was
  *       active before; the CRD then stays unchanged.
  *   <li>If the spec asks for a canary, that comes first; see {@link DecideCanary}.
+ *   <li>A new build is not allowed if it would make a valid UnitSet invalid.
+ *   <li>The Plugin is ready when all reachable units work with the build.
  * </ol>
  */
 final class DecidePlugin {
   static final String FETCHING = "Fetching";
+  static final String ROLLING_OUT = "RollingOut";
   static final String IN_USE = "EngineVersionInUse";
 
   /** The maximum number of items that one message lists. */
@@ -85,8 +89,7 @@ final class DecidePlugin {
     PluginPackageStatus status = view.plugin().getStatus();
     String digest = DesiredBuilds.bare(String.valueOf(status.digest()));
     if (view.isActive(digest)) {
-      return PluginDecision.of(
-          Conditions.TRUE, "Serving", "version %s is active".formatted(spec.version()));
+      return whenActive(view.callsOf(digest));
     }
     return view.active()
         .map(state ->
@@ -97,6 +100,59 @@ final class DecidePlugin {
               case PluginDownloads.State.Ready ready -> activating();
             })
         .orElseGet(this::activating);
+  }
+
+  private PluginDecision whenActive(PluginView.Calls calls) {
+    RolloutProgress agents = calls.agents();
+    boolean mayFailSoon =
+        calls.suspicion().undecided()
+            && calls.failureOnProbation().isEmpty()
+            && DecideRollback.isOnProbation(view.plugin(), view.now());
+    if (wasRolledOut()
+        || (agents.failure().isEmpty() && agents.pending().isEmpty() && !mayFailSoon)) {
+      return PluginDecision.of(
+          Conditions.TRUE, "Serving", "version %s is active".formatted(spec.version()));
+    }
+    if (agents.failure().isPresent()) {
+      return notReady(
+              "RolloutHalted",
+              "no further unit gets version %s: %s"
+                  .formatted(spec.version(), agents.failure().get()))
+          .awaiting(
+              "the spec changes",
+              "set a fixed version in spec.version, or run: upm plugin rollback " + view.id());
+    }
+    return PluginDecision.of(
+            Conditions.UNKNOWN,
+            ROLLING_OUT,
+            "%d of %d units have version %s; %s"
+                .formatted(
+                    agents.done(),
+                    agents.done() + agents.pending().size(),
+                    spec.version(),
+                    agents.pending().stream()
+                        .findFirst()
+                        .orElse("a call in the runtime is being rechecked")))
+        .awaiting(
+            "all reachable units work with version " + spec.version(),
+            "if a unit makes no progress, run upm status for its UnitSet");
+  }
+
+  /** A unit that is created or returns later doesn't start the rollout again. */
+  private boolean wasRolledOut() {
+    PluginPackageStatus status = view.plugin().getStatus();
+    return Conditions.isTrue(status.conditions(), PluginReport.READY);
+  }
+
+  /** Refuses a build under which these objects would be invalid. */
+  static PluginDecision invalidating(PluginView view, List<String> findings) {
+    return notReady(
+            "InvalidatesSets",
+            "version %s is not activated, because it can't manage %s"
+                .formatted(view.plugin().getSpec().version(), abbreviate(findings, "; ")))
+        .awaiting(
+            "every valid UnitSet that follows the plugin is valid with that version too",
+            "change those UnitSets, pin the plugin's current version in their spec.plugin.version, or set another version in spec.version");
   }
 
   private PluginDecision activating() {

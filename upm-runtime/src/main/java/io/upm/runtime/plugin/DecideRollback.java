@@ -6,7 +6,8 @@ import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
-import io.upm.runtime.engine.CircuitBreaker;
+import io.upm.host.archive.PluginKey;
+import io.upm.runtime.engine.FallbackVersions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Only a version that is new to this Plugin is rolled back. A user who returned to an earlier
  *       version did so deliberately.
- *   <li>A rollback happens only within an hour of the activation. Later failures probably have
- *       another cause.
+ *   <li>A rollback happens only within an hour of the activation, or until all units have the
+ *       version. Later failures probably have another cause.
  *   <li>The version is not retried until the spec changes.
  * </ol>
  */
@@ -39,29 +40,61 @@ final class DecideRollback {
   static Optional<Rollback> decide(PluginView view) {
     PluginPackageStatus status = view.plugin().getStatus();
     boolean mayRollBack =
-        onProbation(view)
+        isOnProbation(view.plugin(), view.now())
+            && view.fulfilled()
             && view.plugin().getSpec().rollsBack()
             && !view.plugin().getSpec().suspended();
     if (!mayRollBack) {
       return Optional.empty();
     }
-    Optional<CircuitBreaker.Trip> trip =
-        view.trip(DesiredBuilds.bare(String.valueOf(status.digest())));
-    Optional<VersionStatus> previous =
-        status.versions().stream()
-            .filter(one -> !DesiredBuilds.isActive(view.plugin(), one))
-            .findFirst();
-    return trip.filter(failure -> previous.isPresent() || view.builtIn().isPresent())
-        .map(failure -> new Rollback(previous, failure.sentence()));
+    Optional<VersionStatus> previous = previousVersion(view.plugin());
+    return view.callsOf(String.valueOf(status.digest()))
+        .failureOnProbation()
+        .filter(_ -> previous.isPresent() || view.builtIn().isPresent())
+        .map(failure -> new Rollback(previous, failure));
   }
 
-  private static boolean onProbation(PluginView view) {
-    Rollout rollout = rollout(view.plugin());
+  /** Returns the version that was active before the active one; empty for the bundled one. */
+  static Optional<VersionStatus> previousVersion(Plugin plugin) {
+    return DesiredBuilds.entries(plugin).stream()
+        .filter(one -> !DesiredBuilds.isActive(plugin, one))
+        .findFirst();
+  }
+
+  /**
+   * Returns the build that would be rolled back automatically if it failed now, and the one that
+   * would replace it.
+   */
+  static Optional<FallbackVersions.Probation> probation(
+      Plugin plugin, Optional<PluginKey> bundled, Instant now) {
+    Rollout rollout = rollout(plugin);
+    if (rollout == null || plugin.getSpec().suspended()) {
+      return Optional.empty();
+    }
+    Optional<PluginKey> fallback =
+        DecideCanary.isInProgress(plugin)
+            ? DesiredBuilds.entries(plugin).stream()
+                .filter(one -> DesiredBuilds.isActive(plugin, one))
+                .findFirst()
+                .map(one -> DesiredBuilds.key(plugin, one))
+            : previousVersion(plugin)
+                .map(one -> DesiredBuilds.key(plugin, one))
+                .or(() -> bundled)
+                .filter(_ -> plugin.getSpec().rollsBack() && isOnProbation(plugin, now));
+    return fallback.map(key ->
+        new FallbackVersions.Probation(
+            new PluginKey(key.id(), rollout.version(), DesiredBuilds.bare(rollout.digest())), key));
+  }
+
+  static boolean isOnProbation(Plugin plugin, Instant now) {
+    Rollout rollout = rollout(plugin);
     return rollout != null
         && rollout.phase() == RolloutPhase.PROMOTED
-        && rollout.digest().equals(view.plugin().getStatus().digest())
-        && view.fulfilled()
-        && view.now().isBefore(Instant.parse(rollout.since()).plus(PROBATION));
+        && rollout.digest().equals(plugin.getStatus().digest())
+        && (now.isBefore(Instant.parse(rollout.since()).plus(PROBATION))
+            || Conditions.find(plugin.getStatus().conditions(), PluginReport.READY)
+                .filter(ready -> DecidePlugin.ROLLING_OUT.equals(ready.getReason()))
+                .isPresent());
   }
 
   /** Returns whether the spec's version was rolled back and the spec has not changed since. */

@@ -5,6 +5,7 @@ import io.upm.api.PluginPackageSpec;
 import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.VersionStatus;
+import io.upm.host.archive.PluginKey;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginSource;
 import java.util.List;
@@ -86,6 +87,10 @@ record DesiredBuilds(SignaturePolicy minimumPolicy) {
   static boolean isActive(Plugin plugin, VersionStatus entry) {
     PluginPackageStatus status = plugin.getStatus();
     return status != null && entry.digest().equals(status.digest());
+  }
+
+  static PluginKey key(Plugin plugin, VersionStatus entry) {
+    return new PluginKey(id(plugin), entry.version(), bare(entry.digest()));
   }
 
   static String bare(String digest) {

@@ -11,6 +11,7 @@ import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.plugin.source.ClusterArchives;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginCache;
 import io.upm.runtime.plugin.source.PluginRejectedException;
@@ -24,10 +25,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates and connects the components that handle Plugin objects. */
 public final class InstalledPlugins implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(InstalledPlugins.class);
+
   private final KubernetesClient client;
   private final RuntimeMetrics metrics;
   private final InstantSource clock;
@@ -36,6 +41,7 @@ public final class InstalledPlugins implements AutoCloseable {
   private final PluginVerifier verifier;
   private final PluginDownloads downloads;
   private final PluginFollower follower;
+  private final ArchiveRetention retention;
 
   /**
    * @param plugins what serves is told to it
@@ -63,7 +69,10 @@ public final class InstalledPlugins implements AutoCloseable {
             signatures,
             new PluginLoadCheck(settings.work()),
             new TckRule(settings.trust().tckPolicy(), signatures));
-    this.downloads = new PluginDownloads(verifier, new FetchMeters(registry), clock);
+    var copies = new ClusterArchives(client, settings.namespace(), cache);
+    plugins.setArchiveLookup(key -> copies.restore(key.digest()));
+    this.retention = new ArchiveRetention(client, copies);
+    this.downloads = new PluginDownloads(verifier, copies, new FetchMeters(registry), clock);
     this.follower =
         new PluginFollower(client, plugins, downloads, cache, desiredBuilds, metrics::removePlugin);
   }
@@ -114,13 +123,30 @@ public final class InstalledPlugins implements AutoCloseable {
   }
 
   /** Creates the reconciler, which runs only in the leader. */
-  public PluginReconciler reconciler(Events events, Supplier<List<UnitSetUse>> uses) {
+  public PluginReconciler reconciler(Events events, PluginUsers users) {
     return new PluginReconciler(
         new ReconcilerEnvironment(client, events, metrics, clock),
         plugins,
         downloads,
         desiredBuilds,
-        uses);
+        retention,
+        users);
+  }
+
+  /**
+   * Deletes the cluster's copies of zips that nothing needs any more. The leader calls it
+   * periodically. A failure is logged.
+   */
+  public void deleteUnusedArchives(List<UnitSetUse> sets) {
+    try {
+      retention.deleteUnused(
+          sets.stream()
+              .map(UnitSetUse::engine)
+              .filter(engine -> plugins.find(engine).isEmpty())
+              .collect(Collectors.toSet()));
+    } catch (RuntimeException e) {
+      LOG.warn("cannot delete unused plugin archives: {}", e.getMessage());
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.runtime.plugin;
 
+import io.upm.runtime.plugin.source.ClusterArchives;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginRejectedException;
 import io.upm.runtime.plugin.source.PluginRejectedException.Reason;
@@ -49,11 +50,14 @@ final class PluginDownloads implements AutoCloseable {
 
   private final PluginVerifier verifier;
   private final FetchMeters meters;
+  private final ClusterArchives copies;
   private final InstantSource clock;
   private final Map<DesiredBuild, Job> jobs = new ConcurrentHashMap<>();
   private final CopyOnWriteArrayList<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
-  PluginDownloads(PluginVerifier verifier, FetchMeters meters, InstantSource clock) {
+  PluginDownloads(
+      PluginVerifier verifier, ClusterArchives copies, FetchMeters meters, InstantSource clock) {
+    this.copies = copies;
     this.verifier = verifier;
     this.meters = meters;
     this.clock = clock;
@@ -147,6 +151,7 @@ final class PluginDownloads implements AutoCloseable {
     /** Makes one attempt, and returns whether the result is final. */
     private boolean tryDownload() throws InterruptedException {
       try {
+        desired.digest().ifPresent(copies::restore);
         setState(new State.Ready(meters.measure(() -> verifier.run(desired, this::onProgress))));
         LOG.info("plugin {} is downloaded and verified", desired.name());
         return true;

@@ -9,12 +9,14 @@ import io.upm.api.PluginPackageStatus;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.Canary;
+import io.upm.runtime.engine.FallbackVersions;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.PluginInstallation;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginCache;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -66,6 +69,9 @@ final class PluginFollower implements AutoCloseable {
 
   /** The plugins whose active build is decided by an object. Confined to the mailbox thread. */
   private final Set<String> controlledIds = new HashSet<>();
+
+  /** The plugins whose probation will be checked again. Confined to the mailbox thread. */
+  private final Set<String> scheduledRechecks = new HashSet<>();
 
   /** The callers that wait for builds to become active. Confined to the mailbox thread. */
   private final List<Waiter> waiters = new ArrayList<>();
@@ -242,6 +248,7 @@ final class PluginFollower implements AutoCloseable {
     objects.remove(id);
     downloads.keepOnly(id, Set.of());
     revertToBundled(id);
+    endProbationUnless(id, Optional.empty());
     onDeleted.accept(id);
     LOG.info("Plugin {} was deleted", id);
   }
@@ -252,6 +259,9 @@ final class PluginFollower implements AutoCloseable {
     if (plugin.getSpec() == null) {
       return;
     }
+    Optional<FallbackVersions.Probation> probation =
+        DecideRollback.probation(plugin, plugins.builtIn(id), Instant.now());
+    probation.ifPresent(plugins.fallbacks()::begin);
     var needed = new HashSet<DesiredBuild>();
     desiredBuild(plugin).ifPresent(needed::add);
     Optional<DesiredBuild> activeBuild = desiredBuilds.active(plugin);
@@ -277,8 +287,21 @@ final class PluginFollower implements AutoCloseable {
     } else {
       revertToBundled(id);
     }
+    endProbationUnless(id, probation);
     downloads.keepOnly(id, needed);
     pruneCache();
+  }
+
+  /** No change of the object marks the end of a probation, so it is checked periodically. */
+  private void endProbationUnless(String id, Optional<FallbackVersions.Probation> current) {
+    plugins.fallbacks().endUnless(id, current);
+    if (current.isPresent() && scheduledRechecks.add(id)) {
+      CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, this::post)
+          .execute(() -> {
+            scheduledRechecks.remove(id);
+            resync(id);
+          });
+    }
   }
 
   /** Reactivates the bundled build. */
@@ -321,11 +344,13 @@ final class PluginFollower implements AutoCloseable {
     return arrived.or(() -> Optional.ofNullable(activeArchives.get(id)));
   }
 
-  /** Returns the other builds. Unused ones are not fetched again once they have left the cache. */
+  /**
+   * Returns the other builds. Those that the cluster keeps no copy of are not fetched again once
+   * they have left the cache.
+   */
   private List<DesiredBuild> otherBuilds(Plugin plugin) {
     Set<String> used = new HashSet<>();
-    DesiredBuilds.entries(plugin).stream()
-        .filter(entry -> entry.unitSets() > 0)
+    ArchiveRetention.needed(plugin.getStatus())
         .forEach(entry -> used.add(DesiredBuilds.bare(entry.digest())));
     return desiredBuilds.others(plugin).stream()
         .filter(build ->

@@ -10,16 +10,19 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.upm.api.EngineContainer;
 import io.upm.api.Plugin;
 import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
+import io.upm.api.UnitLabels;
 import io.upm.host.archive.PluginKey;
 import io.upm.runtime.definition.CrdCompatibility;
 import io.upm.runtime.definition.CrdParser;
 import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.Events;
@@ -28,6 +31,7 @@ import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.source.DesiredBuild;
+import io.upm.runtime.rollout.RolloutProgress;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -55,8 +58,13 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   /** Changes of UnitSets trigger no event here, and counting them periodically is cheap. */
   private static final Duration RESYNC_INTERVAL = Duration.ofMinutes(1);
 
-  /** The shorter interval while a UnitSet blocks an upgrade. */
+  /** The shorter interval while a UnitSet blocks an upgrade, or a version is on probation. */
   private static final Duration BLOCKED_RECHECK_INTERVAL = Duration.ofSeconds(10);
+
+  private static final Duration ROLLOUT_RECHECK_INTERVAL = Duration.ofSeconds(2);
+
+  /** An observation or decision that takes this long may be about to time out. */
+  private static final Duration SLOW_CALL = Duration.ofSeconds(6);
 
   private final KubernetesClient client;
   private final Events events;
@@ -65,20 +73,19 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   private final PluginDirectory plugins;
   private final PluginDownloads downloads;
   private final DesiredBuilds desiredBuilds;
-  private final Supplier<List<UnitSetUse>> uses;
+  private final ArchiveRetention retention;
+  private final PluginUsers users;
   private final StatusWriter<PluginPackageStatus, Plugin> statuses;
   private final ReconcileTrigger<Plugin> trigger = new ReconcileTrigger<>("plugin-nudges");
   private volatile boolean stopping;
 
-  /**
-   * @param uses the UnitSets that there are
-   */
   PluginReconciler(
       ReconcilerEnvironment environment,
       PluginDirectory plugins,
       PluginDownloads downloads,
       DesiredBuilds desiredBuilds,
-      Supplier<List<UnitSetUse>> uses) {
+      ArchiveRetention retention,
+      PluginUsers users) {
     this.client = environment.client();
     this.events = environment.events();
     this.metrics = environment.metrics();
@@ -86,7 +93,8 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     this.plugins = plugins;
     this.downloads = downloads;
     this.desiredBuilds = desiredBuilds;
-    this.uses = uses;
+    this.retention = retention;
+    this.users = users;
     // Events come from changes of builds, not only from conditions.
     this.statuses =
         new StatusWriter<>(
@@ -102,6 +110,10 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     downloads.onChange(id -> trigger.requestReconcile(new ResourceID(id)));
     plugins.onRetirement(key -> trigger.requestReconcile(new ResourceID(key.id())));
     plugins.onMisbehavior(key -> trigger.requestReconcile(new ResourceID(key.id())));
+    users
+        .rollout()
+        .onChange(id ->
+            context.getPrimaryCache().get(new ResourceID(id)).ifPresent(trigger::requestReconcile));
     plugins.onTrip(key -> trigger.requestReconcile(new ResourceID(key.id())));
     plugins.onChange(engine -> context.getPrimaryCache().list().forEach(trigger::requestReconcile));
     return List.of(trigger.source());
@@ -130,8 +142,10 @@ public final class PluginReconciler implements Reconciler<Plugin> {
       return UpdateControl.noUpdate();
     }
     PluginView view = observe(plugin);
-    PluginDecision decision = DecidePlugin.decide(view);
-    PluginPackageStatus status = PluginReport.status(view, decision);
+    PluginDecision decision = refuseIfIncompatible(view, DecidePlugin.decide(view));
+    Optional<String> storageProblem =
+        retention.store(view.id(), PluginReport.status(view, decision));
+    PluginPackageStatus status = PluginReport.status(view, decision, storageProblem);
     UpdateControl<Plugin> control = write(plugin, status, decision, requeueDelay(view, decision));
     if (control.isPatchStatus()) {
       events.publish(plugin, PluginReport.notes(plugin.getStatus(), status), view.now());
@@ -141,6 +155,33 @@ public final class PluginReconciler implements Reconciler<Plugin> {
       }
     }
     return control;
+  }
+
+  /**
+   * The check reads every UnitSet's objects, so it runs only just before a new build would serve
+   * any.
+   */
+  private PluginDecision refuseIfIncompatible(PluginView view, PluginDecision decision) {
+    List<SetRef> sets =
+        view.uses().stream()
+            .filter(UnitSetUse::followsActiveVersion)
+            .filter(use ->
+                Optional.ofNullable(view.engines().get(use.engine()))
+                    .filter(key -> key.id().equals(view.id()))
+                    .isPresent())
+            .map(use -> new SetRef(use.namespace(), use.name()))
+            .toList();
+    return decision
+        .activate()
+        .or(decision::canary)
+        .filter(build -> !RolloutReport.isKnownGood(view.plugin(), build))
+        .map(build ->
+            users
+                .compatibility()
+                .findInvalidated(build.archive(), view.plugin().getSpec().images(), sets))
+        .filter(findings -> !findings.isEmpty())
+        .map(findings -> DecidePlugin.invalidating(view, findings))
+        .orElse(decision);
   }
 
   /**
@@ -158,7 +199,11 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     return switch (decision.reason()) {
       case DecidePlugin.IN_USE -> BLOCKED_RECHECK_INTERVAL;
       case DecideCanary.CANARY -> untilPauseIsOver(view);
-      default -> RESYNC_INTERVAL;
+      case DecidePlugin.ROLLING_OUT -> ROLLOUT_RECHECK_INTERVAL;
+      default ->
+          DecideRollback.isOnProbation(view.plugin(), view.now())
+              ? BLOCKED_RECHECK_INTERVAL
+              : RESYNC_INTERVAL;
     };
   }
 
@@ -200,7 +245,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
         download.map(state -> definitions(plugin, state)).orElse(List.of()),
         calls(plugin),
         plugins.builtIn(DesiredBuilds.id(plugin)).map(PluginKey::version),
-        uses.get(),
+        users.sets().get(),
         clock.instant());
   }
 
@@ -234,18 +279,53 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     var calls = new HashMap<String, PluginView.Calls>();
     for (VersionStatus entry : DesiredBuilds.entries(plugin)) {
       String digest = DesiredBuilds.bare(entry.digest());
-      CircuitBreaker breaker =
-          plugins.breaker(new PluginKey(DesiredBuilds.id(plugin), entry.version(), digest));
-      calls.put(digest, new PluginView.Calls(breaker.trip(), breaker.callCounts()));
+      PluginKey key = DesiredBuilds.key(plugin, entry);
+      CircuitBreaker breaker = plugins.breaker(key);
+      if (hasSlowCall(key)) {
+        breaker.recordDoubt();
+      }
+      calls.put(
+          digest,
+          new PluginView.Calls(
+              breaker.trip(),
+              breaker.callCounts(),
+              breaker.suspicion(clock.instant()),
+              progress(plugin, entry)));
     }
     return calls;
+  }
+
+  private boolean hasSlowCall(PluginKey key) {
+    return plugins.inMemory(key).stream()
+        .flatMap(build -> build.runningLongerThan(SLOW_CALL).stream())
+        .anyMatch(call -> Set.of("observe", "decide", "report").contains(call.operation()));
+  }
+
+  /** An inactive build matters only in the canary's UnitSets. */
+  private RolloutProgress progress(Plugin plugin, VersionStatus entry) {
+    Set<SetRef> canaries =
+        users.sets().get().stream()
+            .filter(use -> DecideCanary.isCanaryFor(plugin, use))
+            .map(use -> new SetRef(use.namespace(), use.name()))
+            .collect(Collectors.toSet());
+    boolean active = DesiredBuilds.isActive(plugin, entry);
+    return users
+        .rollout()
+        .progress(
+            DesiredBuilds.key(plugin, entry),
+            unit ->
+                active != canaries.contains(SetRef.of(unit))
+                    && UnitLabels.pluginVersion(unit).isEmpty()
+                    && EngineContainer.of(unit)
+                        .filter(container -> container.type().equals(entry.engine()))
+                        .isPresent());
   }
 
   private Map<String, PluginView.Build> builds(Plugin plugin) {
     var builds = new HashMap<String, PluginView.Build>();
     for (VersionStatus entry : DesiredBuilds.entries(plugin)) {
       String digest = DesiredBuilds.bare(entry.digest());
-      var key = new PluginKey(DesiredBuilds.id(plugin), entry.version(), digest);
+      var key = DesiredBuilds.key(plugin, entry);
       plugins
           .inMemory(key)
           .ifPresent(loaded ->

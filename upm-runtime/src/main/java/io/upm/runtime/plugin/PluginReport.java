@@ -8,7 +8,6 @@ import io.upm.api.PluginPackageStatus.Awaited;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.host.plugin.PluginPhase;
-import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.PluginLoadCheck.Result;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.plugin.source.PluginSource;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the status of a Plugin. Has no side effects. */
@@ -38,15 +38,25 @@ final class PluginReport {
   private final PluginView view;
   private final PluginDecision decision;
   private final @Nullable PluginPackageStatus last;
+  private final Optional<String> storageProblem;
 
-  private PluginReport(PluginView view, PluginDecision decision) {
+  private PluginReport(PluginView view, PluginDecision decision, Optional<String> storageProblem) {
+    this.storageProblem = storageProblem;
     this.view = view;
     this.decision = decision;
     this.last = view.plugin().getStatus();
   }
 
   static PluginPackageStatus status(PluginView view, PluginDecision decision) {
-    return new PluginReport(view, decision).status();
+    return status(view, decision, Optional.empty());
+  }
+
+  /**
+   * @param storageProblem why a zip could not be copied into the cluster
+   */
+  static PluginPackageStatus status(
+      PluginView view, PluginDecision decision, Optional<String> storageProblem) {
+    return new PluginReport(view, decision, storageProblem).status();
   }
 
   private PluginPackageStatus status() {
@@ -75,7 +85,10 @@ final class PluginReport {
         RolloutReport.after(view, decision),
         Conditions.merge(
             last == null ? null : last.conditions(),
-            List.of(ready(), servingCondition(version, digest), healthy(version, digest)),
+            Stream.concat(
+                    Stream.of(ready(), servingCondition(version, digest), healthy(version, digest)),
+                    storageProblem.map(PluginReport::notStored).stream())
+                .toList(),
             generation,
             view.now()));
   }
@@ -94,6 +107,9 @@ final class PluginReport {
     for (VersionStatus entry : all) {
       boolean active = entry.digest().equals(digest);
       VersionStatus refreshed = refreshed(entry, active, all);
+      if (!active && refreshed.unitSets() == 0 && isSuperseded(entry)) {
+        continue;
+      }
       boolean used = active || refreshed.unitSets() > 0 || refreshed.phase() == Phase.DRAINING;
       unused += used ? 0 : 1;
       if (used || unused <= MAX_UNUSED_VERSIONS) {
@@ -101,6 +117,19 @@ final class PluginReport {
       }
     }
     return reported;
+  }
+
+  /**
+   * Only the last rollout records that a build has not passed. After it, the build would look like
+   * a target for a rollback.
+   */
+  private boolean isSuperseded(VersionStatus entry) {
+    PluginPackageStatus.Rollout before = DecideRollback.rollout(view.plugin());
+    PluginPackageStatus.Rollout after = RolloutReport.after(view, decision);
+    return before != null
+        && before.phase() != PluginPackageStatus.RolloutPhase.PROMOTED
+        && before.digest().equals(entry.digest())
+        && (after == null || !after.digest().equals(entry.digest()));
   }
 
   private VersionStatus newEntry(VerifiedBuild verified) {
@@ -197,6 +226,14 @@ final class PluginReport {
     return new Awaited(predicate, since, decision.unblock().orElse(null));
   }
 
+  private static DesiredCondition notStored(String problem) {
+    return DesiredCondition.not(
+        "Stored",
+        "CopyFailed",
+        "a new runtime Pod needs the plugin's source, because the zip can't be stored in ConfigMaps: "
+            + problem);
+  }
+
   private DesiredCondition ready() {
     return new DesiredCondition(READY, decision.ready(), decision.reason(), decision.message());
   }
@@ -223,13 +260,11 @@ final class PluginReport {
   }
 
   private DesiredCondition healthy(@Nullable String version, @Nullable String digest) {
-    Optional<CircuitBreaker.Trip> trip =
-        digest == null ? Optional.empty() : view.trip(DesiredBuilds.bare(digest));
-    return trip.map(failure ->
+    return Optional.ofNullable(digest)
+        .flatMap(active -> view.callsOf(active).failure())
+        .map(failure ->
             DesiredCondition.not(
-                HEALTHY,
-                "CallsFail",
-                "version %s is failing: %s".formatted(version, failure.sentence())))
+                HEALTHY, "CallsFail", "version %s is failing: %s".formatted(version, failure)))
         .orElseGet(
             () -> DesiredCondition.is(HEALTHY, "CallsSucceed", "calls to the plugin succeed"));
   }

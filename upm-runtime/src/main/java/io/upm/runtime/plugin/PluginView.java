@@ -5,6 +5,7 @@ import io.upm.api.Plugin;
 import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.PluginPhase;
 import io.upm.runtime.engine.CircuitBreaker;
+import io.upm.runtime.rollout.RolloutProgress;
 import io.upm.spi.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -51,21 +52,37 @@ record PluginView(
    * The call outcomes of a build.
    *
    * @param trip the operation that fails too often, if any
+   * @param agents how it works in the units that should have it
    */
-  record Calls(Optional<CircuitBreaker.Trip> trip, CircuitBreaker.CallCounts callCounts) {}
+  record Calls(
+      Optional<CircuitBreaker.Trip> trip,
+      CircuitBreaker.CallCounts callCounts,
+      CircuitBreaker.Suspicion suspicion,
+      RolloutProgress agents) {
+    static final Calls NONE =
+        new Calls(
+            Optional.empty(),
+            CircuitBreaker.CallCounts.NONE,
+            CircuitBreaker.Suspicion.NONE,
+            RolloutProgress.NONE);
+
+    /** Returns how the build fails in the runtime or in an agent. */
+    Optional<String> failure() {
+      return trip.map(CircuitBreaker.Trip::sentence).or(agents::failure).or(suspicion::wrongResult);
+    }
+
+    /** Also counts a single failed call, which is enough against a new version. */
+    Optional<String> failureOnProbation() {
+      return failure().or(suspicion::lastingFailure);
+    }
+  }
 
   String id() {
     return DesiredBuilds.id(plugin);
   }
 
-  Optional<CircuitBreaker.Trip> trip(String digest) {
-    return Optional.ofNullable(calls.get(digest)).flatMap(Calls::trip);
-  }
-
-  CircuitBreaker.CallCounts callCounts(String digest) {
-    return Optional.ofNullable(calls.get(digest))
-        .map(Calls::callCounts)
-        .orElse(CircuitBreaker.CallCounts.NONE);
+  Calls callsOf(String digest) {
+    return calls.getOrDefault(DesiredBuilds.bare(digest), Calls.NONE);
   }
 
   /** Returns whether this build is active for an engine. */

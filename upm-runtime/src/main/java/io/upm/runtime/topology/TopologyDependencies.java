@@ -5,12 +5,14 @@ import io.upm.runtime.agent.Agents;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.lease.LeaderTerm;
+import io.upm.runtime.topology.catalog.TopologyCatalog;
 import java.time.InstantSource;
 import java.util.Set;
 
 /** The dependencies that all topology reconcilers share. */
 record TopologyDependencies(
     KubernetesClient client,
+    TopologyCatalog catalog,
     ClusterCaches caches,
     Agents agents,
     AttendantReader attendants,

@@ -174,6 +174,7 @@ public final class TopologyLoops implements AutoCloseable {
                 }));
     return new TopologyDependencies(
         client,
+        catalog,
         caches,
         agents,
         attendants,

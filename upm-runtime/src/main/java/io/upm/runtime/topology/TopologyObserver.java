@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import io.upm.host.codec.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
+import io.upm.host.plugin.PluginFault;
 import io.upm.host.plugin.StuckCallException;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.UnitKey;
@@ -9,6 +10,7 @@ import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.Password;
+import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
@@ -27,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +49,7 @@ final class TopologyObserver {
 
   private final UnresponsiveNodes unresponsive;
   private final StandbyObserver standby;
+  private final TopologyProbation probation;
   private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
   private SessionCache sessions = new SessionCache();
   private @Nullable LoadedPlugin sessionsPlugin;
@@ -94,6 +98,12 @@ final class TopologyObserver {
       ExclusivePluginCalls pluginCalls,
       Function<List<String>, Map<String, Reading<FollowedTopology>>> reports) {
     this.reports = reports;
+    this.probation =
+        new TopologyProbation(
+            dependencies,
+            context ->
+                new TopologyObserver(dependencies, new ExclusivePluginCalls(), reports)
+                    .observeOnce(context));
     this.standby = new StandbyObserver(dependencies);
     this.dependencies = dependencies;
     this.pluginCalls = pluginCalls;
@@ -125,14 +135,21 @@ final class TopologyObserver {
       Record spec = parseAndValidate(topology, object.spec());
       return standby.observe(context, spec, buildNodes(topology, object.key(), spec, memory));
     }
-    Observation observation =
-        reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
+    Observation observation;
+    ReconcileResult evaluated;
+    try {
+      observation =
+          reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
+      evaluated = evaluate(topology, object, observation, memory);
+    } catch (InvalidSpecException | PluginException | PluginFault e) {
+      probation.onFailure(context, e);
+      throw e;
+    }
+    requireAccepted(context, evaluated);
     ReconcileResult result =
         new SwitchoverGate(
                 dependencies.client(), object.namespace(), memory, dependencies.clock().instant())
-            .apply(
-                evaluate(topology, object, observation, memory),
-                other -> decide(topology, observation, other));
+            .apply(evaluated, other -> decide(topology, observation, other));
     if (result.decision() instanceof Decision.Remember remember
         && callPlugin(
             topology,
@@ -144,6 +161,30 @@ final class TopologyObserver {
               new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));
     }
     return standby.amend(context, result);
+  }
+
+  private void requireAccepted(ReconcileContext context, ReconcileResult result)
+      throws InterruptedException {
+    if (!probation.accepts(context, result)) {
+      // The next observation gets the same timeouts as the previous version's had.
+      unresponsive.update(Set.of());
+      throw PluginException.retryable(
+          "nothing is changed while plugin %s disagrees with its previous version; it is rolled back if that persists"
+              .formatted(context.topology().plugin()),
+          null);
+    }
+  }
+
+  private ReconcileResult observeOnce(ReconcileContext context) throws InterruptedException {
+    try {
+      return evaluate(
+          context.topology(),
+          context.object(),
+          observeNodes(context.topology(), context.object(), context.memory(), () -> false),
+          context.memory());
+    } finally {
+      closeSessions();
+    }
   }
 
   private Observation observeNodes(

@@ -19,6 +19,11 @@ final class AccessibleCondition {
     return AgentState.of(view) == AgentState.REPORTING
         ? view.agent()
             .flatMap(AgentView::report)
+
+            // The condition PluginAvailable reports a fault of the plugin.
+            .filter(report ->
+                report.probation().failure().isEmpty()
+                    || !report.probation().failedDigest().equals(report.pluginDigest()))
             .map(AgentView.Report::health)
             .filter(health -> health.ready() && !health.reason().isEmpty())
             .map(health ->

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,8 @@ final class DecidePod {
   private static final Duration REMOUNT_DELAY = Duration.ofMinutes(2);
 
   private final UnitView view;
-  private final UnitSubject subject;
+  private final EngineContainer container;
+  private final PodRecipe recipe;
   private final Unit unit;
 
   /**
@@ -69,14 +71,15 @@ final class DecidePod {
     }
   }
 
-  private DecidePod(UnitView view, UnitSubject subject) {
+  private DecidePod(UnitView view, EngineContainer container, PodRecipe recipe) {
     this.view = view;
-    this.subject = subject;
+    this.container = container;
+    this.recipe = recipe;
     this.unit = view.unit();
   }
 
-  static Verdict decide(UnitView view, UnitSubject subject) {
-    return TerminatingClaims.protectVolumes(view, new DecidePod(view, subject).decide());
+  static Verdict decide(UnitView view, EngineContainer container, PodRecipe recipe) {
+    return TerminatingClaims.protectVolumes(view, new DecidePod(view, container, recipe).decide());
   }
 
   private Verdict decide() {
@@ -225,16 +228,15 @@ final class DecidePod {
           false);
     }
     boolean resourcesOnly =
-        PodObjects.baseHash(unit, subject.container())
-            .equals(annotation(live, Names.ANNOTATION_BASE));
+        PodObjects.baseHash(unit, container).equals(annotation(live, Names.ANNOTATION_BASE));
     return resourcesOnly
-        ? new PodResize(view, subject, live, desiredPod()).decide()
+        ? new PodResize(view, container, live, desiredPod()).decide()
         : Verdict.of(
             new PodStep.Delete(live, "the template changed", false, Optional.of(desiredPod())));
   }
 
   private Pod desiredPod() {
-    return PodObjects.pod(unit, subject.container(), settings());
+    return PodObjects.pod(unit, container, settings());
   }
 
   /**
@@ -248,7 +250,7 @@ final class DecidePod {
   }
 
   private PodSettings settings() {
-    var descriptor = subject.engine().descriptor();
+
     UnitStatus status = unit.getStatus();
     Optional<String> node =
         status == null || !unit.getSpec().boundToNode()
@@ -256,14 +258,14 @@ final class DecidePod {
             : Optional.ofNullable(status.nodeName());
     return new PodSettings(
         view.agentImage().reference(),
-        UnitIds.of(view).orElseGet(() -> new PodIds(descriptor.userId(), descriptor.userId())),
-        subject.container().mount(descriptor.dataVolume().name()).orElseThrow(),
+        UnitIds.of(view).orElseGet(() -> new PodIds(recipe.userId(), recipe.userId())),
+        recipe.dataPath(),
         node,
         view.agentImage().architecture());
   }
 
   private Optional<String> metadataPatch(Pod live, String hash) {
-    return metadataPatch(unit, subject.container(), live, hash);
+    return metadataPatch(unit, container, live, hash);
   }
 
   /**
@@ -272,7 +274,10 @@ final class DecidePod {
   static Optional<String> metadataPatch(Unit unit, EngineContainer engine, Pod live, String hash) {
     Pod desired = new Pod();
     desired.setMetadata(new ObjectMeta());
-    desired.getMetadata().setLabels(PodObjects.labels(unit));
+    // A Pod that was created without its plugin has the topology's labels from this field manager.
+    var labels = new TreeMap<>(PodRecipe.routesOf(live));
+    labels.putAll(PodObjects.labels(unit));
+    desired.getMetadata().setLabels(labels);
     var annotations = PodObjects.annotations(unit, engine, hash);
     for (String kept : PodObjects.ORIGIN_ANNOTATIONS) {
       String value = annotation(live, kept);

@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  *       Pod.
  *   <li>The engine is configured for the resources that its container has, not for those in its
  *       template.
- *   <li>An invalid spec or a missing plugin changes nothing that is running.
+ *   <li>An invalid spec or a missing plugin changes nothing that is running. A lost Pod is
+ *       recreated without the plugin if it has a {@link PodRecipe}.
  *   <li>In maintenance, nothing is changed at all.
  * </ol>
  */
@@ -67,13 +68,13 @@ public final class DecideUnit {
     }
     Optional<EngineContainer> container = EngineContainer.of(unit);
     if (container.isEmpty()) {
-      return onInvalidSpecOrMissingPlugin(List.of(UnitRules.noContainer()));
+      return onInvalidSpec(List.of(UnitRules.noContainer()));
     }
     if (view.engine().isEmpty()) {
-      return onInvalidSpecOrMissingPlugin(List.of());
+      return onMissingPlugin(container.get());
     }
     return switch (UnitRules.validate(unit, container.get(), view.engine().get(), view.sources())) {
-      case UnitRules.Verdict.Invalid invalid -> onInvalidSpecOrMissingPlugin(invalid.problems());
+      case UnitRules.Verdict.Invalid invalid -> onInvalidSpec(invalid.problems());
       case UnitRules.Verdict.Valid valid -> onValidSpec(valid);
     };
   }
@@ -96,12 +97,38 @@ public final class DecideUnit {
   }
 
   /** Creates and changes nothing. A running engine keeps its configuration. */
-  private UnitDecision onInvalidSpecOrMissingPlugin(List<Problem> problems) {
-    String reason =
-        problems.isEmpty()
-            ? "no Pod is created: no plugin for this engine is installed"
-            : "no Pod is created: the spec is invalid";
-    return changeNothing(problems, reason, Optional.empty());
+  private UnitDecision onInvalidSpec(List<Problem> problems) {
+    return changeNothing(problems, "no Pod is created: the spec is invalid", Optional.empty());
+  }
+
+  private UnitDecision onMissingPlugin(EngineContainer container) {
+    Optional<InstanceDocument> document = UnitDocuments.stored(view);
+    Optional<PodRecipe> recipe = PodRecipe.findUsable(view);
+    if (document.isEmpty()
+        || recipe.isEmpty()
+        || pod().filter(pod -> !DecidePod.isCurrent(unit, pod)).isPresent()) {
+      return changeNothing(
+          List.of(), "no Pod is created: no plugin for this engine is installed", Optional.empty());
+    }
+    DecidePod.Verdict verdict = DecidePod.decide(view, container, recipe.get());
+    PodStep step =
+        verdict.step() instanceof PodStep.Create create
+            ? new PodStep.Create(
+                create
+                    .pod()
+                    .edit()
+                    .editMetadata()
+                    .addToLabels(recipe.get().labels())
+                    .endMetadata()
+                    .build())
+            : verdict.step();
+    UnitDecision decision =
+        UnitDecision.hold(
+            List.of(),
+            step,
+            attachment(document.get(), step, new Extras(Optional.empty(), /* restart= */ false)),
+            verdict.awaited());
+    return verdict.recheck().map(decision::withRecheckWithin).orElse(decision);
   }
 
   private UnitDecision changeNothing(
@@ -121,7 +148,8 @@ public final class DecideUnit {
   }
 
   private UnitDecision onValidSpec(UnitRules.Verdict.Valid valid) {
-    DecidePod.Verdict verdict = DecidePod.decide(view, valid.subject());
+    DecidePod.Verdict verdict =
+        DecidePod.decide(view, valid.subject().container(), PodRecipe.of(view, valid.subject()));
     Optional<InstanceDocument> stored = UnitDocuments.stored(view);
     boolean hadData = LostData.mustNotStartEmpty(view, valid);
     InstanceDocument desired = desiredDocument(valid, verdict.step(), stored);
@@ -133,8 +161,12 @@ public final class DecideUnit {
             agentRevision(),
             view.now().getEpochSecond());
     Optional<RestoreStep> restore = RestoreCalls.decide(view, valid.subject().engine(), hadData);
+    ConfigMap configMap = configMap(document);
+    if (desired.equals(valid.document().withLimits(desired.limits()))) {
+      PodRecipe.record(view, valid.subject(), configMap);
+    }
     return UnitDecision.apply(
-        UnitIds.annotate(view, configMap(document)),
+        UnitIds.annotate(view, configMap),
         desiredClaims(),
         verdict.step(),
         attachment(document, verdict.step(), new Extras(view.engine(), verdict.restart())),
@@ -207,7 +239,8 @@ public final class DecideUnit {
                 new DesiredAgent(
                     InstanceDocuments.write(document),
                     document.revision(),
-                    extras.engine(),
+                    extras.engine().map(DesiredAgent.Zip::of),
+                    /* replacesPlugin= */ true,
                     extras.restart())));
   }
 

@@ -44,11 +44,16 @@ final class DelayedEviction {
         .filter(view.now()::isBefore);
   }
 
-  private static boolean isPrimary(Pod pod) {
+  static boolean isPrimary(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();
     return labels != null
         && labels.entrySet().stream()
             .anyMatch(label -> isRoleLabel(label.getKey()) && "false".equals(label.getValue()));
+  }
+
+  /** Returns the key of the label with the name of the topology that has set a role label. */
+  static String topologyLabelOf(String roleLabel) {
+    return roleLabel.substring(0, roleLabel.length() - ROLE_LABEL_SUFFIX.length()) + ".name";
   }
 
   static boolean isRoleLabel(String key) {

@@ -116,7 +116,7 @@ final class LostData {
     return annotations == null ? null : annotations.get(Names.ANNOTATION_GIVEN_UP);
   }
 
-  private static boolean hasTopology(EngineDescriptor engine, String mode) {
+  static boolean hasTopology(EngineDescriptor engine, String mode) {
     return engine
         .mode(mode)
         .or(() -> engine.modes().stream().findFirst())

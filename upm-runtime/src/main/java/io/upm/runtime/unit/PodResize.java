@@ -2,6 +2,7 @@ package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.host.document.InstanceDocument;
 import io.upm.runtime.agent.AgentView;
@@ -36,7 +37,7 @@ final class PodResize {
   private static final String IN_PROGRESS_PREFIX = "resizing:";
 
   private final UnitView view;
-  private final UnitSubject subject;
+  private final EngineContainer engineContainer;
   private final Pod live;
   private final Pod replacement;
   private final String engine;
@@ -49,14 +50,14 @@ final class PodResize {
    *
    * @param replacement the Pod to create if the live one can't be resized
    */
-  PodResize(UnitView view, UnitSubject subject, Pod live, Pod replacement) {
+  PodResize(UnitView view, EngineContainer engineContainer, Pod live, Pod replacement) {
     this.view = view;
-    this.subject = subject;
+    this.engineContainer = engineContainer;
     this.live = live;
     this.replacement = replacement;
-    this.engine = subject.container().type();
+    this.engine = engineContainer.type();
     this.hash = PodObjects.templateHash(view.unit());
-    this.desired = PodResources.effective(subject.container().container().getResources());
+    this.desired = PodResources.effective(engineContainer.container().getResources());
     this.before = PodObjects.resources(DecidePod.annotation(live, Names.ANNOTATION_RESOURCES));
   }
 
@@ -155,7 +156,7 @@ final class PodResize {
   private Verdict done() {
     return Verdict.of(
         new PodStep.Keep(
-            live, DecidePod.metadataPatch(view.unit(), subject.container(), live, hash), true));
+            live, DecidePod.metadataPatch(view.unit(), engineContainer, live, hash), true));
   }
 
   private Verdict await(Awaited awaited) {
@@ -175,7 +176,6 @@ final class PodResize {
   }
 
   private Optional<String> markInProgress() {
-    return DecidePod.metadataPatch(
-        view.unit(), subject.container(), live, IN_PROGRESS_PREFIX + hash);
+    return DecidePod.metadataPatch(view.unit(), engineContainer, live, IN_PROGRESS_PREFIX + hash);
   }
 }

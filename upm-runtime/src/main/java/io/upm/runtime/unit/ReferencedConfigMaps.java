@@ -33,7 +33,7 @@ final class ReferencedConfigMaps {
     return new InformerEventSource<>(
         InformerEventSourceConfiguration.from(ConfigMap.class, Unit.class)
             .withName("configs-of-users")
-            .withLabelSelector("!" + Names.LABEL_UNIT)
+            .withLabelSelector("!" + Names.LABEL_UNIT + ",!" + Names.LABEL_PLUGIN_ARCHIVE)
             // The informers of several namespaces can't share a store.
             .withItemStore(
                 context.getControllerConfiguration().getInformerConfig().getNamespaces().size() > 1

@@ -15,12 +15,12 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Names;
 import io.upm.api.Unit;
-import io.upm.api.UnitLabels;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.pki.CertificateAuthority;
+import io.upm.runtime.rollout.PluginRollout;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.time.Instant;
@@ -76,7 +76,7 @@ final class UnitActor {
   List<String> act(UnitView view, UnitDecision decision) {
     var writes = new RefusableWrites();
     decision.configMap().ifPresent(desired -> applyConfigMap(view, desired, writes));
-    if (decision.configMap().isPresent()) {
+    if (decision.configMap().isPresent() || decision.pod() instanceof PodStep.Create) {
       // A damaged Secret locks the agent out, and a missing one keeps its Pod from starting after a
       // reboot of the node.
       view.agent()
@@ -129,7 +129,7 @@ final class UnitActor {
   List<String> upgradeAgent(Unit unit, UnitDecision decision) {
     var writes = new RefusableWrites();
     UnitKey key = key(unit);
-    UnitKey set = new UnitKey(key.namespace(), UnitLabels.set(unit).orElse(key.name()));
+    UnitKey set = PluginRollout.setOf(unit);
     switch (decision.agentStep().orElse(null)) {
       case AgentStep.Install install -> {
         if (decision.pod() instanceof PodStep.Keep keep && upgradeLimiter.tryAcquire(set, key)) {

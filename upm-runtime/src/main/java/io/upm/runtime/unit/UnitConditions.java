@@ -25,6 +25,7 @@ import io.upm.api.EngineContainer;
 import io.upm.api.Reasons;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
@@ -60,7 +61,7 @@ public final class UnitConditions {
                 ready(failures),
                 kept(ENGINE_RUNNING, this::engineRunning),
                 kept(AGENT_CONNECTED, this::agentConnected),
-                pluginAvailable(),
+                pluginFault().orElseGet(this::pluginAvailable),
                 kept(CONFIG_APPLIED, this::configApplied),
                 kept(CREDENTIALS_APPLIED, this::credentialsApplied),
                 updated(failures),
@@ -171,6 +172,23 @@ public final class UnitConditions {
               ? DesiredCondition.not(AGENT_CONNECTED, "Connecting", "the Pod is starting")
               : DesiredCondition.not(AGENT_CONNECTED, "Silent", unreachableMessage());
     };
+  }
+
+  private Optional<DesiredCondition> pluginFault() {
+    return view.engine()
+        .map(Engine::plugin)
+        .flatMap(plugin ->
+            report()
+                .flatMap(report ->
+                    report
+                        .probation()
+                        .failureOf(plugin)
+                        .map(failure ->
+                            DesiredCondition.not(
+                                PLUGIN_AVAILABLE,
+                                "PluginFault",
+                                "plugin %s fails in this unit, whose agent uses version %s: %s; the Pod's log has the details"
+                                    .formatted(plugin, report.plugin(), failure)))));
   }
 
   private DesiredCondition pluginAvailable() {

@@ -10,6 +10,7 @@ import io.upm.spi.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What to do for a Unit.
@@ -110,6 +111,32 @@ public record UnitDecision(
             awaited,
             recheck)
         : this;
+  }
+
+  UnitDecision withDesiredAgent(UnaryOperator<DesiredAgent> change) {
+    return new UnitDecision(
+        problems,
+        configMap,
+        claims,
+        pod,
+        agent.map(one -> new Attachment(one.target(), change.apply(one.desired()))),
+        agentStep,
+        restore,
+        awaited,
+        recheck);
+  }
+
+  UnitDecision withRecheckWithin(Duration limit) {
+    return new UnitDecision(
+        problems,
+        configMap,
+        claims,
+        pod,
+        agent,
+        agentStep,
+        restore,
+        awaited,
+        recheck.filter(delay -> delay.compareTo(limit) < 0).or(() -> Optional.of(limit)));
   }
 
   /** Returns the decision with a refused agent upgrade, which is retried later. */

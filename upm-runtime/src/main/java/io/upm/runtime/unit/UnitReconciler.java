@@ -36,6 +36,7 @@ import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.pki.CertificateAuthority;
+import io.upm.runtime.rollout.PluginRollout;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -74,6 +75,8 @@ public final class UnitReconciler implements Reconciler<Unit> {
   private final InstantSource clock;
   private final LegacyOperator legacyOperator = new LegacyOperator();
   private final UnitIndex index;
+  private final PluginRollout rollout;
+  private final PluginDelivery pluginDelivery;
   private volatile boolean stopping;
   private volatile boolean watchesCalls;
   private final ReconcileTrigger<Unit> trigger = new ReconcileTrigger<>("unit-nudges");
@@ -112,6 +115,23 @@ public final class UnitReconciler implements Reconciler<Unit> {
     this.events = environment.events();
     this.clock = environment.clock();
     this.index = new UnitIndex(engines);
+    this.rollout =
+        new PluginRollout(
+            clock,
+            () ->
+                index
+                    .all()
+                    .filter(unit ->
+                        unit.getSpec() != null
+                            && unit.getMetadata().getDeletionTimestamp() == null
+                            && !LegacyOperator.manages(unit)),
+            key -> trigger.requestReconcile(key.namespace(), key.name()));
+    this.pluginDelivery = new PluginDelivery(rollout, engines);
+  }
+
+  /** The rollout of plugin versions to the Units' agents. */
+  public PluginRollout pluginRollout() {
+    return rollout;
   }
 
   /** The Units that this reconciler has cached, for other controllers to look up. */
@@ -190,11 +210,13 @@ public final class UnitReconciler implements Reconciler<Unit> {
   private UpdateControl<Unit> reconcileOnce(Unit unit, Context<Unit> context) {
     if (context.isPrimaryResourceDeleted()) {
       actor.forget(unit);
+      rollout.forget(UnitActor.key(unit));
       index.notifyEngineChange(unit);
       trigger.retriggerIfRecreated(unit, context);
       return UpdateControl.noUpdate();
     }
     if (unit.getMetadata().getDeletionTimestamp() != null || unit.getSpec() == null) {
+      rollout.forget(UnitActor.key(unit));
       // The garbage collector deletes its children.
       return UpdateControl.noUpdate();
     }
@@ -214,7 +236,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
                 .toList())) {
       return UpdateControl.<Unit>noUpdate().rescheduleAfter(RETRY);
     }
-    UnitDecision decision = DecideUnit.decide(view);
+    UnitDecision decision = pluginDelivery.applyTo(view, DecideUnit.decide(view));
     List<String> failures = actor.act(view, decision);
     UnitDecision effective =
         (failures.isEmpty() ? decision : decision.withoutDeletion())

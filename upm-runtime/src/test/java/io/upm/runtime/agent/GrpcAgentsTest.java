@@ -204,13 +204,12 @@ final class GrpcAgentsTest {
     await().untilAsserted(() -> assertThat(agent.calls).contains("configure 7"));
     assertThat(agent.calls.stream().filter(call -> !call.equals("watch")))
         .containsExactly("inventory", "push", "activate", "configure 7");
-    FileEngine engine = (FileEngine) desired.engine().orElseThrow();
-    assertThat(agent.kept.get(engine.plugin().digest()))
-        .isEqualTo(Files.readAllBytes(engine.archive()));
+    DesiredAgent.Zip engine = desired.plugin().orElseThrow();
+    assertThat(agent.kept.get(engine.key().digest())).isEqualTo(Files.readAllBytes(engine.path()));
     assertThat(agent.largestChunk).hasValueLessThanOrEqualTo(64 << 10);
     await().untilAsserted(() -> assertThat(view().report().orElseThrow().revision()).isEqualTo(7));
 
-    agents.attach(UNIT, TARGET, new DesiredAgent("8", 8, desired.engine()));
+    agents.attach(UNIT, TARGET, new DesiredAgent("8", 8, desired.plugin()));
     await().untilAsserted(() -> assertThat(agent.calls).contains("configure 8"));
     assertThat(agent.calls.stream().filter("activate"::equals)).hasSize(1);
   }
@@ -323,6 +322,6 @@ final class GrpcAgentsTest {
     Files.write(file, zip);
     var key = new PluginKey("toy", "1.0.0", "ab".repeat(32));
     return new DesiredAgent(
-        String.valueOf(revision), revision, Optional.of(new FileEngine(key, file)));
+        String.valueOf(revision), revision, Optional.of(new DesiredAgent.Zip(key, file)));
   }
 }

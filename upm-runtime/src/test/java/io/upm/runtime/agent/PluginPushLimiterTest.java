@@ -30,7 +30,7 @@ final class PluginPushLimiterTest {
     byte[] zip = new byte[200_000];
     new Random(1).nextBytes(zip);
     Path file = Files.write(directory.resolve("toy.zip"), zip);
-    var engine = new FileEngine(new PluginKey("toy", "1.0.0", "ab".repeat(32)), file);
+    var engine = new DesiredAgent.Zip(new PluginKey("toy", "1.0.0", "ab".repeat(32)), file);
 
     List<ByteString> chunks = pushes.chunks(engine);
 

@@ -17,6 +17,7 @@ import io.upm.host.archive.PluginArchive;
 import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.PluginLoadCheck;
 import io.upm.runtime.engine.ToyZip;
+import io.upm.runtime.rollout.RolloutProgress;
 import io.upm.spi.engine.EngineSeries;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DecideCanaryTest {
+  private RolloutProgress agents = RolloutProgress.NONE;
   private static final RolloutSpec LABELLED =
       new RolloutSpec(null, null, Map.of("tier", "test"), "30m", 10);
   private static final Map<String, String> CHOSEN = Map.of("tier", "test");
@@ -96,7 +98,10 @@ class DecideCanaryTest {
             view.engines(),
             Map.of(),
             List.of(),
-            Map.of(archive.key().digest(), new PluginView.Calls(Optional.ofNullable(trip), tally)),
+            Map.of(
+                archive.key().digest(),
+                new PluginView.Calls(
+                    Optional.ofNullable(trip), tally, CircuitBreaker.Suspicion.NONE, agents)),
             Optional.empty(),
             uses,
             NOW.plus(after));
@@ -210,5 +215,19 @@ class DecideCanaryTest {
     assertThat(back.version()).isEqualTo("1.0.0");
     assertThat(back.rollout()).isNull();
     assertThat(reason(back)).isEqualTo("Serving");
+  }
+
+  @Test
+  void isNotPromotedWhileAUnitIsUnreadyAndIsRolledBackIfThatLasts() {
+    reconcile(Duration.ZERO);
+    agents =
+        new RolloutProgress(
+            4, List.of(), List.of("unit a is not ready"), Optional.empty(), Optional.empty());
+    assertThat(rollout(reconcile(Duration.ofHours(1))).phase()).isEqualTo(RolloutPhase.CANARY);
+
+    agents =
+        new RolloutProgress(
+            4, List.of(), agents.unready(), Optional.empty(), Optional.of("unit a stays unready"));
+    assertThat(rollout(reconcile(Duration.ofHours(1))).reason()).isEqualTo("unit a stays unready");
   }
 }

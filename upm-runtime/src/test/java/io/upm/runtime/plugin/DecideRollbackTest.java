@@ -14,6 +14,7 @@ import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
 import io.upm.runtime.engine.CircuitBreaker;
+import io.upm.runtime.rollout.RolloutProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,11 @@ class DecideRollbackTest {
   private static final Map<String, PluginView.Calls> FAILING = Map.of(digest(2), failing());
 
   private static PluginView.Calls failing() {
-    return new PluginView.Calls(Optional.of(TRIP), new CircuitBreaker.CallCounts(6, 5));
+    return new PluginView.Calls(
+        Optional.of(TRIP),
+        new CircuitBreaker.CallCounts(6, 5),
+        CircuitBreaker.Suspicion.NONE,
+        RolloutProgress.NONE);
   }
 
   /** Returns a Plugin whose version 1.1.0 was rolled out a minute ago. */

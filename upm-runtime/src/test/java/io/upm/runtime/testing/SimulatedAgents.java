@@ -31,13 +31,21 @@ public final class SimulatedAgents implements Agents {
 
   private final Map<UnitKey, AgentView> views = new ConcurrentHashMap<>();
   private final Map<UnitKey, DesiredAgent> desired = new ConcurrentHashMap<>();
+  private final Map<UnitKey, String> digests = new ConcurrentHashMap<>();
   private final Map<String, SimulatedOperation> operations = new ConcurrentHashMap<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
 
   @Override
   public void attach(UnitKey unit, AgentTarget target, DesiredAgent wanted) {
     DesiredAgent last = desired.put(unit, wanted);
-    if (last != null && last.revision() == wanted.revision()) {
+    boolean pluginChanged =
+        wanted
+            .plugin()
+            .filter(_ -> wanted.replacesPlugin() || !digests.containsKey(unit))
+            .map(zip -> zip.key().digest())
+            .filter(digest -> !digest.equals(digests.put(unit, digest)))
+            .isPresent();
+    if (last != null && last.revision() == wanted.revision() && !pluginChanged) {
       return;
     }
     report(unit, wanted);
@@ -58,7 +66,10 @@ public final class SimulatedAgents implements Agents {
     }
     AgentView.Report report =
         report(
-            wanted, empty ? AgentView.Process.AWAITING_RESTORE : AgentView.Process.RUNNING, !empty);
+            digests.getOrDefault(unit, ""),
+            wanted,
+            empty ? AgentView.Process.AWAITING_RESTORE : AgentView.Process.RUNNING,
+            !empty);
     views.put(unit, new AgentView(true, Instant.now(), "", Optional.of(report)));
     listeners.forEach(listener -> listener.accept(unit));
   }
@@ -143,16 +154,16 @@ public final class SimulatedAgents implements Agents {
   /** Counts the agents by desired plugin version. */
   public Map<String, Long> plugins() {
     return desired.values().stream()
-        .flatMap(wanted -> wanted.engine().stream())
-        .collect(Collectors.groupingBy(engine -> engine.plugin().version(), Collectors.counting()));
+        .flatMap(wanted -> wanted.plugin().stream())
+        .collect(Collectors.groupingBy(zip -> zip.key().version(), Collectors.counting()));
   }
 
   private static AgentView.Report report(
-      DesiredAgent wanted, AgentView.Process process, boolean serves) {
+      String digest, DesiredAgent wanted, AgentView.Process process, boolean serves) {
     return new AgentView.Report(
         "0.1.0",
         "acme@1.0.0",
-        "ab".repeat(32),
+        digest,
         wanted.revision(),
         process,
         "",

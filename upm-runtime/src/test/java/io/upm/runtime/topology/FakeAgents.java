@@ -1,5 +1,6 @@
 package io.upm.runtime.topology;
 
+import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
@@ -49,7 +50,8 @@ final class FakeAgents implements Agents {
             run,
             List.of(),
             Optional.empty(),
-            ContainerFindings.NONE);
+            ContainerFindings.NONE,
+            AgentProbation.NONE);
     views.put(unit, new AgentView(true, Instant.now(), "", Optional.of(report)));
     listeners.forEach(listener -> listener.accept(unit));
   }

@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.ContainerFindings;
 import io.upm.spi.instance.Health;
@@ -43,7 +44,8 @@ final class ObservedEnginesTest {
             there ? Optional.of(new AgentView.EngineRun(7, 1000)) : Optional.empty(),
             List.of(),
             Optional.empty(),
-            ContainerFindings.NONE);
+            ContainerFindings.NONE,
+            AgentProbation.NONE);
     assertThat(ObservedEngines.phase(Optional.of(report))).isEqualTo(expected);
   }
 

@@ -68,7 +68,7 @@ public final class SoundToyPlugin implements EnginePlugin {
 
   @Override
   public ParameterCatalog parameters(EngineVersion version) {
-    if (text("toy-fails").equals(version.toString())) {
+    if (text("toy-fails").equals(version.toString()) && !isBeingChecked()) {
       throw new IllegalStateException("no parameters of " + version);
     }
     return ParameterCatalog.of(
@@ -111,5 +111,10 @@ public final class SoundToyPlugin implements EnginePlugin {
   @Override
   public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
     return text("toy-topologies").isEmpty() ? List.of() : toy.topologies(context);
+  }
+
+  /** The fault is meant for the probation, so it hides from the check before the activation. */
+  private boolean isBeingChecked() {
+    return String.valueOf(getClass().getResource("/toy-fails")).contains("/compatibility-");
   }
 }

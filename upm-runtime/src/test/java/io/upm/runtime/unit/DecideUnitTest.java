@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DecideUnitTest {
   private static InstanceDocument document(UnitDecision decision) {
@@ -111,7 +113,7 @@ class DecideUnitTest {
     assertThat(keep.patch()).isEmpty();
     var attachment = views.decide().agent().orElseThrow();
     assertThat(attachment.target().address()).isEqualTo("10.1.0.5");
-    assertThat(attachment.desired().engine()).isPresent();
+    assertThat(attachment.desired().plugin()).isPresent();
   }
 
   @Test
@@ -251,7 +253,7 @@ class DecideUnitTest {
 
     assertThat(decision.pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(decision.configMap()).isEmpty();
-    assertThat(decision.agent().orElseThrow().desired().engine()).isEmpty();
+    assertThat(decision.agent().orElseThrow().desired().plugin()).isEmpty();
   }
 
   @Test
@@ -397,5 +399,39 @@ class DecideUnitTest {
         .withDeletionTimestamp("2026-11-21T12:00:00Z")
         .endMetadata()
         .build();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"single, 3, true", "pair, 1, true", "pair, 2, false"})
+  void recreatesALostPodWithoutThePluginUnlessThatCouldGiveTwoWriters(
+      String mode, String units, boolean recreated) {
+    var views = new UnitViews("spec/mode=" + mode);
+    views.unit.getMetadata().setLabels(Map.of(Names.LABEL_SET, "solo", Names.LABEL_COUNT, units));
+    PodStep withPlugin = views.decideAndKeepDocument().pod();
+    assertThat(withPlugin).isInstanceOf(PodStep.Create.class);
+    views.engine.installed(false);
+
+    assertThat(views.decide().pod())
+        .isEqualTo(
+            recreated
+                ? withPlugin
+                : new PodStep.Wait("no Pod is created: no plugin for this engine is installed"));
+  }
+
+  @Test
+  void recreatesNoMemberOfAUsersTopologyWithoutThePlugin() {
+    var views = new UnitViews();
+    views.runPod();
+    views
+        .pod
+        .orElseThrow()
+        .getMetadata()
+        .getLabels()
+        .putAll(Map.of("acme.name", "theirs", "acme.readonly", "false"));
+    views.decideAndKeepDocument();
+    views.engine.installed(false);
+    views.pod = Optional.empty();
+
+    assertThat(views.decide().pod()).isInstanceOf(PodStep.Wait.class);
   }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.upm.api.Conditions;
 import io.upm.api.FailureCause;
+import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.ContainerFindings;
 import java.util.List;
@@ -66,7 +67,8 @@ class FailureCauseTest {
             old.run(),
             List.of(),
             Optional.of(FailureCause.ENGINE_KILLED),
-            ContainerFindings.NONE);
+            ContainerFindings.NONE,
+            AgentProbation.NONE);
     views.agent = Optional.of(new AgentView(true, UnitViews.NOW, "", Optional.of(killed)));
 
     assertThat(views.status().failureCause()).isEqualTo("EngineKilled");

@@ -45,7 +45,7 @@ class MaintenanceTest {
     assertThat(decision.configMap()).isEmpty();
     assertThat(decision.claims()).isEmpty();
     assertThat(decision.agent().orElseThrow().desired().document()).isEqualTo(before);
-    assertThat(decision.agent().orElseThrow().desired().engine()).isEmpty();
+    assertThat(decision.agent().orElseThrow().desired().plugin()).isEmpty();
     assertThat(views.waitingFor().predicate())
         .contains("the Unit is in maintenance, so nothing is created");
     assertThat(views.status().phase()).isEqualTo(io.upm.api.UnitStatus.Phase.READY);

@@ -8,6 +8,7 @@ import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
+import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.ContainerFindings;
 import io.upm.runtime.testing.AcmeEngine;
@@ -253,7 +254,8 @@ public final class UnitViews {
                         run,
                         full,
                         Optional.empty(),
-                        container))));
+                        container,
+                        AgentProbation.NONE))));
   }
 
   AgentView.Report report(AgentView.Process process, boolean ready) {

@@ -74,7 +74,8 @@ final class HintSelector {
   private static Hint select(String condition, String reason) {
     return switch (condition) {
       case ConditionTypes.VALID -> Hint.SPEC;
-      case ConditionTypes.PLUGIN_AVAILABLE -> Hint.INSTALL;
+      case ConditionTypes.PLUGIN_AVAILABLE ->
+          reason.equals("PluginFault") ? Hint.ROLLBACK : Hint.INSTALL;
       case ConditionTypes.ENGINE_RUNNING -> forEngineRunning(reason);
       case ConditionTypes.DEGRADED -> forDegraded(reason);
       case ConditionTypes.LAST_BACKUP_SUCCEEDED -> Hint.SCHEDULE;

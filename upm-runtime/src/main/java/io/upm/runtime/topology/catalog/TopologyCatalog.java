@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class TopologyCatalog {
   private final ReentrantLock refreshing = new ReentrantLock();
   private volatile Map<String, ManagedTopology> byKind = Map.of();
   private volatile Map<String, ManagedTopology> canaries = Map.of();
+  private final Map<String, ManagedTopology> fallbacks = new ConcurrentHashMap<>();
 
   public TopologyCatalog(PluginDirectory plugins, InstantSource clock) {
     this.plugins = plugins;
@@ -73,6 +75,30 @@ public final class TopologyCatalog {
   /** Returns the manager of the kind's canary version, or empty if there is no canary. */
   public Optional<ManagedTopology> canary(String kind) {
     return Optional.ofNullable(canaries.get(kind));
+  }
+
+  /** Whether a manager's version is neither active nor a canary any more. */
+  public boolean isReplaced(ManagedTopology topology) {
+    return plugins.engines().stream()
+        .flatMap(engine -> Stream.concat(Stream.of(engine), engine.canaryEngine().stream()))
+        .noneMatch(engine -> engine.plugin().equals(topology.plugin()));
+  }
+
+  public boolean isOnProbation(ManagedTopology topology) {
+    return plugins.fallbacks().isOnProbation(topology.plugin());
+  }
+
+  /** Returns the previous version of a manager on probation, if it understands the whole spec. */
+  public Optional<ManagedTopology> fallback(ManagedTopology candidate, Map<String, Object> spec) {
+    return plugins
+        .fallbacks()
+        .load(candidate.engine())
+        .flatMap(engine -> {
+          topologies(engine, fallbacks).forEach(one -> fallbacks.put(one.kind().name(), one));
+          return Optional.ofNullable(fallbacks.get(candidate.kind().name()))
+              .filter(one -> one.engine() == engine);
+        })
+        .filter(previous -> check(previous, spec).isEmpty());
   }
 
   public void onChange(Runnable listener) {

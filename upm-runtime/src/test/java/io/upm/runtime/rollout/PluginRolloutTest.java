@@ -1,0 +1,138 @@
+package io.upm.runtime.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.host.archive.PluginKey;
+import io.upm.runtime.agent.AgentProbation;
+import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.rollout.RolloutUnit.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PluginRolloutTest {
+  private static final PluginKey OLD = new PluginKey("toy", "1.0.0", "01".repeat(32));
+  private static final PluginKey NEW = new PluginKey("toy", "1.1.0", "02".repeat(32));
+  private static final AgentProbation VERIFYING =
+      new AgentProbation(true, true, OLD.digest(), "", "");
+  private static final AgentProbation VERIFIED =
+      new AgentProbation(true, false, OLD.digest(), "", "");
+  private static final AgentProbation OLD_AGENT = new AgentProbation(false, false, "", "", "");
+
+  private Instant now = Instant.EPOCH;
+  private final List<Unit> units = new ArrayList<>();
+  private final List<String> turns = new ArrayList<>();
+  private final PluginRollout rollout =
+      new PluginRollout(() -> now, units::stream, key -> turns.add(key.name()));
+
+  /**
+   * Creates sets of three units with the old version. Unit 1 is the primary, and is reconciled
+   * first.
+   */
+  private void createSets(String... sets) {
+    for (String set : sets) {
+      List<String> names = List.of(set + "-1", set + "-0", set + "-2");
+      for (String name : names) {
+        var unit = new Unit();
+        unit.setMetadata(
+            new ObjectMetaBuilder()
+                .withNamespace("ns")
+                .withName(name)
+                .addToLabels(Names.LABEL_SET, set)
+                .build());
+        units.add(unit);
+      }
+      names.forEach(name -> report(name, OLD, State.READY, AgentProbation.NONE));
+    }
+  }
+
+  private boolean report(String name, PluginKey running, State state, AgentProbation probation) {
+    return report(name, NEW, running, state, probation);
+  }
+
+  private boolean report(
+      String name, PluginKey desired, PluginKey running, State state, AgentProbation probation) {
+    return rollout.update(
+        new RolloutUnit(
+            new UnitKey("ns", name),
+            new UnitKey("ns", name.substring(0, 1)),
+            desired,
+            running.digest(),
+            state,
+            name.endsWith("-1"),
+            probation,
+            ""));
+  }
+
+  private RolloutProgress progress() {
+    return rollout.progress(NEW, _ -> true);
+  }
+
+  @Test
+  void unitsChangeOneAtATimeAndThePrimaryLast() {
+    createSets("a");
+    report("a-2", NEW, State.READY, VERIFYING);
+    assertThat(turns).containsExactly("a-2");
+    assertThat(report("a-1", OLD, State.READY, AgentProbation.NONE)).isFalse();
+
+    List.of("a-2", "a-0", "a-1").forEach(name -> report(name, NEW, State.READY, VERIFIED));
+
+    assertThat(turns).containsExactly("a-2", "a-0", "a-1");
+    assertThat(progress().pending()).isEmpty();
+  }
+
+  @Test
+  void aPrimaryThatLearnsOfTheVersionFirstStillWaits() {
+    createSets("a");
+    List.of("a-0", "a-1", "a-2")
+        .forEach(name -> report(name, OLD, OLD, State.READY, AgentProbation.NONE));
+
+    assertThat(report("a-1", OLD, State.READY, AgentProbation.NONE)).isFalse();
+  }
+
+  @Test
+  void aFewSetsChangeAtATimeAndAFailureStopsAll() {
+    createSets("a", "b", "c", "d", "e", "f");
+    assertThat(turns).hasSize(DecideTurns.MAX_SETS);
+
+    report(
+        "a-2", OLD, State.READY, new AgentProbation(true, false, "", NEW.digest(), "probe failed"));
+    report("b-2", NEW, State.READY, VERIFIED);
+
+    assertThat(turns).hasSize(DecideTurns.MAX_SETS);
+    assertThat(progress().failure()).contains("in unit ns/a-2, probe failed");
+    assertThat(report("b-2", OLD, NEW, State.READY, VERIFIED))
+        .as("a rollback needs no turn")
+        .isTrue();
+  }
+
+  @Test
+  void anOldAgentThatLosesItsReadinessFailsTheVersion() {
+    createSets("a");
+    report("a-2", NEW, State.READY, OLD_AGENT);
+    report("a-2", NEW, State.UNREADY, OLD_AGENT);
+    assertThat(progress().failure()).isEmpty();
+
+    now = now.plus(PluginRollout.READINESS_TIMEOUT);
+    report("a-2", NEW, State.UNREADY, OLD_AGENT);
+
+    assertThat(turns).containsExactly("a-2");
+    assertThat(progress().failure()).contains("unit ns/a-2 has not been ready for 60 s");
+  }
+
+  @Test
+  void aSetWaitsForAnAgentsUpgradeButNotForALostPod() {
+    createSets("a");
+    report("a-0", OLD, State.AWAITED, OLD_AGENT);
+    report("a-2", NEW, State.READY, VERIFIED);
+    assertThat(turns).containsExactly("a-2");
+
+    report("a-0", OLD, State.UNAVAILABLE, AgentProbation.NONE);
+
+    assertThat(turns).containsExactly("a-2", "a-1");
+  }
+}
