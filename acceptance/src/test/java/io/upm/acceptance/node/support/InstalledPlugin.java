@@ -48,7 +48,8 @@ public record InstalledPlugin(Cluster cluster, String id) {
     want(version, ", rollout: {automaticRollback: false}");
   }
 
-  private void want(String version, String more) {
+  /** Requests a version with further fields of the spec, each after a comma. */
+  public void want(String version, String more) {
     String yaml =
         """
         apiVersion: upm.syntropycloud.io/v1alpha1
@@ -98,7 +99,7 @@ public record InstalledPlugin(Cluster cluster, String id) {
     cluster.client.genericKubernetesResources(Cluster.cluster("Plugin")).withName(id).delete();
   }
 
-  private Optional<GenericKubernetesResource> find() {
+  public Optional<GenericKubernetesResource> find() {
     return Optional.ofNullable(
         cluster.client.genericKubernetesResources(Cluster.cluster("Plugin")).withName(id).get());
   }

@@ -2,12 +2,24 @@ package io.upm.acceptance.node.support;
 
 import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -68,6 +80,64 @@ public final class PluginZip {
                 .replace(before, after)
                 .getBytes(StandardCharsets.ISO_8859_1)
             : content);
+    return this;
+  }
+
+  /** Passes each result of a method through the method of {@link InjectedFaults} with this name. */
+  public PluginZip injectFault(String className, String method, String fault) throws IOException {
+    String faults = InjectedFaults.class.getName().replace('.', '/') + ".class";
+    try (InputStream content = InjectedFaults.class.getResourceAsStream("/" + faults)) {
+      entries.put("classes/" + faults, content.readAllBytes());
+    }
+    String entry =
+        entries.keySet().stream()
+            .filter(name -> name.endsWith("/" + className + ".class"))
+            .findFirst()
+            .orElseThrow();
+    ClassModel model = ClassFile.of().parse(entries.get(entry));
+    MethodModel target =
+        model.methods().stream()
+            .filter(
+                one -> one.methodName().equalsString(method) && !one.flags().has(AccessFlag.BRIDGE))
+            .findFirst()
+            .orElseThrow();
+    CodeTransform injection =
+        (code, element) -> {
+          if (element instanceof ReturnInstruction) {
+            code.invokestatic(
+                    ClassDesc.of(InjectedFaults.class.getName()),
+                    fault,
+                    MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object))
+                .checkcast(target.methodTypeSymbol().returnType());
+          }
+          code.with(element);
+        };
+    entries.put(
+        entry,
+        ClassFile.of()
+            .transformClass(
+                model, ClassTransform.transformingMethodBodies(target::equals, injection)));
+    entries.remove("tck/report.json");
+    return this;
+  }
+
+  /** Returns a plugin with the classes and resources in a folder, and with the kit. */
+  public static PluginZip withKit(String id, Path classes) throws IOException {
+    return built("redis").replaceAllButLibraries(id, classes);
+  }
+
+  private PluginZip replaceAllButLibraries(String id, Path classes) throws IOException {
+    entries.keySet().removeIf(name -> !name.startsWith("lib/"));
+    entries.put(
+        PROPERTIES,
+        "plugin.id=%s%nplugin.version=0%nplugin.requires=>=0.1.3 & <0.2.0%n"
+            .formatted(id)
+            .getBytes(StandardCharsets.UTF_8));
+    try (Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        entries.put("classes/" + classes.relativize(file), Files.readAllBytes(file));
+      }
+    }
     return this;
   }
 
