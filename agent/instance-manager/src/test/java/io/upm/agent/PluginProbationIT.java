@@ -58,6 +58,17 @@ class PluginProbationIT {
     }
   }
 
+  @Test
+  void aVersionThatHoldsTheStartBackForeverIsRejected() throws Exception {
+    try (var pod = Pod.ready()) {
+      pod.runtime().pushAndActivate(pod.plugin("1.1.0", "never-starts"));
+      pod.runtime().kill(pod.awaitReady());
+
+      assertThat(awaitFailure(pod, "it waits until the file is gone").getEngineStarts())
+          .isEqualTo(2);
+    }
+  }
+
   private static InstanceReport awaitFailure(Pod pod, String cause) {
     return pod.runtime()
         .report(

@@ -10,8 +10,12 @@ import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.runtime.topology.catalog.TopologyKind;
+import io.upm.runtime.unitset.DecideUnitSet;
+import io.upm.runtime.unitset.SetDecision;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.SetView;
 import io.upm.view.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -98,9 +103,9 @@ public final class PluginCompatibility {
     }
     Optional<String> problem =
         findLostPort(current.get(), next.get())
-            .or(() -> findProblem(set, planned))
+            .or(() -> findProblem(set, planned, input -> findLostMode(input, topologies)))
             .or(() -> findTopologyProblem(ref, topologies))
-            .filter(_ -> findProblem(set, active).isEmpty());
+            .filter(_ -> findProblem(set, active, _ -> Optional.empty()).isEmpty());
     if (problem.isPresent() && planned.engines().getFirst().loaded().faults() > 0) {
       hasFailed.set(true);
     }
@@ -116,12 +121,14 @@ public final class PluginCompatibility {
             "it lacks the client port %s with the number %d".formatted(port.name(), port.number()));
   }
 
-  private Optional<String> findProblem(UnitSet set, PluginDirectory plugins) {
+  private Optional<String> findProblem(
+      UnitSet set, PluginDirectory plugins, Function<PlanInput, Optional<String>> furtherCheck) {
     try {
-      var forecast = new SetForecast(new PlanReader(client, plugins).read(set));
+      PlanInput input = new PlanReader(client, plugins).read(set);
+      var forecast = new SetForecast(input);
       // Rendering the files shows the faults that only the agents would see otherwise.
       forecast.files();
-      return forecast.problems().stream().findFirst();
+      return forecast.problems().stream().findFirst().or(() -> furtherCheck.apply(input));
     } catch (PluginFault | PluginException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -149,5 +156,17 @@ public final class PluginCompatibility {
     } catch (PluginFault | PluginException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** The set's topology object would be deleted, and its Services with it. */
+  private static Optional<String> findLostMode(PlanInput input, TopologyCatalog topologies) {
+    return input.view().topology().state().isPresent()
+            && DecideUnitSet.decide(input.view()).topology()
+                instanceof SetDecision.TopologyStep.Apply(SetView set)
+            && topologies.all().values().stream()
+                .allMatch(
+                    topology -> topology.specFor(set, Optional.empty(), Memory.EMPTY).isEmpty())
+        ? Optional.of("it has no topology for the mode " + set.mode())
+        : Optional.empty();
   }
 }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the plugin calls for one topology object, one at a time and each with a timeout. A call that
  * ignores its interruption blocks all later calls, so a plugin never works on the same object twice
- * at once. Not thread-safe.
+ * at once. Another version of the plugin waits only for a step, because no other call changes a
+ * server. Not thread-safe.
  */
 final class ExclusivePluginCalls {
   private @Nullable StuckCallException stuck;
@@ -22,7 +23,9 @@ final class ExclusivePluginCalls {
   <T> T call(LoadedPlugin plugin, String operation, Duration timeout, Supplier<T> work)
       throws InterruptedException {
     StuckCallException previous = stuck;
-    if (previous != null && previous.running()) {
+    if (previous != null
+        && previous.running()
+        && (previous.key().equals(plugin.key()) || previous.operation().equals("act"))) {
       throw previous;
     }
     stuck = null;

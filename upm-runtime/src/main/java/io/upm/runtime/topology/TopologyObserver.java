@@ -410,7 +410,9 @@ final class TopologyObserver {
     try {
       return pluginCalls.call(topology.loaded(), operation, timeout, work);
     } catch (StuckCallException e) {
-      topology.engine().recordFault(operation, e);
+      if (e.key().equals(topology.plugin())) {
+        topology.engine().recordFault(operation, e);
+      }
       throw e;
     }
   }

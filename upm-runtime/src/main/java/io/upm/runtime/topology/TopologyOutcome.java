@@ -1,5 +1,6 @@
 package io.upm.runtime.topology;
 
+import io.upm.runtime.topology.catalog.ServiceOptions;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
@@ -14,7 +15,11 @@ import java.util.TreeMap;
  * @param description the report and the decision, for messages
  */
 record TopologyOutcome(
-    Map<String, NodeReport.Route> routes, Set<String> unreachable, Plan plan, String description) {
+    Map<String, NodeReport.Route> routes,
+    Set<String> unreachable,
+    ServiceOptions services,
+    Plan plan,
+    String description) {
 
   /** What the version wants to do. */
   enum Plan {
@@ -39,12 +44,13 @@ record TopologyOutcome(
           case Decision.WaitFor wait -> "to wait until " + wait.predicate();
           case Decision.Perform perform ->
               "%s on %s".formatted(perform.step().kind(), perform.step().node());
-          case Decision.Remember remember -> "that " + remember.reason();
+          case Decision.Remember remember -> "a change (%s)".formatted(remember.reason());
           case Decision.Call call -> "%s on %s".formatted(call.action(), call.node());
         };
     return new TopologyOutcome(
         routes,
         result.unreachableNodeNames(),
+        result.services(),
         result.switchingOver() ? Plan.DISRUPTION : plan(result, memory),
         "it reports \"%s\", routes clients to %s, and decides %s"
             .formatted(
@@ -68,6 +74,7 @@ record TopologyOutcome(
   boolean isWorseThan(TopologyOutcome earlier) {
     return !routes.entrySet().containsAll(earlier.routes.entrySet())
         || !earlier.unreachable.containsAll(unreachable)
+        || !services.equals(earlier.services)
         || (plan == Plan.DISRUPTION && earlier.plan != Plan.DISRUPTION);
   }
 }

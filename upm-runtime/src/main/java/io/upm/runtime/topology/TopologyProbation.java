@@ -55,6 +55,9 @@ final class TopologyProbation {
   }
 
   void onFailure(ReconcileContext context, RuntimeException failure) throws InterruptedException {
+    if (failure instanceof PluginFault fault && !fault.key().equals(context.topology().plugin())) {
+      return;
+    }
     report(
         context,
         crossCheckOf(context).judgeFailure(failure, last -> observeWithFallback(context, last)),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.runtime.topology.TopologyCrossCheck.Verdict;
 import io.upm.runtime.topology.TopologyOutcome.Plan;
+import io.upm.runtime.topology.catalog.ServiceOptions;
 import io.upm.spi.topology.NodeReport;
 import java.time.Instant;
 import java.util.Map;
@@ -15,15 +16,16 @@ import org.junit.jupiter.api.Test;
 class TopologyCrossCheckTest {
   private static final Map<String, NodeReport.Route> ROUTES =
       Map.of("a", NodeReport.Route.READWRITE);
+  private static final ServiceOptions SERVICES = new ServiceOptions("ClusterIP", true, true, false);
   private static final TopologyOutcome HEALTHY = outcome(Plan.NOTHING);
   private static final TopologyOutcome UNROUTED =
-      new TopologyOutcome(Map.of(), Set.of(), Plan.WAIT, "no primary");
+      new TopologyOutcome(Map.of(), Set.of(), SERVICES, Plan.WAIT, "no primary");
 
   private final TopologyCrossCheck check = new TopologyCrossCheck();
   private Instant now = Instant.EPOCH;
 
   private static TopologyOutcome outcome(Plan plan) {
-    return new TopologyOutcome(ROUTES, Set.of(), plan, plan.name());
+    return new TopologyOutcome(ROUTES, Set.of(), SERVICES, plan, plan.name());
   }
 
   private Verdict judge(TopologyOutcome candidate, TopologyOutcome previous)
@@ -40,7 +42,10 @@ class TopologyCrossCheckTest {
   void harmThatOnlyTheNewVersionSeesIsNeverActedOn() throws InterruptedException {
     assertThat(judge(UNROUTED, HEALTHY)).isEqualTo(Verdict.DISCARD);
     assertThat(judge(outcome(Plan.DISRUPTION), HEALTHY)).isEqualTo(Verdict.DISCARD);
-    assertThat(judge(new TopologyOutcome(ROUTES, Set.of("a"), Plan.WAIT, "unreachable"), HEALTHY))
+    assertThat(
+            judge(
+                new TopologyOutcome(ROUTES, Set.of("a"), SERVICES, Plan.WAIT, "unreachable"),
+                HEALTHY))
         .isEqualTo(Verdict.REJECT_VERSION);
   }
 

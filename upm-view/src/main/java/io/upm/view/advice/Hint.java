@@ -158,7 +158,7 @@ public enum Hint {
           + " To see how to install this engine's plugin, run: upm plugin install"
           + " --help"),
   ROLLBACK(
-      "Running databases keep running. To list the plugin's versions, run: upm"
+      "Running databases keep running. A bundled plugin is rolled back with UPM's Helm release." + " To list the plugin's versions, run: upm"
           + " plugin list. To return to the previous version, run: upm plugin rollback"
           + " NAME"),
   RUNTIME(

@@ -69,8 +69,7 @@ class FaultyPluginIT {
 
   @AfterAll
   void removeSets() {
-    cluster.close();
-    plugin.remove();
+    plugin.remove(); cluster.close();
   }
 
   @Order(1)

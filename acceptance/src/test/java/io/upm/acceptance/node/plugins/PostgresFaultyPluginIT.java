@@ -67,7 +67,8 @@ class PostgresFaultyPluginIT {
     "PostgresReplication, decide, forgettingThePrimary, RolledBack, works only with the previous version",
     "PostgresReplication, report, noRoutes, RolledBack, routes clients to no unit",
     "PostgresReplication, validate, problem, InvalidatesSets, acceptance-faulty-postgresql/shop",
-    "PostgresReplication, observe, hanging, RolledBack, observe"
+    "PostgresReplication, specFor, empty, InvalidatesSets, no topology for the mode",
+"PostgresReplication, observe, hanging, RolledBack, observe"
   })
   void aFaultyVersionIsWithdrawn(
       String className, String method, String fault, String reason, String cause)

@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import java.util.Optional;
 import io.upm.spi.Problem;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.ProcessSpec;
@@ -35,7 +36,9 @@ public final class InjectedFaults {
     return null;
   }
 
-  /** It ignores interrupts. */
+  public static Object empty(Object optional) { return Optional.empty(); }
+
+/** It ignores interrupts. */
   public static Object hanging(Object result) {
     new Semaphore(0).acquireUninterruptibly();
     return result;

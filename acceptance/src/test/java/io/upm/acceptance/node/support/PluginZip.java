@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import java.util.Comparator;
 import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,8 +99,7 @@ public final class PluginZip {
     MethodModel target =
         model.methods().stream()
             .filter(
-                one -> one.methodName().equalsString(method) && !one.flags().has(AccessFlag.BRIDGE))
-            .findFirst()
+                one -> one.methodName().equalsString(method) && !one.flags().has(AccessFlag.BRIDGE)).max(Comparator.comparing(one -> one.methodTypeSymbol().parameterCount()))
             .orElseThrow();
     CodeTransform injection =
         (code, element) -> {

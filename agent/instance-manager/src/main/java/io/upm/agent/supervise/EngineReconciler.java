@@ -161,6 +161,9 @@ final class EngineReconciler {
       Inputs inputs = readInputs();
       EngineSituation situation = situation(inputs);
       EngineStep step = EngineDecision.next(situation);
+      inputs
+          .target()
+          .ifPresent(target -> starts.onStartBlocker(target.plugin().key(), startBlocker));
       if (missesKnownData(step)
           && starts.tryOtherVersion(
               inputs.target().orElseThrow().plugin().key(), "isInitialized finds no data")) {

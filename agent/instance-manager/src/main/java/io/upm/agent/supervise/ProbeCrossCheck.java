@@ -119,8 +119,9 @@ final class ProbeCrossCheck {
             .formatted(health.reason());
   }
 
+  /** A read-only volume makes the runtime replace the Pod. */
   private static boolean serves(Health health) {
-    return health.alive() && health.ready();
+    return health.alive() && health.ready() && !health.facts().containsKey(Health.READ_ONLY_VOLUME);
   }
 
   private static boolean hasElapsed(Duration duration, long sinceNanos) {

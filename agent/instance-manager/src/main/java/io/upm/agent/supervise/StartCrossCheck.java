@@ -1,6 +1,7 @@
 package io.upm.agent.supervise;
 
 import io.upm.host.archive.PluginKey;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -11,9 +12,13 @@ import java.util.Optional;
 final class StartCrossCheck {
   private static final int ATTEMPTS = 2;
 
+  /** A plugin may hold a start back for a while, such as during a failover. */
+  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(45);
+
   private final PluginProbation probation;
 
   private int failures;
+  private Optional<Long> blockedSinceNanos = Optional.empty();
   private boolean compared;
   private Optional<Suspect> suspect = Optional.empty();
 
@@ -21,6 +26,14 @@ final class StartCrossCheck {
 
   StartCrossCheck(PluginProbation probation) {
     this.probation = probation;
+  }
+
+  void onStartBlocker(PluginKey active, StartBlocker blocker) {
+    long now = System.nanoTime();
+    blockedSinceNanos = blocker.awaited().map(_ -> blockedSinceNanos.orElse(now));
+    if (blockedSinceNanos.filter(since -> now - since > BLOCKED_TIMEOUT.toNanos()).isPresent()) {
+      tryOtherVersion(active, "it waits until " + blocker.awaited().orElseThrow().reason());
+    }
   }
 
   void onFailedStart(PluginKey active, String failure) {

@@ -72,7 +72,7 @@ final class TestLifecycle implements EngineLifecycle {
   /** Delays the engine's start while the file {@code awaited} exists on the data volume. */
   @Override
   public Optional<Health> awaits(Instance instance) {
-    return Files.exists(instance.layout().data().resolve("awaited"))
+    return Files.exists(instance.layout().data().resolve("awaited")) || hasFault("never-starts")
         ? Optional.of(Health.down("the file is gone").withFact("awaited", "file"))
         : Optional.empty();
   }
