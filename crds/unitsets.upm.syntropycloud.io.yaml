@@ -3014,6 +3014,9 @@ spec:
                   cpu:
                     description: CPU request while spec.resources is omitted.
                     type: string
+                  emptyDir:
+                    description: "Name of the data volume that is an emptyDir, because the engine keeps no data."
+                    type: string
                   memory:
                     description: Memory request and limit while spec.resources is omitted.
                     type: string
@@ -3029,6 +3032,9 @@ spec:
                   serviceAccountName:
                     description: "Service account of the BackupStore, while spec.serviceAccountName is omitted."
                     type: string
+                  sharedService:
+                    description: Whether the units share a ClusterIP Service while spec.externalService is omitted.
+                    type: boolean
                   singleUnitMode:
                     description: The value of mode while the set has one unit.
                     type: string

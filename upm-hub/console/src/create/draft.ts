@@ -49,13 +49,14 @@ export const STEPS = {
 export type Step = keyof typeof STEPS;
 
 /** Returns the changes for picking an engine: its defaults, and nothing that belonged to the previous one. */
-export function selectEngine({ type, defaults, minimumMemory }: Engine): Partial<Draft> {
+export function selectEngine({ type, defaults, minimumMemory, stateless }: Engine): Partial<Draft> {
   return {
     engine: type,
     edition: '',
     version: defaults?.version ?? '',
     cpu: defaults?.cpu ?? '',
     memory: defaults?.memory ?? minimumMemory ?? '',
+    storageSize: stateless ? '' : EMPTY_DRAFT.storageSize,
     mode: '',
     database: '',
     owner: '',

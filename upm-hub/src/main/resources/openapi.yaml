@@ -2666,6 +2666,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/EngineEdition'}
         databaseTerm: {type: string, description: 'Its word for what a Database declares, such as topic.'}
+        stateless: {type: boolean, description: 'Whether it has no accounts, topology or data, so that a new set needs no PVC.'}
         defaults: {$ref: '#/components/schemas/EngineDefaults'}
         minimumMemory: {type: string}
         modes:
@@ -3147,7 +3148,7 @@ components:
         version: {type: string}
         mode: {type: string}
         units: {type: integer}
-        storageSize: {type: string, description: Such as 10Gi or 10 GB. Defaults to 10Gi.}
+        storageSize: {type: string, description: 'Such as 10Gi or 10 GB. Defaults to 10Gi, or to no PVC for a stateless engine.'}
         storageClass: {type: string}
         memory: {type: string}
         cpu: {type: string}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +37,18 @@ public record DefaultsStatus(
         @Nullable String serviceAccountName,
     @JsonPropertyDescription(
             "The sizes that volumes have grown to, by name. They apply while the spec has a smaller one.")
-        Map<String, String> volumeSizes) {
+        Map<String, String> volumeSizes,
+    @JsonPropertyDescription(
+            "Whether the units share a ClusterIP Service while spec.externalService is omitted.")
+        @Nullable Boolean sharedService,
+    @JsonPropertyDescription(
+            "Name of the data volume that is an emptyDir, because the engine keeps no data.")
+        @Nullable String emptyDir) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
       new DefaultsStatus(
-          null, null, null, null, null, null, null, null, null, null, null, Map.of());
+          null, null, null, null, null, null, null, null, null, null, null, Map.of(), null, null);
 
   public DefaultsStatus {
     volumeSizes = Lists.copy(volumeSizes);
@@ -60,7 +67,14 @@ public record DefaultsStatus(
         tls,
         certificateSecret,
         name,
-        volumeSizes);
+        volumeSizes,
+        sharedService,
+        emptyDir);
+  }
+
+  /** Whether the set was created for an engine without accounts, topology or data. */
+  public boolean sharesService() {
+    return Boolean.TRUE.equals(sharedService);
   }
 
   /** Returns the spec with these values in the fields that it omits. */
@@ -95,6 +109,14 @@ public record DefaultsStatus(
               spec.storageClassName()));
       storages.addAll(spec.storages());
       effective.storages(storages).storageSize(null).storageClassName(null);
+    }
+    if (emptyDir != null && spec.storageSize() == null && !spec.hasVolume(emptyDir)) {
+      var directories = new ArrayList<>(spec.emptyDir());
+      directories.add(new EmptyDirSpec(emptyDir, VolumeNames.defaultMountPath(emptyDir), null));
+      effective.emptyDir(directories);
+    }
+    if (spec.externalService() == null && sharesService()) {
+      effective.externalService(new ServiceSpec(null, Map.of(), null, List.of(), null, null));
     }
     if (spec.secret() == null && secret != null) {
       effective.secret(

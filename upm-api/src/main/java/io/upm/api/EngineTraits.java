@@ -1,6 +1,7 @@
 package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 
@@ -11,10 +12,14 @@ import java.util.Map;
  * @param databaseTerm the engine's word for what a Database declares
  * @param verifiableBackups the backup actions that support a test restore
  * @param series by the name of the release series
+ * @param stateless whether it has no accounts, topology or data, so that a new set needs no PVC
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record EngineTraits(
-    String databaseTerm, List<String> verifiableBackups, Map<String, SeriesTraits> series) {
+    String databaseTerm,
+    List<String> verifiableBackups,
+    Map<String, SeriesTraits> series,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stateless) {
   public static final String ANNOTATION = Names.GROUP + "/traits";
 
   /**

@@ -273,6 +273,13 @@ public record UnitSetSpec(
     return version.equals(unitVersion) || (version + "+" + edition).equals(unitVersion);
   }
 
+  /** Whether storages, emptyDir or extraVolume has a volume of this name. */
+  public boolean hasVolume(String name) {
+    return storages.stream().anyMatch(one -> name.equals(one.name()))
+        || emptyDir.stream().anyMatch(one -> name.equals(one.name()))
+        || extraVolume.stream().anyMatch(one -> name.equals(one.volume().getName()));
+  }
+
   /** Returns how long an updated unit must be ready before the next one is updated. */
   public Duration minReady() {
     return Duration.ofSeconds(minReadySeconds == null ? 0 : minReadySeconds);

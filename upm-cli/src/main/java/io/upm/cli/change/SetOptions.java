@@ -30,7 +30,9 @@ final class SetOptions {
       paramLabel = "SIZE",
       converter = Quantities.Size.class,
       description =
-          "Size of each unit's data volume. Default: " + CreatePlanner.DEFAULT_STORAGE_SIZE + ".")
+          "Size of each unit's data volume. Default: "
+              + CreatePlanner.DEFAULT_STORAGE_SIZE
+              + ", or no PVC for a stateless engine.")
   private @Nullable String storageSize;
 
   @Option(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders how people and applications connect to a UnitSet. */
 public final class ConnectText {
@@ -26,12 +27,12 @@ public final class ConnectText {
     if (proxy != null && user.isPresent()) {
       lines.add(1, "Through the proxy:  " + command(proxy.subject(), user));
     }
-    String service =
-        proxy == null
-            ? Names.readWriteService(view.subject().name())
-            : Names.service(proxy.subject().name());
-    front.services().stream()
-        .filter(row -> row.name().equals(service))
+    String name = front.subject().name();
+    (proxy == null
+            ? Stream.of(Names.readWriteService(name), Names.service(name))
+            : Stream.of(Names.service(name)))
+        .flatMap(service -> front.services().stream().filter(row -> row.name().equals(service)))
+        .limit(1)
         .forEach(row ->
             lines.add(
                 "Host:               %s.%s.svc".formatted(row.name(), view.subject().namespace())));

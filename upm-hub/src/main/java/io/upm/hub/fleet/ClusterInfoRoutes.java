@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
   private record EngineItem(
       @JsonUnwrapped EngineSpec spec,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions,
-      @Nullable String databaseTerm) {}
+      @Nullable String databaseTerm, @Nullable Boolean stateless) {}
 
   private record NodeItem(
       String name,
@@ -224,13 +225,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
   }
 
   private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
-    return new EngineItem(
-        spec,
-        engines.editions(cluster, spec),
-        engines
-            .describe(cluster, spec.type(), spec.plugin().version())
-            .flatMap(KnownEngine::traits)
-            .map(EngineTraits::databaseTerm)
-            .orElse(null));
+    Optional<EngineTraits> traits = engines.describe(cluster, spec.type(), spec.plugin().version()).flatMap(KnownEngine::traits);
+    return new EngineItem(spec, engines.editions(cluster, spec), traits.map(EngineTraits::databaseTerm).orElse(null), traits.map(EngineTraits::stateless).orElse(null));
   }
 }

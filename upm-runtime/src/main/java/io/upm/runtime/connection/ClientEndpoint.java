@@ -1,5 +1,6 @@
 package io.upm.runtime.connection;
 
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
@@ -14,14 +15,27 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Where and how clients connect to a UnitSet. Has no side effects.
  *
  * @param set the set, with the defaults in its spec
  * @param sharedPorts the port numbers from the shared configuration, by name
+ * @param sharedService whether the units are interchangeable, and clients use the set's Service
  */
-public record ClientEndpoint(UnitSet set, Engine engine, Map<String, Integer> sharedPorts) {
+public record ClientEndpoint(
+    UnitSet set, Engine engine, Map<String, Integer> sharedPorts, boolean sharedService) {
+  /** For a set whose status has its defaults already. */
+  public ClientEndpoint(UnitSet set, Engine engine, Map<String, Integer> sharedPorts) {
+    this(
+        set,
+        engine,
+        sharedPorts,
+        set.recordedDefaults().filter(DefaultsStatus::sharesService).isPresent());
+  }
+
   /** Whether the set is the proxy of another. */
   public boolean isProxy() {
     return set.getSpec().topology() != null && set.getSpec().topology().backend() != null;
@@ -29,18 +43,25 @@ public record ClientEndpoint(UnitSet set, Engine engine, Map<String, Integer> sh
 
   /**
    * Returns the host that accepts writes. The units of a set without a topology are independent, so
-   * it is the first one.
+   * it is the first one, unless they share a Service.
    */
   public String host() {
     String name = set.getMetadata().getName();
     String namespace = set.getMetadata().getNamespace();
-    if (set.getSpec().topology() == null) {
-      return Names.host(Names.unit(name, 0), Names.headlessService(name), namespace);
+    boolean independent = set.getSpec().topology() == null;
+    if (independent && !sharedService) {
+      return unitHost(0);
     }
-    return (isProxy() ? Names.service(name) : Names.readWriteService(name))
+    return (independent || isProxy() ? Names.service(name) : Names.readWriteService(name))
         + "."
         + namespace
         + ".svc";
+  }
+
+  private String unitHost(int ordinal) {
+    String name = set.getMetadata().getName();
+    return Names.host(
+        Names.unit(name, ordinal), Names.headlessService(name), set.getMetadata().getNamespace());
   }
 
   /** Returns the plugin's description of a connection; empty if it has none. */
@@ -92,6 +113,14 @@ public record ClientEndpoint(UnitSet set, Engine engine, Map<String, Integer> sh
             host(),
             "port",
             Integer.toString(profile.port())));
+    if (sharedService) {
+      // The clients of a cache distribute their keys over the units themselves.
+      entries.putIfAbsent(
+          "hosts",
+          IntStream.range(0, set.getSpec().units())
+              .mapToObj(ordinal -> unitHost(ordinal) + ":" + profile.port())
+              .collect(Collectors.joining(",")));
+    }
     if (!login.user().isEmpty()) {
       entries.put("username", login.user());
     }

@@ -11,6 +11,7 @@ import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.DetachedAgentContext;
 import io.upm.runtime.engine.EngineManual;
 import io.upm.runtime.engine.LoadedVersion;
+import io.upm.runtime.validation.StatelessEngines;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
@@ -122,7 +123,8 @@ public final class EngineSpecs {
             .flatMap(check -> check.backups().stream())
             .sorted()
             .toList(),
-        series);
+        series,
+        StatelessEngines.isStatelessByDefault(plugin));
   }
 
   /** A series is a direct target if its last release is one. */

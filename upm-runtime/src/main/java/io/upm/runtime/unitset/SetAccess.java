@@ -158,7 +158,9 @@ final class SetAccess {
         GroupMembership.of(view.set(), engine)
             .map(member -> Names.caCertificateSecret(member.name()));
     return connections.publishForAdministrator(
-        new ClientEndpoint(view.set(), engine, view.references().ports()), groupCa);
+        new ClientEndpoint(
+            view.set(), engine, view.references().ports(), view.defaults().sharesService()),
+        groupCa);
   }
 
   private void reconcileNetworkPolicy(ObservedSet view, Engine engine) {

@@ -13,6 +13,7 @@ import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.EngineRules;
+import io.upm.runtime.validation.StatelessEngines;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.Limits;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  *       only on request.
  *   <li>A set grows in its single-unit mode, and changes to its replicated mode once the new units
  *       are ready. A primary would otherwise wait for acknowledgements that nobody can give.
+ *   <li>A new set of a {@linkplain StatelessEngines stateless engine} gets one Service for all
+ *       units, and an emptyDir unless its spec has a data volume.
  * </ol>
  */
 public final class SetDefaulting {
@@ -136,9 +139,24 @@ public final class SetDefaulting {
         offered.filter(SetDefaults::tls).isPresent() && !isProxyOrTestRestore()
             ? Boolean.TRUE
             : null;
-    if (!isShortManifest()) {
+    boolean stateless = StatelessEngines.isStateless(engine, spec);
+    Boolean sharedService = stateless ? Boolean.TRUE : null;
+    if (!isShortManifest() && !(stateless && omitsDataVolume())) {
       return new DefaultsStatus(
-          null, null, null, null, null, null, null, null, tls, null, null, Map.of());
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          tls,
+          null,
+          null,
+          Map.of(),
+          sharedService,
+          null);
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
     Optional<DefaultsStatus> retained = ofRetainedVolume.get();
@@ -166,7 +184,9 @@ public final class SetDefaulting {
         tls,
         /* certificateSecret= */ null,
         /* serviceAccountName= */ null,
-        retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()));
+        retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()),
+        sharedService,
+        /* emptyDir= */ null);
   }
 
   private Optional<String> defaultVersionOfEdition() {
@@ -192,7 +212,22 @@ public final class SetDefaulting {
         recorded.tls(),
         issuesCertificate(recorded) ? Names.serverCertificateSecret(name()) : null,
         recorded.serviceAccountName(),
-        GrownSizes.of(spec, recorded.volumeSizes(), units));
+        GrownSizes.of(spec, recorded.volumeSizes(), units),
+        recorded.sharedService(),
+        emptyDir(recorded));
+  }
+
+  /** A parameter that enables persistence removes the emptyDir, so validation asks for a volume. */
+  private @Nullable String emptyDir(DefaultsStatus recorded) {
+    return recorded.sharesService()
+            && omitsDataVolume()
+            && !StatelessEngines.keepsData(engine, recorded.applyTo(spec))
+        ? engine.descriptor().dataVolume().name()
+        : null;
+  }
+
+  private boolean omitsDataVolume() {
+    return spec.storageSize() == null && !spec.hasVolume(engine.descriptor().dataVolume().name());
   }
 
   /** Follows a completed upgrade, so that removing spec.version again is no downgrade. */

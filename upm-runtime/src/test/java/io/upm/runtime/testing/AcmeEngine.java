@@ -56,6 +56,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile Optional<BackupProfile> backupProfile = Optional.empty();
   private volatile Optional<BackupProfile> profileOfNewSets = Optional.empty();
   private volatile boolean votes;
+  private volatile boolean cache;
   private volatile boolean grouped;
   private volatile boolean hasTwin;
   private volatile Optional<LocalDate> endOfLife = Optional.empty();
@@ -240,7 +241,25 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     }
     defaults.ifPresent(
         _ -> builder.mode(new Mode("growing", 1, "AcmePair", "a primary that needs no replica")));
-    return builder.build();
+    EngineDescriptor all = builder.build();
+    return cache
+        ? new EngineDescriptor(
+            all.engine(),
+            all.displayName(),
+            all.series(),
+            all.ports(),
+            all.volumes(),
+            List.of(),
+            List.of(),
+            all.userId(),
+            all.minimum())
+        : all;
+  }
+
+  /** Has no accounts or modes, and keeps data only if the parameter "buffer" is set. */
+  public AcmeEngine asCache() {
+    cache = true;
+    return keepsData(false);
   }
 
   @Override
@@ -322,7 +341,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
 
   @Override
   public boolean keepsData(ConfigInput input) {
-    return keepsData;
+    return keepsData || (cache && input.parameters().containsKey("buffer"));
   }
 
   @Override

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.upm.api.Database;
 import io.upm.api.EngineSpec;
+import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.view.ViewException;
 import java.util.List;
@@ -65,7 +66,11 @@ public final class CreatePlanner {
     request.version().ifPresent(value -> spec.put("version", value));
     Optional<EngineSpec.Mode> mode = engine.flatMap(known -> request.mode().flatMap(known::mode));
     spec.put("units", request.units().or(() -> mode.map(EngineSpec.Mode::minimumUnits)).orElse(1));
-    spec.put("storageSize", request.storageSize().orElse(DEFAULT_STORAGE_SIZE));
+    boolean stateless =
+        engine.flatMap(KnownEngine::traits).filter(EngineTraits::stateless).isPresent();
+    if (!stateless || request.storageSize().isPresent() || request.storageClass().isPresent()) {
+      spec.put("storageSize", request.storageSize().orElse(DEFAULT_STORAGE_SIZE));
+    }
     request.storageClass().ifPresent(value -> spec.put("storageClassName", value));
     request.image().ifPresent(value -> spec.put("image", value));
     request.mode().ifPresent(value -> spec.putObject("topology").put("mode", value));

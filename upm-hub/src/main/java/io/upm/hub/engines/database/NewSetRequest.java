@@ -193,9 +193,8 @@ public final class NewSetRequest {
         .option("--mode", request.mode())
         .add(
             "--units",
-            spec.path("units").asText(),
-            "--storage-size",
-            spec.path("storageSize").asText())
+            spec.path("units").asText())
+        .option("--storage-size", Optional.ofNullable(spec.path("storageSize").textValue()))
         .option("--storage-class", request.storageClass())
         .option("--memory", tuning.memory())
         .option("--cpu", tuning.cpu());
