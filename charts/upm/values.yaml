@@ -53,7 +53,7 @@ plugins:
     existingClaim: ""
     sizeLimit: 1Gi
 
-# The lock file from `upm assemble`; set it with --set-file lock=upm.lock. Only its plugins are loaded, and none from the image.
+# The lock file from `upm assemble`; set it with --set-file lock=upm.lock. Only its plugins are loaded, and its trust settings are added to those above.
 lock: ""
 
 # One replica is the leader, and the others are standbys.

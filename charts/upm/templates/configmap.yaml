@@ -7,4 +7,4 @@ metadata:
 data:
   image-overrides.json: {{ .Values.imageOverrides | toJson | quote }}
   default-versions.json: {{ .Values.defaultVersions | default dict | toJson | quote }}
-  plugins.json: {{ omit .Values.plugins "cache" | toJson | quote }}
+  plugins.json: {{ include "upm.pluginSettings" . | quote }}

@@ -25,7 +25,7 @@ spec:
         kubectl.kubernetes.io/default-container: runtime
         upm.syntropycloud.io/image-overrides: {{ .Values.imageOverrides | toJson | sha256sum }}
         upm.syntropycloud.io/default-versions: {{ .Values.defaultVersions | default dict | toJson | sha256sum }}
-        upm.syntropycloud.io/plugin-settings: {{ omit .Values.plugins "cache" | toJson | sha256sum }}
+        upm.syntropycloud.io/plugin-settings: {{ include "upm.pluginSettings" . | sha256sum }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -78,9 +78,14 @@ spec:
             - name: UPM_WATCH_NAMESPACES
               value: {{ include "upm.watchedNamespaces" . | quote }}
             {{- end }}
+            {{- $bundled := (.Values.lock | default "{}" | fromJson).bundled }}
             - name: UPM_PLUGIN_DIRECTORY
-              # With a lock file, the plugins in the image are ignored.
-              value: {{ ternary "/opt/upm/none" "/opt/upm/plugins" (not (empty .Values.lock)) }}
+              # With a lock file, the plugins in the image are ignored unless it names them.
+              value: {{ ternary "/opt/upm/none" "/opt/upm/plugins" (and (not (empty .Values.lock)) (empty $bundled)) }}
+            {{- with $bundled }}
+            - name: UPM_BUNDLED_PLUGINS
+              value: {{ join "," . | quote }}
+            {{- end }}
             - name: UPM_WORK_DIRECTORY
               value: /tmp/upm
             - name: UPM_PLUGIN_CACHE

@@ -1,6 +1,6 @@
 {{- if .Values.lock }}
 {{- $lock := .Values.lock | fromJson }}
-{{- if ne (toString $lock.lockVersion) "1" }}
+{{- if not (has (toString $lock.lockVersion) (list "1" "2")) }}
 {{- fail "lock: not a upm.lock that this chart understands; set it with --set-file lock=upm.lock, from upm assemble of this version" }}
 {{- end }}
 {{- range $lock.plugins }}
@@ -14,5 +14,8 @@ spec:
   source: {{ .source | quote }}
   version: {{ .version | quote }}
   digest: {{ .digest | quote }}
+  {{- with .pullSecret }}
+  pullSecret: {{ . | quote }}
+  {{- end }}
 {{- end }}
 {{- end }}

@@ -95,7 +95,10 @@ public final class Main {
     try (KubernetesClient client =
             LeanClient.builder().withHttpClientBuilderConsumer(term::installWriteGuard).build();
         var plugins =
-            new PluginDirectory(config.pluginDirectory(), config.workDirectory(), overrides);
+            new PluginDirectory(
+                BundledSelection.directory(config.pluginDirectory(), System.getenv()),
+                config.workDirectory(),
+                overrides);
         var installed = installed(client, plugins)) {
       registerMetrics(plugins);
       // Reactivate the previously active plugins before anything else asks for engines.

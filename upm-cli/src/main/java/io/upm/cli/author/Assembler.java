@@ -4,20 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.engine.PluginLoadCheck;
-import io.upm.runtime.plugin.PluginVerifier;
+import io.upm.cli.support.PluginDownloads;
 import io.upm.runtime.plugin.VerifiedBuild;
-import io.upm.runtime.plugin.source.Credentials;
-import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.OciLayout;
-import io.upm.runtime.plugin.source.PluginCache;
 import io.upm.runtime.plugin.source.PluginRejectedException;
 import io.upm.runtime.plugin.source.PluginSource;
-import io.upm.runtime.plugin.source.SourceFetcher;
-import io.upm.runtime.plugin.trust.SignatureVerifier;
-import io.upm.runtime.plugin.trust.TckRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +20,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,16 +41,18 @@ final class Assembler {
   static final String LOCK = "upm.lock";
 
   private static final JsonMapper JSON = new JsonMapper();
-  private static final int LOCK_VERSION = 1;
 
   private final String dockerConfig;
   private final InstantSource clock;
+  private final SortedMap<String, String> bundledVersions;
 
   /**
    * @param dockerConfig text of a Docker configuration file with credentials for registries and web
    *     servers; {@code {}} for none
+   * @param bundledVersions the versions of this release's plugins, by id
    */
-  Assembler(String dockerConfig, InstantSource clock) {
+  Assembler(String dockerConfig, InstantSource clock, SortedMap<String, String> bundledVersions) {
+    this.bundledVersions = bundledVersions;
     this.dockerConfig = dockerConfig;
     this.clock = clock;
   }
@@ -66,7 +65,16 @@ final class Assembler {
    * @param signedBy name of the trusted key that signed it; empty for none
    */
   record Assembled(
-      String id, String version, String source, String digest, long bytes, String signedBy) {}
+      String id,
+      String version,
+      String source,
+      String digest,
+      long bytes,
+      String signedBy,
+      Optional<String> pullSecret) {}
+
+  /** The input of an assembly, and the plugins that were downloaded for it. */
+  record Result(AssemblyFile file, List<Assembled> downloaded) {}
 
   /** Thrown when the assembly fails. The message is one sentence that says why. */
   static final class Failure extends Exception {
@@ -83,11 +91,14 @@ final class Assembler {
       @JsonProperty("source") String source,
       @JsonProperty("digest") String digest,
       @JsonProperty("bytes") long bytes,
-      @JsonProperty("signedBy") @Nullable String signedBy) {}
+      @JsonProperty("signedBy") @Nullable String signedBy,
+      @JsonProperty("pullSecret") @Nullable String pullSecret) {}
 
   private record Lock(
       @JsonProperty("lockVersion") int lockVersion,
-      @JsonProperty("plugins") List<Locked> plugins) {}
+      @JsonProperty("plugins") List<Locked> plugins,
+      @JsonProperty("bundled") @Nullable List<String> bundled,
+      @JsonProperty("trust") @Nullable JsonNode trust) {}
 
   /**
    * Builds the assembly.
@@ -97,10 +108,10 @@ final class Assembler {
    * @param out a directory that is missing, empty, or holds a previous assembly, which is replaced
    *     completely on success
    */
-  List<Assembled> assemble(String file, Optional<String> locked, Path out)
+  Result assemble(String file, Optional<String> locked, Path out)
       throws Failure, InterruptedException {
     AssemblyFile assemblyFile = parse(file);
-    Map<String, String> digests = digests(locked);
+    Map<String, String> digests = lockedDigests(locked, assemblyFile);
     Path target = out.toAbsolutePath().normalize();
     checkReplaceable(target);
     try {
@@ -109,7 +120,7 @@ final class Assembler {
       try {
         List<Assembled> assembled = fetchAll(assemblyFile, digests, draft);
         replace(target, draft.resolve("assembly"));
-        return assembled;
+        return new Result(assemblyFile, assembled);
       } finally {
         delete(draft);
       }
@@ -124,29 +135,21 @@ final class Assembler {
     Path assembly = Files.createDirectories(draft.resolve("assembly"));
     Path plugins = Files.createDirectories(assembly.resolve("plugins"));
     var layout = new OciLayout(assembly.resolve("oci"));
-    var cache = new PluginCache(draft.resolve("cache"), clock);
-    var signatures = new SignatureVerifier(assemblyFile.trust().keys());
-    var verifier =
-        new PluginVerifier(
-            cache,
-            new SourceFetcher(
-                assemblyFile.trust(), (desired, where) -> Credentials.find(dockerConfig, where)),
-            signatures,
-            new PluginLoadCheck(draft.resolve("trial")),
-            new TckRule(assemblyFile.trust().tckPolicy(), signatures));
+    var downloads =
+        new PluginDownloads(draft.resolve("cache"), assemblyFile.trust(), dockerConfig, clock);
     var assembled = new ArrayList<Assembled>();
     for (AssemblyFile.Entry entry : assemblyFile.plugins()) {
-      VerifiedBuild verified = fetchAndVerify(verifier, assemblyFile, entry);
+      VerifiedBuild verified = fetchAndVerify(downloads, entry);
       String digest = verified.archive().key().digest();
       checkDigest(entry, digest, digests);
       Path zip = plugins.resolve("%s-%s.zip".formatted(entry.id(), entry.version()));
       Path signature = Path.of(zip + ".sig");
-      copy(verified.archive().path(), cache.signature(digest), zip, signature);
+      copy(verified.archive().path(), downloads.signature(digest), zip, signature);
       layout.add(entry.id(), entry.version(), zip, signature);
       assembled.add(assembled(assemblyFile, entry, verified, Files.size(zip)));
     }
     layout.close();
-    Files.write(assembly.resolve(LOCK), lock(assembled));
+    Files.write(assembly.resolve(LOCK), lock(assemblyFile, assembled));
     return assembled;
   }
 
@@ -166,33 +169,22 @@ final class Assembler {
         assemblyFile.sourceOf(entry),
         "sha256:" + verified.archive().key().digest(),
         bytes,
-        verified.signedBy().orElse(""));
+        verified.signedBy().orElse(""),
+        entry.pullSecret());
   }
 
-  private static AssemblyFile parse(String file) throws Failure {
+  private AssemblyFile parse(String file) throws Failure {
     try {
-      return AssemblyFile.parse(file);
+      return AssemblyFile.parse(file, bundledVersions);
     } catch (IllegalArgumentException e) {
       throw new Failure(String.valueOf(e.getMessage()));
     }
   }
 
-  /** Uses generation 0 to skip the load check, which would run the plugin's code here. */
-  private static VerifiedBuild fetchAndVerify(
-      PluginVerifier verifier, AssemblyFile assemblyFile, AssemblyFile.Entry entry)
+  private static VerifiedBuild fetchAndVerify(PluginDownloads downloads, AssemblyFile.Entry entry)
       throws Failure, InterruptedException {
-    var desired =
-        new DesiredBuild(
-            entry.id(),
-            entry.source(),
-            entry.version(),
-            Optional.empty(),
-            false,
-            assemblyFile.trust().signaturePolicy(),
-            Optional.empty(),
-            0);
     try {
-      return verifier.run(desired, (bytes, of) -> {});
+      return downloads.fetch(entry.id(), entry.version(), entry.source(), Optional.empty());
     } catch (PluginRejectedException e) {
       throw new Failure("%s %s: %s".formatted(entry.id(), entry.version(), e.sentence()));
     } catch (NoSuchFileException e) {
@@ -224,19 +216,28 @@ final class Assembler {
           "%s %s: %s is sha256:%s, but the lock file has %s"
               .formatted(entry.id(), entry.version(), entry.source().text(), digest, before));
     }
-    if (!locked.isEmpty() && before == null) {
+  }
+
+  private static void requireLocked(Stream<String> plugins, Collection<String> locked)
+      throws Failure {
+    Optional<String> added = plugins.filter(one -> !locked.contains(one)).findFirst();
+    if (added.isPresent()) {
       throw new Failure(
-          "%s %s is not in the lock file: create a new one, without --locked"
-              .formatted(entry.id(), entry.version()));
+          added.get() + " is not in the lock file: create a new one, without --locked");
     }
   }
 
-  private static Map<String, String> digests(Optional<String> locked) throws Failure {
+  private static Map<String, String> lockedDigests(Optional<String> locked, AssemblyFile file)
+      throws Failure {
     var digests = new LinkedHashMap<String, String>();
     if (locked.isPresent()) {
       try {
         Lock lock = JSON.readValue(locked.get(), Lock.class);
         lock.plugins().forEach(one -> digests.put(one.id() + " " + one.version(), one.digest()));
+        requireLocked(
+            file.plugins().stream().map(one -> one.id() + " " + one.version()), digests.keySet());
+        requireLocked(
+            file.bundled().stream(), Objects.requireNonNullElse(lock.bundled(), List.of()));
       } catch (JsonProcessingException e) {
         throw new Failure("cannot read the lock file: " + e.getOriginalMessage());
       }
@@ -244,13 +245,21 @@ final class Assembler {
     return digests;
   }
 
-  private static byte[] lock(List<Assembled> assembled) throws IOException {
-    ObjectNode lock = JSON.createObjectNode().put("lockVersion", LOCK_VERSION);
+  private static byte[] lock(AssemblyFile file, List<Assembled> assembled) throws IOException {
+    // The chart of 0.3.0 would ignore these fields, so they get a version that it refuses.
+    boolean extended =
+        !file.bundled().isEmpty()
+            || file.trustSettings().isPresent()
+            || assembled.stream().anyMatch(one -> one.pullSecret().isPresent());
+    ObjectNode lock = JSON.createObjectNode().put("lockVersion", extended ? 2 : 1);
+    file.bundled().forEach(id -> lock.withArrayProperty("bundled").add(id));
+    file.trustSettings().ifPresent(settings -> lock.set("trust", settings));
     var plugins = lock.putArray("plugins");
     for (Assembled one : assembled) {
       ObjectNode row = plugins.addObject();
       row.put("id", one.id()).put("version", one.version()).put("source", one.source());
       row.put("digest", one.digest()).put("bytes", one.bytes());
+      one.pullSecret().ifPresent(name -> row.put("pullSecret", name));
       if (!one.signedBy().isEmpty()) {
         row.put("signedBy", one.signedBy());
       }

@@ -1,5 +1,6 @@
 package io.upm.cli.author;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -11,7 +12,9 @@ import io.upm.runtime.plugin.source.PluginTrust;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +22,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of {@code upm.yaml}, the input of an assembly.
  *
- * @param plugins sorted by id
+ * @param plugins those to download, sorted by id
+ * @param bundled the ids of those in the runtime's image, sorted
  * @param publish where runtimes will fetch them from; empty to keep their current sources
  * @param trust which signatures are trusted
+ * @param trustSettings the same as it was written, for the chart
  */
-record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust trust) {
+record AssemblyFile(
+    List<Entry> plugins,
+    List<String> bundled,
+    Optional<String> publish,
+    PluginTrust trust,
+    Optional<JsonNode> trustSettings) {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,62}");
   private static final Pattern VERSION =
       Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+([-+][0-9A-Za-z.+-]{1,64})?");
   private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
+  private static final Pattern SECRET = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
   private static final Pattern PUBLISH =
       Pattern.compile("(oci://[^/]+/.*[^/]|https://[^/]+/.*[^/]|file:///.*[^/])");
 
@@ -37,7 +48,12 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
    *
    * @param digest the lower-case hexadecimal SHA-256 that it must have
    */
-  record Entry(String id, String version, PluginSource source, Optional<String> digest) {}
+  record Entry(
+      String id,
+      String version,
+      PluginSource source,
+      Optional<String> digest,
+      Optional<String> pullSecret) {}
 
   private record Document(
       @JsonProperty("plugins") @Nullable List<Row> plugins,
@@ -48,14 +64,22 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
       @JsonProperty("id") @Nullable String id,
       @JsonProperty("version") @Nullable String version,
       @JsonProperty("source") @Nullable String source,
-      @JsonProperty("digest") @Nullable String digest) {}
+      @JsonProperty("digest") @Nullable String digest,
+      @JsonProperty("pullSecret") @Nullable String pullSecret) {
+    /** A plain name is short for an entry with only an id. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Row named(String id) {
+      return new Row(id, null, null, null, null);
+    }
+  }
 
   /**
    * Parses the file.
    *
+   * @param bundledVersions the versions of this release's plugins, by id
    * @throws IllegalArgumentException with the field, its value and what is allowed
    */
-  static AssemblyFile parse(String text) {
+  static AssemblyFile parse(String text, SortedMap<String, String> bundledVersions) {
     Document document;
     try {
       document = YAML.readValue(text.isBlank() ? "{}" : text, Document.class);
@@ -72,18 +96,65 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
       throw new IllegalArgumentException(
           "it is not valid YAML of the expected form: " + e.getOriginalMessage());
     }
-    if (document.plugins() == null) {
+    if (document == null || document.plugins() == null) {
       throw new IllegalArgumentException(
           "plugins is missing: a list of id, version and source; [] for a runtime without any");
     }
     var entries = new TreeMap<String, Entry>();
+    var bundled = new TreeSet<String>();
     for (int index = 0; index < document.plugins().size(); index++) {
-      Entry entry = entry("plugins[" + index + "]", document.plugins().get(index));
-      if (entries.put(entry.id(), entry) != null) {
-        throw invalidField("plugins[" + index + "].id", entry.id(), "a unique id");
+      String field = "plugins[" + index + "]";
+      Row row = Objects.requireNonNullElse(document.plugins().get(index), Row.named(""));
+      String id =
+          requireMatch(
+              field + ".id",
+              row.id(),
+              ID,
+              "a lower-case letter, followed by lower-case letters, digits and -");
+      if (entries.containsKey(id) || bundled.contains(id)) {
+        throw invalidField(field + ".id", id, "a unique id");
+      }
+      if (row.source() == null && (row.version() == null || bundledVersions.containsKey(id))) {
+        checkBundled(field, id, row, bundledVersions);
+        bundled.add(id);
+      } else {
+        entries.put(id, entry(field, id, row));
       }
     }
-    return new AssemblyFile(List.copyOf(entries.values()), publish(document), trust(document));
+    Optional<JsonNode> settings =
+        Optional.ofNullable(document.trust()).filter(node -> !node.isNull());
+    return new AssemblyFile(
+        List.copyOf(entries.values()),
+        List.copyOf(bundled),
+        publish(document),
+        settings.map(AssemblyFile::trust).orElse(PluginTrust.DEFAULT),
+        settings);
+  }
+
+  private static void checkBundled(
+      String field, String id, Row row, SortedMap<String, String> bundledVersions) {
+    String version = bundledVersions.get(id);
+    if (version == null) {
+      throw invalidField(
+          field + ".id",
+          id,
+          "add a version and a source, or name a bundled plugin: "
+              + (bundledVersions.isEmpty()
+                  ? "--plugins has none"
+                  : String.join(", ", bundledVersions.keySet())));
+    }
+    if (row.version() != null && !row.version().equals(version)) {
+      throw invalidField(
+          field + ".version",
+          row.version(),
+          "the bundled version is %s; another one needs a source".formatted(version));
+    }
+    if (row.digest() != null || row.pullSecret() != null) {
+      throw invalidField(
+          field + ".source",
+          "",
+          "digest and pullSecret need one; omit them for the bundled plugin");
+    }
   }
 
   /** Returns the source from which a runtime fetches a plugin. */
@@ -96,13 +167,10 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
         : "%s/%s-%s.zip".formatted(publish.get(), entry.id(), entry.version());
   }
 
-  private static Entry entry(String field, Row row) {
-    String id =
-        requireMatch(
-            field + ".id",
-            row.id(),
-            ID,
-            "a lower-case letter, followed by lower-case letters, digits and -");
+  private static Entry entry(String field, String id, Row row) {
+    Optional<String> pullSecret =
+        Optional.ofNullable(row.pullSecret())
+            .map(name -> requireMatch(field + ".pullSecret", name, SECRET, "the name of a Secret"));
     String version = requireMatch(field + ".version", row.version(), VERSION, "such as 1.1.0");
     String digest = row.digest();
     if (digest != null && !DIGEST.matcher(digest).matches()) {
@@ -118,7 +186,8 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
           id,
           version,
           PluginSource.of(source, version),
-          Optional.ofNullable(digest).map(text -> text.substring("sha256:".length())));
+          Optional.ofNullable(digest).map(text -> text.substring("sha256:".length())),
+          pullSecret);
     } catch (IllegalArgumentException e) {
       throw invalidField(field + ".source", source, String.valueOf(e.getMessage()));
     }
@@ -135,11 +204,7 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
     return Optional.ofNullable(publish);
   }
 
-  private static PluginTrust trust(Document document) {
-    JsonNode trust = document.trust();
-    if (trust == null) {
-      return PluginTrust.DEFAULT;
-    }
+  private static PluginTrust trust(JsonNode trust) {
     try {
       return PluginTrust.parse(trust.toString());
     } catch (JsonProcessingException e) {

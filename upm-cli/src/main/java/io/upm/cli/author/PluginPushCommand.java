@@ -3,6 +3,7 @@ package io.upm.cli.author;
 import io.upm.cli.plugin.RegistryTrust;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.DockerConfig;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
 import io.upm.host.archive.PluginArchive;

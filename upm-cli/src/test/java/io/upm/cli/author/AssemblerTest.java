@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.cli.ScriptedUser;
 import io.upm.cli.author.Assembler.Failure;
 import io.upm.runtime.plugin.source.PluginCache;
 import java.io.IOException;
@@ -143,6 +144,13 @@ class AssemblerTest {
         "plugins[0].source: \"ftp://x\" is not allowed: a location that starts with oci://");
     refuses(
         "plugins: []\npublic: x", "public: there is no such field; known fields: plugins, publish");
+    refuses(
+        "plugins: [cley]",
+        "plugins[0].id: \"cley\" is not allowed: add a version and a source, or name a bundled plugin: clay");
+    refuses("plugins: [{id: clay, version: 0.2.0}]", "the bundled version is 0.3.0");
+    refuses("plugins: [{id: clay, pullSecret: login}]", "plugins[0].source is missing");
+    refuses("plugins: [clay, clay]", "a unique id");
+    refuses("plugins:\n  -\n", "plugins[0].id is missing");
     refuses("plugins: []\npublish: x", "publish: \"x\" is not allowed");
     refuses(both() + entry("stone", "2.1.0"), "plugins[2].id: \"stone\" is not allowed");
     refuses("plugins:\n" + entry("gone", "1.0.0"), "gone 1.0.0: there is no file " + work);
@@ -160,6 +168,56 @@ class AssemblerTest {
             "is not empty and is not an assembly: choose another directory, or empty it");
 
     assertThat(out.resolve("diary.txt")).hasContent("mine");
+  }
+
+  @Test
+  void theLockHasBundledPluginsPullSecretsAndTrust() throws Exception {
+    String file =
+        both() + "    pullSecret: login\n  - clay\ntrust: {unencryptedRegistries: ['r:5000']}";
+    String text = Files.readString(assemble(file, "out").resolve("upm.lock"));
+
+    JsonNode lock = JSON.readTree(text);
+    assertThat(lock.path("lockVersion").asInt()).isEqualTo(2);
+    assertThat(lock.path("bundled")).hasToString("[\"clay\"]");
+    assertThat(lock.at("/plugins/1/pullSecret").asText()).isEqualTo("login");
+    assertThat(lock.at("/trust/unencryptedRegistries/0").asText()).isEqualTo("r:5000");
+    assertThat(
+            assemble(file.replace("clay", "{id: clay, version: 0.3.0}"), "again", Optional.of(text))
+                .resolve("upm.lock"))
+        .hasContent(text);
+  }
+
+  @Test
+  void aLockWithoutNewFieldsKeepsVersionOneAndAllowsNoBundledPlugin() throws Exception {
+    String lock = Files.readString(assemble(both() + "trust:\n", "out").resolve("upm.lock"));
+
+    assertThat(JSON.readTree(lock).path("lockVersion").asInt()).isEqualTo(1);
+    assertThatThrownBy(() -> assemble(both() + "  - clay", "more", Optional.of(lock)))
+        .hasMessageStartingWith("clay is not in the lock file");
+  }
+
+  @Test
+  void warnsAboutALocalSourceUntilTheAdviceIsFollowed() throws IOException {
+    String local = "plugins:\n" + entry("paper", "1.0.0");
+
+    assertThat(runTool(local).err()).contains("is a file on this machine", "give only its id");
+    assertThat(runTool("publish: oci://r.example.com/upm\n" + local).err()).isEmpty();
+    ScriptedUser.Result bundled = runTool("plugins: [paper]");
+    assertThat(bundled.ok()).contains("paper 1.0.0 bundled", "would not be managed: stone");
+    assertThat(bundled.err()).isEmpty();
+  }
+
+  private ScriptedUser.Result runTool(String text) throws IOException {
+    return new ScriptedUser(work)
+        .run(
+            "assemble -f",
+            Files.writeString(work.resolve("upm.yaml"), text),
+            "--plugins",
+            work,
+            "--out",
+            work.resolve("out"),
+            "--docker-config",
+            Files.writeString(work.resolve("docker.json"), "{}"));
   }
 
   private void refuses(String file, String sentence) {
@@ -188,7 +246,8 @@ class AssemblerTest {
 
   private Path assemble(String file, String out, Optional<String> lock)
       throws Failure, InterruptedException {
-    new Assembler("{}", InstantSource.fixed(Instant.EPOCH)).assemble(file, lock, work.resolve(out));
+    new Assembler("{}", InstantSource.fixed(Instant.EPOCH), new TreeMap<>(Map.of("clay", "0.3.0")))
+        .assemble(file, lock, work.resolve(out));
     return work.resolve(out);
   }
 

@@ -1,9 +1,7 @@
-package io.upm.cli.author;
+package io.upm.cli.support;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that names the file with credentials for registries and web servers. */
-final class DockerConfig {
+public final class DockerConfig {
   private static final String EMPTY_CONFIG = "{}";
 
   @Option(
@@ -29,7 +27,7 @@ final class DockerConfig {
    *
    * @throws CliException if it can't be read or is not JSON
    */
-  String read() {
+  public String read() {
     if (file != null) {
       return read(file);
     }
