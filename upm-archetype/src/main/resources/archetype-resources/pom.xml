@@ -13,8 +13,10 @@
     <!-- The same sources give the same zip, so a digest identifies a build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <upm.version>${upmVersion}</upm.version>
+    <!-- A local image of the engine, such as the Dockerfile's. RunningEngineTest is skipped without it. -->
+    <upm.engine.image></upm.engine.image>
     <!-- The JDK's caches hold soft references to classes. Clear them at once, so that tests see an unloaded plugin collected. -->
-    <argLine>-XX:SoftRefLRUPolicyMSPerMB=0</argLine>
+    <argLine>-XX:SoftRefLRUPolicyMSPerMB=0 -Dslf4j.internal.verbosity=ERROR --enable-native-access=ALL-UNNAMED</argLine>
   </properties>
 
   <dependencies>
@@ -57,6 +59,7 @@
           <systemPropertyVariables>
             <!-- The TCK report goes into the zip. -Dupm.tck.key=FILE signs it. -->
             <upm.tck.report>${project.build.directory}/tck/report.json</upm.tck.report>
+            <upm.engine.image>${upm.engine.image}</upm.engine.image>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -42,5 +42,13 @@
         <include>.gitignore</include>
       </includes>
     </fileSet>
+    <fileSet filtered="false" packaged="true">
+      <directory>src/main/resources</directory>
+      <includes><include>*.table</include></includes>
+    </fileSet>
+    <fileSet filtered="false">
+      <directory></directory>
+      <includes><include>Dockerfile</include></includes>
+    </fileSet>
   </fileSets>
 </archetype-descriptor>

@@ -9,6 +9,7 @@ import io.upm.cli.author.PluginVerifyCommand;
 import io.upm.cli.plugin.PluginInstallCommand;
 import io.upm.cli.plugin.PluginListCommand;
 import io.upm.cli.plugin.PluginPlanCommand;
+import io.upm.cli.plugin.PluginPullCommand;
 import io.upm.cli.plugin.PluginRemoveCommand;
 import io.upm.cli.plugin.PluginRollbackCommand;
 import io.upm.cli.plugin.PluginUpgradeCommand;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
       PluginVerifyCommand.class,
       PluginSignCommand.class,
       PluginPushCommand.class,
+      PluginPullCommand.class,
       PluginListCommand.class,
       PluginInstallCommand.class,
       PluginPlanCommand.class,

@@ -50,6 +50,9 @@ class PluginProjectIT {
     run("build", project.toString(), "--offline");
 
     assertThat(out.toString()).contains("TCK       config, life cycle proven by ");
+    assertThat(err.toString())
+        .containsSubsequence("compiling", "not tested against its running engine", "packaging")
+        .doesNotContain("Unsafe", "SLF4J", "[INFO]");
     Path zip = project.resolve("target").resolve("my-engine-1.0.0-plugin.zip");
     PluginArchive archive = PluginArchive.read(zip);
     assertThat(archive.key().id()).isEqualTo("my-engine");

@@ -1,11 +1,9 @@
 package ${package};
 
+import io.upm.plugin.kit.ParameterTable;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.config.ConfigRenderer;
-import io.upm.spi.config.Impact;
-import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
-import io.upm.spi.config.ParameterType;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
@@ -13,8 +11,11 @@ import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
-import java.util.List;
+import io.upm.spi.instance.ShellRequest;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The plugin's entry point, which is listed in {@code META-INF/services}. It describes the engine's
@@ -39,22 +40,12 @@ public final class KeyValuePlugin implements EnginePlugin {
           .build();
 
   private static final ParameterCatalog PARAMETERS =
-      ParameterCatalog.of(
-          List.of(
-              Parameter.named("max-keys", ParameterType.INTEGER)
-                  .range(Parameter.Range.between(1, 100_000_000))
-                  .defaultValue("1000000")
-                  .impact(Impact.RESTART)
-                  .describe("The maximum number of keys."),
-              Parameter.named("max-value-size", ParameterType.SIZE)
-                  .range(Parameter.Range.between(1, 64L << 20))
-                  .defaultValue("1M")
-                  .impact(Impact.RESTART)
-                  .describe("The maximum size of a value."),
-              Parameter.named("sync", ParameterType.BOOLEAN)
-                  .defaultValue("ON")
-                  .impact(Impact.RESTART)
-                  .describe("Whether a change is on disk before it is acknowledged.")));
+      ParameterCatalog.of(ParameterTable.read(KeyValuePlugin.class));
+
+  /** Sends each line of its input to the server, and prints the reply. */
+  private static final String CLIENT =
+      "perl -MIO::Socket::INET -e '*S = IO::Socket::INET->new(shift) or die;"
+          + " while (<STDIN>) { s/\\n?\\z/\\n/; print S; print scalar <S> }' 127.0.0.1:";
 
   @Override
   public EngineDescriptor descriptor() {
@@ -74,5 +65,12 @@ public final class KeyValuePlugin implements EnginePlugin {
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
     return new KeyValueLifecycle();
+  }
+
+  /** The client that {@code upm connect} runs in the engine's container. */
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    String script = CLIENT + KeyValueLifecycle.port(request.instance());
+    return Optional.of(ClientShell.of(script, Map.of(), Map.of()));
   }
 }

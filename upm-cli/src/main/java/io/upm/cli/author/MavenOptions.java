@@ -19,11 +19,21 @@ final class MavenOptions {
               + " repository that is bundled with a release of this tool.")
   private @Nullable String repository = System.getProperty("upm.repository");
 
+  @Option(
+      names = "--test-image",
+      paramLabel = "IMAGE",
+      description =
+          "Also tests the plugin against its running engine, in this local image. It needs Docker or Podman. Default: upm.engine.image in pom.xml.")
+  private String testImage = "";
+
   /** Returns the Maven arguments for these options. */
   List<String> arguments() {
     var arguments = new ArrayList<String>();
     if (offline) {
       arguments.add("--offline");
+    }
+    if (!testImage.isBlank()) {
+      arguments.add("-Dupm.engine.image=" + testImage.strip());
     }
     arguments.addAll(repositoryArguments(repository));
     return arguments;

@@ -37,7 +37,7 @@ public final class PluginBuildCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path zip = new PluginProject(directory).build(maven.arguments());
+    Path zip = new PluginProject(directory).build(maven.arguments(), spec.commandLine().getErr());
     PluginArchive archive = ArchiveText.read(zip);
     PrintWriter out = spec.commandLine().getOut();
     out.printf("zip       %s%n", zip);

@@ -2,7 +2,9 @@ package io.upm.cli.author;
 
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.runtime.plan.WorkDirectories;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -44,13 +46,41 @@ final class PluginProject {
    * @return the plugin's zip
    * @throws CliException if the build fails or produces no zip
    */
-  Path build(List<String> arguments) throws IOException, InterruptedException {
+  Path build(List<String> arguments, PrintWriter progress)
+      throws IOException, InterruptedException {
     Map<Path, FileTime> before = zips();
-    int code = maven(arguments, "verify").start().waitFor();
+    progress.println("building " + directory);
+    progress.flush();
+    deletePreviousOutput();
+    Process maven = command(arguments, "verify").redirectErrorStream(true).start();
+    var steps = new MavenProgress();
+    try (var output = maven.inputReader()) {
+      output
+          .lines()
+          .flatMap(line -> steps.translate(line).stream())
+          .forEach(line -> {
+            progress.println(line);
+            progress.flush();
+          });
+    }
+    int code = maven.waitFor();
     if (code != 0) {
       throw new CliException(ExitCodes.FAILURE, "Maven failed with exit code %d".formatted(code));
     }
     return findBuiltZip(before);
+  }
+
+  /**
+   * Maven keeps the copy of a deleted resource, and would pack it again. Its goal "clean" would
+   * also delete the zips of previous versions.
+   */
+  private void deletePreviousOutput() throws IOException {
+    for (String name : List.of("classes", "test-classes", "tck")) {
+      Path output = directory.resolve(TARGET, name);
+      if (Files.exists(output)) {
+        WorkDirectories.delete(output);
+      }
+    }
   }
 
   /** Returns the names of the project's topology CRDs. */
@@ -68,18 +98,32 @@ final class PluginProject {
     }
   }
 
-  /** Maven inherits this tool's output streams, and uses this tool's Java if that is a JDK. */
+  /** Returns a quiet Maven that inherits this tool's output streams. */
   ProcessBuilder maven(List<String> arguments, String phase) {
+    var quiet = new ArrayList<>(List.of("--quiet", "--no-transfer-progress"));
+    quiet.addAll(arguments);
+    return command(quiet, phase).inheritIO();
+  }
+
+  /** Maven uses this tool's Java if that is a JDK. */
+  private ProcessBuilder command(List<String> arguments, String phase) {
     Path wrapper = directory.resolve("mvnw").toAbsolutePath();
     var command = new ArrayList<String>();
     command.add(Files.isExecutable(wrapper) ? wrapper.toString() : "mvn");
-    command.addAll(List.of("--batch-mode", "--quiet", "--no-transfer-progress"));
+    command.add("--batch-mode");
     command.addAll(arguments);
     command.add(phase);
-    var builder = new ProcessBuilder(command).directory(directory.toFile()).inheritIO();
+    var builder = new ProcessBuilder(command).directory(directory.toFile());
     Path java = Path.of(System.getProperty("java.home"));
     if (Files.isExecutable(java.resolve("bin").resolve("javac"))) {
       builder.environment().put("JAVA_HOME", java.toString());
+      // This Java would warn about Maven's own libraries.
+      builder
+          .environment()
+          .merge(
+              "MAVEN_OPTS",
+              "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED",
+              (own, added) -> added + " " + own);
     }
     return builder;
   }

@@ -73,6 +73,10 @@ final class PluginTemplate {
 
   private String targetPath(String name) {
     String folder = javaPackage.replace('.', '/');
+    if (name.endsWith(".table")) {
+      // The kit reads a table from the package of a class.
+      return name.replace("/resources/", "/resources/" + folder + "/");
+    }
     return PACKAGED.stream()
         .filter(name::startsWith)
         .findFirst()

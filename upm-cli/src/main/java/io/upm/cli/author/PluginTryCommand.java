@@ -9,6 +9,7 @@ import io.upm.cli.plugin.RegistryTrust;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
+import io.upm.cli.support.DockerConfig;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.ArchiveText;
@@ -123,8 +124,7 @@ public final class PluginTryCommand extends BaseCommand {
           allScenarios || !selectedScenarios.isEmpty()
               ? new ScenarioLauncher(directory, client.getConfiguration())
               : null;
-      printProgress("building %s".formatted(directory));
-      PluginArchive archive = ArchiveText.read(project.build(maven.arguments()));
+      PluginArchive archive = ArchiveText.read(project.build(maven.arguments(), err()));
       String source = push(client, archive);
       printProgress("installing %s %s".formatted(archive.key().id(), archive.key().version()));
       Plugin desired = new PluginTryObjects(client).install(archive, source, images);

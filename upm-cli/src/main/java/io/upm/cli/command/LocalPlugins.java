@@ -14,8 +14,11 @@ import io.upm.view.planner.KnownEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +38,18 @@ public final class LocalPlugins {
   private CommandSpec command;
 
   private @Nullable List<KnownEngine> ofCluster;
+  private Function<String, Optional<PulledPlugins.Build>> clusterBuilds = _ -> Optional.empty();
+  private final Set<PulledPlugins.Build> offered = new HashSet<>();
+
+  /**
+   * Falls back to the cluster's plugin for an engine that the directory lacks, with the user's
+   * consent.
+   *
+   * @param pluginVersion empty for the active one
+   */
+  public void useCluster(KubernetesClient client, String pluginVersion) {
+    clusterBuilds = type -> PulledPlugins.inCluster(client, type, pluginVersion);
+  }
 
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
   public <T> Optional<T> ask(String type, Function<Engine, T> question) {
@@ -81,7 +96,9 @@ public final class LocalPlugins {
       try {
         // Loading all plugins takes seconds, so those that are named after the engine come first.
         return ask(linkArchivesNamed(type, work), work.resolve("named"), question)
-            .or(() -> ask(directory, work.resolve("all"), question));
+            .or(() -> askPulled(type, PulledPlugins::find, work, question))
+            .or(() -> ask(directory, work.resolve("all"), question))
+            .or(() -> askPulled(type, this::offerOnce, work, question));
       } finally {
         WorkDirectories.delete(work);
       }
@@ -98,6 +115,35 @@ public final class LocalPlugins {
     try (var plugins = new PluginDirectory(archives, work, ImageOverrides.NONE)) {
       return question.apply(plugins);
     }
+  }
+
+  private <T> Optional<T> askPulled(
+      String type,
+      BiFunction<PulledPlugins, PulledPlugins.Build, Optional<Path>> lookup,
+      Path work,
+      Function<PluginDirectory, Optional<T>> question) {
+    return clusterBuilds
+        .apply(type)
+        .flatMap(build -> lookup.apply(new PulledPlugins(command), build))
+        .flatMap(zip -> {
+          try {
+            Path archives = Files.createTempDirectory(work, "pulled");
+            Files.copy(zip, archives.resolve("plugin.zip"));
+            return ask(archives, archives.resolve("work"), question);
+          } catch (IOException e) {
+            throw new CliException(ExitCodes.FAILURE, "%s can't be copied: %s".formatted(zip, e));
+          }
+        });
+  }
+
+  private Optional<Path> offerOnce(PulledPlugins pulled, PulledPlugins.Build build) {
+    if (pulled.find(build).isPresent()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "this tool can't load plugin %s %s. Use the tool of the cluster's release, which upm version shows."
+              .formatted(build.id(), build.version()));
+    }
+    return offered.add(build) ? pulled.offer(build) : Optional.empty();
   }
 
   private Path linkArchivesNamed(String type, Path work) throws IOException {
@@ -117,6 +163,13 @@ public final class LocalPlugins {
 
   /** Returns the error for an engine that has no plugin here. */
   public CliException notFound(String type) {
+    Optional<PulledPlugins.Build> build = clusterBuilds.apply(type);
+    if (build.isPresent()) {
+      return new CliException(
+          ExitCodes.NOT_FOUND,
+          "the plugin for \"%s\" is not on this machine. To download it, run: %s"
+              .formatted(type, build.get().pullCommand()));
+    }
     return new CliException(
         ExitCodes.NOT_FOUND,
         ("no plugin for \"%s\" was found in %s. Check the engine's name with upm plugin list, or"

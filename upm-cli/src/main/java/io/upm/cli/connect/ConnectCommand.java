@@ -160,12 +160,15 @@ public final class ConnectCommand extends BaseCommand {
     var options =
         new UnitShell.Options(
             Optional.ofNullable(database), command == null && LocalTerminal.isPresent(), arguments);
+    plugins.useCluster(client, target.set().map(set -> set.getSpec().pluginVersion()).orElse(""));
     ShellSession session =
         plugins
             .ask(shell.engineType(), engine -> shell.session(engine, options))
             .orElseThrow(() -> plugins.notFound(shell.engineType()));
     if (options.terminal()) {
-      note("Connecting to %s as %s.".formatted(shell.podName(), session.user()));
+      note(
+          "Connecting to %s%s."
+              .formatted(shell.podName(), session.user().isEmpty() ? "" : " as " + session.user()));
     }
     InputStream input = command == null ? System.in : UnitShell.inputOf(command);
     // System.out would hide a closed pipe.

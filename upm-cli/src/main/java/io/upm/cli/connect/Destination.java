@@ -185,15 +185,18 @@ final class Destination {
   /**
    * Returns the login of the user, or else of the administrator.
    *
+   * @param administrator empty if the engine has no such account. User and password are then empty
    * @param database the database that the user named
    */
   ShellRequest.Login login(
-      Pod pod, InstanceDocument document, String administrator, Optional<String> database) {
+      Pod pod,
+      InstanceDocument document,
+      Optional<String> administrator,
+      Optional<String> database) {
     if (user.isEmpty()) {
-      String secret = secretMountedAt(pod, document.secretPath());
       return new ShellRequest.Login(
-          administrator,
-          decode(secret, value(secret, administrator), cipherKey(pod, document)),
+          administrator.orElse(""),
+          administrator.map(name -> accountPassword(pod, document, name)).orElse(Password.of("")),
           database.orElse(""),
           /* administrator= */ true);
     }
@@ -208,6 +211,11 @@ final class Destination {
             SecretValues.isEncrypted(value) ? cipherKey(pod, document) : Optional.empty()),
         database.orElseGet(() -> connectionSecret().getOrDefault(ConnectionProfile.DATABASE, "")),
         /* administrator= */ false);
+  }
+
+  private Password accountPassword(Pod pod, InstanceDocument document, String account) {
+    String secret = secretMountedAt(pod, document.secretPath());
+    return decode(secret, value(secret, account), cipherKey(pod, document));
   }
 
   private Optional<byte[]> cipherKey(Pod pod, InstanceDocument document) {

@@ -9,7 +9,6 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
 import io.upm.runtime.engine.Engine;
-import io.upm.spi.engine.Account;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.view.operation.Target;
@@ -88,12 +87,12 @@ public final class UnitShell {
     Path run = Path.of(VolumeNames.RUN_PATH);
     Instance instance =
         InstanceDocuments.toInstance(document, engine.descriptor().dataVolume().name(), run);
-    Account administrator = engine.descriptor().account("admin").orElseThrow(() -> noShell(engine));
+    Optional<String> administrator = engine.descriptor().account("admin").map(instance::user);
     var request =
         new ShellRequest(
             instance,
             engine.parameters(instance.version()).normalize(document.parameters()),
-            destination.login(pod, document, instance.user(administrator), options.database()),
+            destination.login(pod, document, administrator, options.database()),
             run.resolve("connect-" + UUID.randomUUID()),
             options.terminal(),
             options.arguments());

@@ -120,6 +120,7 @@ public final class SelfTestCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open();
         var run = new SelfTestRun(client, commands, openBucket(client))) {
       if (earlierRun == null) {
+        plugins.useCluster(client, /* pluginVersion= */ "");
         return testAll(
             new SelfTestPreflight(client, connection.namespace(client), plugins), run, commands);
       }
@@ -187,7 +188,8 @@ public final class SelfTestCommand implements Callable<Integer> {
         .orElseGet(() ->
             EngineSelfTest.skipped(
                 engine.type(),
-                "Its plugin is not on this machine. Set --plugins to a directory with its zip."));
+                "Its plugin is not on this machine. Set --plugins to a directory with its zip, or run: upm plugin pull "
+                    + engine.plugin().id()));
   }
 
   private void print(Object result, List<String> text) {

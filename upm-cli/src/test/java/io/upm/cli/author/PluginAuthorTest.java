@@ -50,6 +50,8 @@ class PluginAuthorTest {
     assertThat(project.resolve("src/test/java/org/example/myengine/TckTest.java")).exists();
     assertThat(project.resolve("src/main/resources/META-INF/services/io.upm.spi.EnginePlugin"))
         .hasContent("org.example.myengine.KeyValuePlugin");
+    assertThat(project.resolve("src/main/resources/org/example/myengine/parameters.table"))
+        .exists();
     assertThat(project.resolve("examples/unitset.yaml")).content().contains("type: my-engine");
     try (var files = Files.walk(project)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -176,6 +178,18 @@ class PluginAuthorTest {
     assertThat(run("build", project.toString())).as(err.toString()).isZero();
     assertThat(out.toString().lastIndexOf("version   1.0.0"))
         .isGreaterThan(out.toString().indexOf("version   1.1.0"));
+  }
+
+  @Test
+  void aDeletedResourceIsNotPackedAgain() throws IOException {
+    Path project = project("1.0.0");
+    Path copy =
+        Files.createFile(
+            Files.createDirectories(project.resolve("target/classes")).resolve("server.pl"));
+
+    assertThat(run("build", project.toString())).as(err.toString()).isZero();
+
+    assertThat(copy).doesNotExist();
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.Volume;
+import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
@@ -14,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.Container.ExecResult;
@@ -25,34 +28,52 @@ import org.testcontainers.utility.DockerImageName;
 
 /**
  * A test container for an engine. It idles, and runs programs on request as the engine's user. One
- * directory has the same path inside and outside. It requires root, because whatever can be done
- * from the host is done there: entering a container costs more than most commands that run in it.
+ * directory has the same path inside and outside. {@link #signal}, {@link #isRunning} and a
+ * separate data volume require root, because they work from the host: entering a container costs
+ * more than most commands that run in it.
  */
 public final class EngineBox implements ProcessRunner, AutoCloseable {
-  private static final String USER = "999:999";
+  private static final int DEFAULT_USER_ID = 999;
+  private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
 
   private final GenericContainer<?> container;
   private final String program;
   private final Path root;
-  private final int port;
+  private final List<Integer> ports;
+  private final String engineUser;
   private final String address;
   private final String gateway;
   private @Nullable Path volume;
   private volatile List<ProcessHandle> signalled = List.of();
 
   /**
-   * Starts the container.
+   * Starts a container with one port, whose programs run as UID 999.
    *
    * @param program the name of the server's process, of at most 15 characters
    * @param volumeMiB the size of a separate data volume; 0 for none
    */
   public EngineBox(String image, String program, int memoryMiB, int volumeMiB) {
+    this(image, program, memoryMiB, volumeMiB, DEFAULT_USER_ID, 1);
+  }
+
+  /**
+   * Starts a container with the engine's UID, and with as many {@link #ports} as the engine has.
+   *
+   * @param program the name of the server's process, of at most 15 characters
+   */
+  public EngineBox(String image, String program, int memoryMiB, EngineDescriptor engine) {
+    this(image, program, memoryMiB, 0, engine.userId(), engine.ports().size());
+  }
+
+  private EngineBox(
+      String image, String program, int memoryMiB, int volumeMiB, int userId, int portCount) {
+    this.engineUser = userId + ":" + userId;
     this.program = program;
     try {
-      this.root = Files.createTempDirectory("upm-%s-".formatted(program));
-      try (var socket = new ServerSocket(0)) {
-        this.port = socket.getLocalPort();
-      }
+      Path temporary = Files.createTempDirectory("upm-%s-".formatted(program));
+      // Without root, own() opens the files to all users, so they need a private parent.
+      this.root = IS_ROOT ? temporary : temporary.resolve("shared");
+      this.ports = freePorts(portCount);
       for (String directory : List.of("DATA_MOUNT", "LOG_MOUNT", "run")) {
         Files.createDirectories(root.resolve(directory));
       }
@@ -77,12 +98,23 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
                   // container.
                   .withSecurityOpts(List.of("seccomp=unconfined"));
             });
-    container.setPortBindings(List.of("127.0.0.1:%d:%d".formatted(port, port)));
+    container.setPortBindings(
+        ports.stream().map(port -> "127.0.0.1:%d:%d".formatted(port, port)).toList());
     container.start();
     InspectContainerResponse info = container.getContainerInfo();
     ContainerNetwork network = info.getNetworkSettings().getNetworks().values().iterator().next();
     this.address = network.getIpAddress();
     this.gateway = network.getGateway();
+  }
+
+  private static List<Integer> freePorts(int count) throws IOException {
+    var found = new HashSet<Integer>();
+    while (found.size() < count) {
+      try (var socket = new ServerSocket(0)) {
+        found.add(socket.getLocalPort());
+      }
+    }
+    return List.copyOf(found);
   }
 
   public Path root() {
@@ -99,7 +131,12 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   }
 
   public int port() {
-    return port;
+    return ports.getFirst();
+  }
+
+  /** Returns the ports that have the same number in the container and on the loopback address. */
+  public List<Integer> ports() {
+    return ports;
   }
 
   /** Returns the address at which the host and other containers reach this container. */
@@ -144,7 +181,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   /** Kills the program if the calling thread is interrupted, as the agent does. */
   private ExecResult execUnlessInterrupted(List<String> command, Path pid) {
     try {
-      return exec(USER, command);
+      return exec(engineUser, command);
     } catch (IllegalStateException e) {
       if (Thread.interrupted()) {
         exec("0:0", List.of("sh", "-c", "kill -KILL $(cat %s)".formatted(pid)));
@@ -161,7 +198,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
         new ArrayList<>(
             List.of("sh", "-c", "\"$@\" >>%s 2>&1 &".formatted(root.resolve("run/log")), "sh"));
     command.addAll(withEnvironment(spec));
-    exec(USER, command);
+    exec(engineUser, command);
   }
 
   /** Sends a signal, such as TERM, to the engine's server. */
@@ -234,11 +271,23 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
 
   /**
    * Gives the engine's user ownership of all files. The test creates files as root, while in a Pod
-   * the agent runs as the engine's user.
+   * the agent runs as the engine's user. A test without root keeps its access through the files'
+   * modes.
    */
   public void own() {
     // Files may be deleted concurrently.
-    runOnHost("chown", "-R", "--quiet", USER, root);
+    if (IS_ROOT) {
+      runOnHost("chown", "-R", "--quiet", engineUser, root);
+    } else {
+      exec(
+          "0:0",
+          List.of(
+              "sh",
+              "-c",
+              "chown -R \"$0\" \"$1\"; chmod -R a+rwX \"$1\"",
+              engineUser,
+              root.toString()));
+    }
   }
 
   @Override
@@ -252,6 +301,9 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
         Files.delete(volume);
       }
       Files.deleteIfExists(root);
+      if (!IS_ROOT) {
+        Files.deleteIfExists(Objects.requireNonNull(root.getParent()));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -14,7 +14,23 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code parameters.table}. The file's header describes its format. */
+/**
+ * Reads {@code parameters.table}. Empty lines and those that start with {@code #} are ignored.
+ * Every other line has eight columns, separated by {@code |}:
+ *
+ * <ol>
+ *   <li>name
+ *   <li>type: a {@link ParameterType}
+ *   <li>unit, which may be empty
+ *   <li>range: {@code 1..64}, the allowed words with spaces between them, or {@code -} for any
+ *       value
+ *   <li>default
+ *   <li>impact: an {@link Impact}
+ *   <li>served: the engine versions that have it, as {@code SINCE..UNTIL}, or {@code -} for all.
+ *       UNTIL is exclusive, and either may be empty
+ *   <li>description
+ * </ol>
+ */
 public final class ParameterTable {
   private static final String FILE = "parameters.table";
   private static final Pattern COLUMN = Pattern.compile("\\|");
@@ -71,6 +87,11 @@ public final class ParameterTable {
       return Parameter.Served.ALWAYS;
     }
     int dots = text.indexOf("..");
+    if (dots < 0) {
+      throw new IllegalStateException(
+          "served in the parameter table is \"%s\", but must be - or a range of versions, such as 8.0.. or 8.0..9.0"
+              .formatted(text));
+    }
     return new Parameter.Served(
         version(text.substring(0, dots)), version(text.substring(dots + 2)));
   }
