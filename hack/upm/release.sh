@@ -193,7 +193,7 @@ release_tests() {
   local code=0
   # Not in a condition, where nothing would end it at its first failure.
   set +e
-  (set -e; do_release)
+  (set -e; debian_packages "${TEST_PACKAGES[@]}"; do_release)
   code=$?
   set -e
   if ((code)); then
