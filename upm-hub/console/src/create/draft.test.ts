@@ -84,3 +84,9 @@ test('proxies are not offered, and engines without a topology come last', () => 
   const dashboard = { ...engine, displayName: 'A dashboard', modes: [] };
   expect(offeredEngines([dashboard, { ...engine, proxyFor: 'demo' }, engine])).toEqual([engine, dashboard]);
 });
+
+test('a stateless engine asks for no volume', () => {
+  const cache = { ...engine, stateless: true };
+  expect(toRequest({ ...draft, ...selectEngine(cache) }, cache)).toHaveProperty('storageSize', undefined);
+  expect(toRequest(draft, engine)).toHaveProperty('storageSize', '10Gi');
+});

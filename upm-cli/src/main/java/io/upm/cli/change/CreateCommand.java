@@ -120,7 +120,8 @@ public final class CreateCommand implements Callable<Integer> {
 
   @Option(
       names = "--dry-run",
-      description = "Prints the manifests, and creates nothing. Needs no cluster.")
+      description =
+          "Prints the manifests, and creates nothing. Needs no cluster if the plugin is on this machine.")
   private boolean dryRun;
 
   @Option(
@@ -141,7 +142,8 @@ public final class CreateCommand implements Callable<Integer> {
 
   private Optional<KnownEngine> factsOf(String type) {
     if (dryRun) {
-      return Optional.of(plugins.describe(type).orElseThrow(() -> plugins.notFound(type)));
+      return Optional.of(
+          plugins.describeLocalFirst(connection, type).orElseThrow(() -> plugins.notFound(type)));
     }
     try (KubernetesClient client = connection.open()) {
       return plugins.describe(client, type, /* pluginVersion= */ "");

@@ -41,6 +41,13 @@ final class ClusterEngines {
 
   /** Returns the manual of the active plugin, or empty if no cluster provides it in time. */
   static Optional<EngineManual> manual(Connection connection, CommandSpec command, String type) {
+    return findActive(connection, command, type, MANUAL_TIMEOUT_SECONDS)
+        .flatMap(engine -> engine.traits().map(traits -> EngineManual.of(engine.spec(), traits)));
+  }
+
+  /** Returns empty if no cluster provides the engine in time. */
+  static Optional<KnownEngine> findActive(
+      Connection connection, CommandSpec command, String type, int timeoutSeconds) {
     if (prefersLocalPlugins(command)) {
       return Optional.empty();
     }
@@ -51,16 +58,15 @@ final class ClusterEngines {
               }
             },
             Thread::startVirtualThread)
-        .orTimeout(MANUAL_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .orTimeout(timeoutSeconds, TimeUnit.SECONDS)
         .exceptionally(_ -> List.of())
         .join()
         .stream()
         .filter(engine -> engine.spec().type().equals(type) && engine.spec().plugin().active())
-        .findFirst()
-        .flatMap(engine -> engine.traits().map(traits -> EngineManual.of(engine.spec(), traits)));
+        .findFirst();
   }
 
-  private static boolean prefersLocalPlugins(CommandSpec command) {
+  static boolean prefersLocalPlugins(CommandSpec command) {
     return command.commandLine().getParseResult().hasMatchedOption("--plugins");
   }
 }

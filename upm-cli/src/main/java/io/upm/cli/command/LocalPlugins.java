@@ -2,6 +2,7 @@ package io.upm.cli.command;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.host.plugin.PluginFault;
 import io.upm.runtime.engine.Engine;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Spec;
 
 /** The option that selects the plugins on this machine, and access to one engine's plugin. */
 public final class LocalPlugins {
+  private static final int CLUSTER_TIMEOUT_SECONDS = 30;
+
   @Option(
       names = "--plugins",
       paramLabel = "DIRECTORY",
@@ -43,12 +46,14 @@ public final class LocalPlugins {
 
   /**
    * Falls back to the cluster's plugin for an engine that the directory lacks, with the user's
-   * consent.
+   * consent, unless the user has chosen the directory.
    *
    * @param pluginVersion empty for the active one
    */
   public void useCluster(KubernetesClient client, String pluginVersion) {
-    clusterBuilds = type -> PulledPlugins.inCluster(client, type, pluginVersion);
+    if (!ClusterEngines.prefersLocalPlugins(command)) {
+      clusterBuilds = type -> PulledPlugins.inCluster(client, type, pluginVersion);
+    }
   }
 
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
@@ -87,6 +92,12 @@ public final class LocalPlugins {
                 : engine.spec().plugin().version().equals(pluginVersion))
         .findFirst()
         .or(() -> describe(type));
+  }
+
+  /** Describes an engine without a cluster, unless this machine has no plugin for it. */
+  public Optional<KnownEngine> describeLocalFirst(Connection connection, String type) {
+    return describe(type)
+        .or(() -> ClusterEngines.findActive(connection, command, type, CLUSTER_TIMEOUT_SECONDS));
   }
 
   private <T> Optional<T> withPlugins(
