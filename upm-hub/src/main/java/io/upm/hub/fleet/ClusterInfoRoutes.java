@@ -48,7 +48,8 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
   private record EngineItem(
       @JsonUnwrapped EngineSpec spec,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions,
-      @Nullable String databaseTerm, @Nullable Boolean stateless) {}
+      @Nullable String databaseTerm,
+      @Nullable Boolean stateless) {}
 
   private record NodeItem(
       String name,
@@ -225,7 +226,14 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
   }
 
   private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
-    Optional<EngineTraits> traits = engines.describe(cluster, spec.type(), spec.plugin().version()).flatMap(KnownEngine::traits);
-    return new EngineItem(spec, engines.editions(cluster, spec), traits.map(EngineTraits::databaseTerm).orElse(null), traits.map(EngineTraits::stateless).orElse(null));
+    Optional<EngineTraits> traits =
+        engines
+            .describe(cluster, spec.type(), spec.plugin().version())
+            .flatMap(KnownEngine::traits);
+    return new EngineItem(
+        spec,
+        engines.editions(cluster, spec),
+        traits.map(EngineTraits::databaseTerm).orElse(null),
+        traits.map(EngineTraits::stateless).orElse(null));
   }
 }

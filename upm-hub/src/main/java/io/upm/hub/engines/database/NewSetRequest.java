@@ -191,9 +191,7 @@ public final class NewSetRequest {
         .option("--edition", edition())
         .option("--version", version)
         .option("--mode", request.mode())
-        .add(
-            "--units",
-            spec.path("units").asText())
+        .add("--units", spec.path("units").asText())
         .option("--storage-size", Optional.ofNullable(spec.path("storageSize").textValue()))
         .option("--storage-class", request.storageClass())
         .option("--memory", tuning.memory())
