@@ -2,6 +2,7 @@ package io.upm.cli.command;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.host.plugin.PluginFault;
 import io.upm.runtime.engine.Engine;
@@ -14,8 +15,11 @@ import io.upm.view.planner.KnownEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,6 +28,8 @@ import picocli.CommandLine.Spec;
 
 /** The option that selects the plugins on this machine, and access to one engine's plugin. */
 public final class LocalPlugins {
+  private static final int CLUSTER_TIMEOUT_SECONDS = 30;
+
   @Option(
       names = "--plugins",
       paramLabel = "DIRECTORY",
@@ -35,6 +41,20 @@ public final class LocalPlugins {
   private CommandSpec command;
 
   private @Nullable List<KnownEngine> ofCluster;
+  private Function<String, Optional<PulledPlugins.Build>> clusterBuilds = _ -> Optional.empty();
+  private final Set<PulledPlugins.Build> offered = new HashSet<>();
+
+  /**
+   * Falls back to the cluster's plugin for an engine that the directory lacks, with the user's
+   * consent, unless the user has chosen the directory.
+   *
+   * @param pluginVersion empty for the active one
+   */
+  public void useCluster(KubernetesClient client, String pluginVersion) {
+    if (!ClusterEngines.prefersLocalPlugins(command)) {
+      clusterBuilds = type -> PulledPlugins.inCluster(client, type, pluginVersion);
+    }
+  }
 
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
   public <T> Optional<T> ask(String type, Function<Engine, T> question) {
@@ -74,6 +94,12 @@ public final class LocalPlugins {
         .or(() -> describe(type));
   }
 
+  /** Describes an engine without a cluster, unless this machine has no plugin for it. */
+  public Optional<KnownEngine> describeLocalFirst(Connection connection, String type) {
+    return describe(type)
+        .or(() -> ClusterEngines.findActive(connection, command, type, CLUSTER_TIMEOUT_SECONDS));
+  }
+
   private <T> Optional<T> withPlugins(
       String type, Function<PluginDirectory, Optional<T>> question) {
     try {
@@ -81,7 +107,9 @@ public final class LocalPlugins {
       try {
         // Loading all plugins takes seconds, so those that are named after the engine come first.
         return ask(linkArchivesNamed(type, work), work.resolve("named"), question)
-            .or(() -> ask(directory, work.resolve("all"), question));
+            .or(() -> askPulled(type, PulledPlugins::find, work, question))
+            .or(() -> ask(directory, work.resolve("all"), question))
+            .or(() -> askPulled(type, this::offerOnce, work, question));
       } finally {
         WorkDirectories.delete(work);
       }
@@ -98,6 +126,35 @@ public final class LocalPlugins {
     try (var plugins = new PluginDirectory(archives, work, ImageOverrides.NONE)) {
       return question.apply(plugins);
     }
+  }
+
+  private <T> Optional<T> askPulled(
+      String type,
+      BiFunction<PulledPlugins, PulledPlugins.Build, Optional<Path>> lookup,
+      Path work,
+      Function<PluginDirectory, Optional<T>> question) {
+    return clusterBuilds
+        .apply(type)
+        .flatMap(build -> lookup.apply(new PulledPlugins(command), build))
+        .flatMap(zip -> {
+          try {
+            Path archives = Files.createTempDirectory(work, "pulled");
+            Files.copy(zip, archives.resolve("plugin.zip"));
+            return ask(archives, archives.resolve("work"), question);
+          } catch (IOException e) {
+            throw new CliException(ExitCodes.FAILURE, "%s can't be copied: %s".formatted(zip, e));
+          }
+        });
+  }
+
+  private Optional<Path> offerOnce(PulledPlugins pulled, PulledPlugins.Build build) {
+    if (pulled.find(build).isPresent()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "this tool can't load plugin %s %s. Use the tool of the cluster's release, which upm version shows."
+              .formatted(build.id(), build.version()));
+    }
+    return offered.add(build) ? pulled.offer(build) : Optional.empty();
   }
 
   private Path linkArchivesNamed(String type, Path work) throws IOException {
@@ -117,6 +174,13 @@ public final class LocalPlugins {
 
   /** Returns the error for an engine that has no plugin here. */
   public CliException notFound(String type) {
+    Optional<PulledPlugins.Build> build = clusterBuilds.apply(type);
+    if (build.isPresent()) {
+      return new CliException(
+          ExitCodes.NOT_FOUND,
+          "the plugin for \"%s\" is not on this machine. To download it, run: %s"
+              .formatted(type, build.get().pullCommand()));
+    }
     return new CliException(
         ExitCodes.NOT_FOUND,
         ("no plugin for \"%s\" was found in %s. Check the engine's name with upm plugin list, or"
