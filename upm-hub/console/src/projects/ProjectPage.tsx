@@ -81,7 +81,7 @@ function ProjectView({ project }: { project: Project }) {
       {project.protected && !project.limitEmergencies && (
         <Alert variant="warning" isInline component="p" title={t('projects.unlimitedEmergencies')} />
       )}
-      {!project.ready && project.message && <Alert variant="warning" isInline component="p" title={project.message} />}
+      {project.message && <Alert variant="warning" isInline component="p" title={project.message} />}
       <Section
         title={t('nav.databases')}
         actions={

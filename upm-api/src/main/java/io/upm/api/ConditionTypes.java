@@ -88,5 +88,8 @@ public final class ConditionTypes {
   /** True on a standby of another set, false on a source of standbys, and otherwise absent. */
   public static final String STANDBY = "Standby";
 
+  /** Present on a Project only when false: its namespace has no Pod Security level. */
+  public static final String POD_SECURITY_ENFORCED = "PodSecurityEnforced";
+
   private ConditionTypes() {}
 }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -15,6 +16,8 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuild
 import io.upm.api.Conditions;
 import io.upm.api.Project;
 import io.upm.api.ProjectSpec;
+import io.upm.api.Unit;
+import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.Test;
 /** Projects against a real API server. */
 @Tag("side-by-side")
 class ProjectsIT {
+  private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
+
   private ControllerScene scene;
   private String name;
 
@@ -297,6 +302,91 @@ class ProjectsIT {
           .untilAsserted(
               () -> assertThat(kinds.names("Certificate", name)).containsExactly("other"));
     }
+  }
+
+  @Test
+  void admitADatabaseButNoneThatMountsTheNode() {
+    make(new ProjectSpec(null), Map.of());
+    awaitReady();
+    assertThat(podSecurityLevel()).isEqualTo("baseline");
+    // These controllers watch only the scene's namespace, so it gets the project's level.
+    TestCluster cluster = scene.cluster();
+    setPodSecurityLevel(cluster.namespace(), podSecurityLevel());
+    cluster.secret();
+
+    cluster.apply("plain", "spec/units=1");
+    scene.awaitReady("plain", 1);
+    cluster.apply(
+        "host",
+        "spec/units=1",
+        "spec/extraVolume=[{volume: {name: x, hostPath: {path: /nowhere}}, volumeMountPath: /x}]");
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(cluster.all(Unit.class))
+                .anyMatch(
+                    unit -> String.valueOf(unit.getStatus()).contains("violates PodSecurity")));
+    assertThat(scene.names(Pod.class)).containsExactly("plain-0");
+    assertThat(warning()).isEmpty();
+  }
+
+  @Test
+  void warnOfAnExistingNamespaceUntilItHasAPodSecurityLevel() {
+    var namespace =
+        scene
+            .cluster()
+            .client()
+            .resource(
+                new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build());
+    namespace.create();
+    make(new ProjectSpec(null), Map.of());
+    awaitReady();
+    assertThat(podSecurityLevel()).isEmpty();
+    assertThat(warning())
+        .endsWith("kubectl label namespace %s %s=baseline".formatted(name, ENFORCE));
+
+    setPodSecurityLevel(name, "baseline");
+    await().atMost(SOON).until(() -> warning().isEmpty());
+  }
+
+  @Test
+  void keepThePodSecurityLevelThatAnAdministratorChose() {
+    make(new ProjectSpec(null), Map.of());
+    awaitReady();
+    setPodSecurityLevel(name, "privileged");
+    await().during(QUIET).atMost(SOON).until(() -> podSecurityLevel().equals("privileged"));
+
+    scene.cluster().client().resources(Project.class).withName(name).delete();
+    make(new ProjectSpec(null), Map.of(ENFORCE, "restricted"));
+    await().atMost(SOON).until(() -> podSecurityLevel().equals("restricted"));
+  }
+
+  private String podSecurityLevel() {
+    return scene
+        .cluster()
+        .client()
+        .namespaces()
+        .withName(name)
+        .require()
+        .getMetadata()
+        .getLabels()
+        .getOrDefault(ENFORCE, "");
+  }
+
+  private void setPodSecurityLevel(String namespace, String level) {
+    scene
+        .cluster()
+        .client()
+        .namespaces()
+        .withName(namespace)
+        .patch("{\"metadata\":{\"labels\":{\"%s\":\"%s\"}}}".formatted(ENFORCE, level));
+  }
+
+  private String warning() {
+    return Conditions.find(live().getStatus().conditions(), "PodSecurityEnforced")
+        .map(one -> one.getMessage())
+        .orElse("");
   }
 
   private void make(ProjectSpec spec, Map<String, String> labels) {

@@ -82,8 +82,9 @@ public final class ObjectFacts {
         .at("/metadata/labels")
         .properties()
         .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-    return new FeedItem.ProjectSummary(
-        isTrue(ready), isTrue(ready) ? "" : ready.path("message").asText(), labels);
+    JsonNode problem =
+        isTrue(ready) ? condition(project, ConditionTypes.POD_SECURITY_ENFORCED) : ready;
+    return new FeedItem.ProjectSummary(isTrue(ready), problem.path("message").asText(), labels);
   }
 
   static FeedItem.EngineSummary engine(JsonNode engine) {

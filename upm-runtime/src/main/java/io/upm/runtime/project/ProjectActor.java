@@ -2,6 +2,7 @@ package io.upm.runtime.project;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -51,8 +52,7 @@ final class ProjectActor {
         .namespace()
         .ifPresent(namespace ->
             writes.run(
-                "namespace \"%s\"".formatted(view.name()),
-                () -> applier.apply(namespace, view.namespace().orElse(null))));
+                "namespace \"%s\"".formatted(view.name()), () -> applyNamespace(view, namespace)));
     decision
         .account()
         .ifPresent(account -> writes.run("the service account", () -> applyAccount(view, account)));
@@ -68,6 +68,13 @@ final class ProjectActor {
     }
     addOns.watchForCrds(decision.missing());
     return writes.failures();
+  }
+
+  private void applyNamespace(ProjectView view, Namespace namespace) {
+    if (view.namespace().isEmpty()) {
+      createIfAbsent(ProjectObjects.initialNamespace(view.project()));
+    }
+    applier.applyTo(namespace, view.namespace());
   }
 
   /**

@@ -20,6 +20,14 @@ final class ProjectNames {
   /** The number of characters in an AES-256 key. */
   static final int KEY_LENGTH = 32;
 
+  /** The label with the Pod Security level that the API server enforces in a namespace. */
+  static final String POD_SECURITY_LABEL = "pod-security.kubernetes.io/enforce";
+
+  /**
+   * Keeps Pods away from the node. Unlike "restricted", it admits most sidecars and applications.
+   */
+  static final String POD_SECURITY_LEVEL = "baseline";
+
   private ProjectNames() {}
 
   static String serviceAccount(String namespace) {

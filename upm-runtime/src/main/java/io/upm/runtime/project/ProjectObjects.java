@@ -32,6 +32,19 @@ final class ProjectObjects {
 
   private ProjectObjects() {}
 
+  /**
+   * The level is set only at creation. So it never stops the Pods of an existing namespace, and an
+   * administrator's change stays.
+   */
+  static Namespace initialNamespace(Project project) {
+    return new NamespaceBuilder()
+        .withNewMetadata()
+        .withName(project.getMetadata().getName())
+        .addToLabels(ProjectNames.POD_SECURITY_LABEL, ProjectNames.POD_SECURITY_LEVEL)
+        .endMetadata()
+        .build();
+  }
+
   static Namespace namespace(Project project) {
     return new NamespaceBuilder()
         .withNewMetadata()

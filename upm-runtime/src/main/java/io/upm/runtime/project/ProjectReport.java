@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the status of a Project. Has no side effects. */
@@ -30,7 +31,7 @@ final class ProjectReport {
 
   /** Returns the condition types whose transitions are published as Events. */
   static Set<String> eventTypes() {
-    return Set.of(READY);
+    return Set.of(READY, ConditionTypes.POD_SECURITY_ENFORCED);
   }
 
   /**
@@ -51,7 +52,10 @@ final class ProjectReport {
         view.account().map(one -> one.getMetadata().getName()).orElse(null),
         key(last),
         Conditions.merge(
-            last == null ? null : last.conditions(), List.of(ready()), generation, view.now()));
+            last == null ? null : last.conditions(),
+            Stream.concat(Stream.of(ready()), podSecurityWarning().stream()).toList(),
+            generation,
+            view.now()));
   }
 
   /** The key's status is never cleared, so that a deleted key isn't replaced by a new one. */
@@ -86,6 +90,21 @@ final class ProjectReport {
         .map(reason -> DesiredCondition.not(READY, "NotIssued", reason))
         .orElseGet(() ->
             DesiredCondition.is(READY, "Ready", "namespace %s is ready".formatted(view.name())));
+  }
+
+  private Optional<DesiredCondition> podSecurityWarning() {
+    return view.namespace()
+        .filter(one -> !one.getMetadata().getLabels().containsKey(ProjectNames.POD_SECURITY_LABEL))
+        .map(_ ->
+            DesiredCondition.not(
+                ConditionTypes.POD_SECURITY_ENFORCED,
+                "NoPodSecurityLevel",
+                ("Namespace %1$s has no Pod Security level. Unless the cluster has a policy of its own, whoever may create"
+                        + " a UnitSet there can mount the node's directories. To prevent that, run: kubectl label namespace %1$s %2$s=%3$s")
+                    .formatted(
+                        view.name(),
+                        ProjectNames.POD_SECURITY_LABEL,
+                        ProjectNames.POD_SECURITY_LEVEL)));
   }
 
   private Optional<String> notIssued() {
