@@ -38,9 +38,7 @@ final class ReportZip implements AutoCloseable {
   }
 
   void put(String path, String text) throws IOException {
-    zip.putNextEntry(new ZipEntry(path));
-    zip.write(redaction.text(text).getBytes(StandardCharsets.UTF_8));
-    zip.closeEntry();
+    putRedacted(path, redaction.log(text));
   }
 
   /**

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.upm.view.status.LogLine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Removes secrets from objects and text. It uses four overlapping rules, so that one catches what
@@ -22,7 +25,8 @@ import java.util.regex.Pattern;
  * in text, and private keys.
  */
 public final class Redaction {
-  static final String MASK = "<redacted>";
+  /** Stands in for what was removed. */
+  public static final String MASK = "<redacted>";
 
   /** Shorter values would match ordinary words. */
   private static final int MIN_SECRET_LENGTH = 6;
@@ -74,7 +78,7 @@ public final class Redaction {
   private static final Pattern MISTYPED =
       Pattern.compile(
           "(\\b(?:ALTER|CREATE)\\s+(?:ROLE|USER)\\s+\\S+\\s|\\bat or near\\s|^\\s*(?=E?'|\\$)).+",
-          Pattern.CASE_INSENSITIVE);
+          Pattern.CASE_INSENSITIVE | Pattern.MULTILINE);
 
   private static final Pattern PRIVATE_KEY =
       Pattern.compile(
@@ -110,6 +114,18 @@ public final class Redaction {
   /** Like {@link #text}, for a line of an engine's log. */
   public String logLine(String line) {
     return MISTYPED.matcher(text(line)).replaceAll("$1" + MASK);
+  }
+
+  /**
+   * Applies {@link #logLine} to each entry of a Pod's log. An indented line continues an entry,
+   * unless that is JSON.
+   */
+  public String log(String log) {
+    // A private key or a Secret's value can span entries.
+    return text(
+        Stream.of(log.split("\n(?![ \t])|(?<=})\n", -1))
+            .map(entry -> LogLine.replaceText(entry, this::logLine))
+            .collect(Collectors.joining("\n")));
   }
 
   /** Returns the text with secrets masked. */

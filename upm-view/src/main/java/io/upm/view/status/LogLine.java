@@ -3,7 +3,9 @@ package io.upm.view.status;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -36,6 +38,20 @@ public record LogLine(String source, String text) {
       return new LogLine(AGENT, line);
     }
     return line.startsWith(FORWARDED_PREFIX) ? parseForwarded(line) : new LogLine(ENGINE, line);
+  }
+
+  /** Changes the text of a line. A forwarded line keeps its other fields. */
+  public static String replaceText(String line, UnaryOperator<String> change) {
+    String text = of(line).text();
+    String changed = change.apply(text);
+    if (text.equals(line)) {
+      return changed;
+    }
+    try {
+      return JSON.readValue(line, ObjectNode.class).put("message", changed).toString();
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("The line was parsed before.", e);
+    }
   }
 
   private static LogLine parseForwarded(String line) {
