@@ -5,7 +5,7 @@ import { button, checkPage, openAs, see } from './browser';
 const SHOP = '/databases/local/shop';
 
 test('logs are merged, searched, followed, downloaded and shown side by side', async () => {
-  const page = await openAs('vera', `${SHOP}/orders/logs`);
+  const page = await openAs('oscar', `${SHOP}/orders/logs`);
   const log = page.getByRole('log');
   for (const unit of ['orders-0', 'orders-1', 'orders-2']) await see(log.getByText(unit, { exact: true }));
   await page.waitForRequest((sent) => sent.url().includes('/logs?') && sent.url().includes('since='));
@@ -29,6 +29,12 @@ test('logs are merged, searched, followed, downloaded and shown side by side', a
 
   await page.getByLabel('Previous container').check();
   await see(page.getByText(/There is no such log.*orders-1/));
+});
+
+test('a viewer is told why the log has no values', async () => {
+  const page = await openAs('vera', `${SHOP}/orders/logs?q=ERROR`);
+  await see(page.getByText('Statements and values are hidden.'));
+  await see(page.getByRole('log').getByText('<redacted>'));
 });
 
 test('metrics start with the usual charts, and others can be found and pinned', async () => {

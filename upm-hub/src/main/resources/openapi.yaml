@@ -965,6 +965,7 @@ paths:
       operationId: getLogs
       tags: [Databases]
       summary: Returns a unit's log.
+      description: Passwords are masked. So are statements and values, unless the caller may operate or develop.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}
@@ -2628,7 +2629,7 @@ components:
         limitEmergencies: {type: boolean, description: Whether irreversible changes are refused as emergencies. A new protection turns it on.}
         labels: {$ref: '#/components/schemas/Labels'}
         ready: {type: boolean}
-        message: {type: string}
+        message: {type: string, description: 'Why it is not ready, or else a warning.'}
         unitSets: {type: integer}
         permissions:
           type: array

@@ -28,7 +28,8 @@ function download(name: string, text: string) {
 
 export default function LogsTab() {
   const { t } = useTranslation('database');
-  const { path } = useDatabase();
+  const { path, detail } = useDatabase();
+  const seesData = detail.permissions.includes('operate') || detail.permissions.includes('develop');
   const followId = useId();
   const [units, setUnits] = useSelectedUnits(3);
   const [search, setSearch] = useUrlSetting('q');
@@ -95,6 +96,7 @@ export default function LogsTab() {
           {t('logs.download')}
         </Button>
       </div>
+      {!seesData && <p className="upm-subtle">{t('logs.masked')}</p>}
       <UnitErrors units={units} errors={errors} />
       {found.length > 0 && (
         <LogView lines={found} units={units} sideBySide={layout === 'columns' && units.length > 1} search={search} />

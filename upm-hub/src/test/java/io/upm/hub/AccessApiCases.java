@@ -104,6 +104,68 @@ abstract class AccessApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aDeveloperCannotTurnAForeignSecretIntoAPassword() {
+    addSecret("shop", "orders-smtp-password", "password: foreign");
+    addSecret("shop", "orders-mail-owner-password", "password: foreign");
+
+    assertUnchanged(() -> {
+      assertProblem(
+          developer.post(ORDERS + "/database-users", Map.of("name", "SMTP")),
+          Reason.CONFLICT,
+          "orders-smtp-password");
+      assertProblem(
+          developer.post(ORDERS + "/databases", Map.of("name", "mail", "owner", "mail")),
+          Reason.CONFLICT,
+          "orders-mail-owner-password");
+    });
+    developer.post(ORDERS + "/database-users", Map.of("name", "smtp2")).ok();
+    owner.post(ORDERS + "/database-users", Map.of("name", "smtp")).ok();
+  }
+
+  @Test
+  void revealsAnAdoptedPasswordToADeveloperOnlyIfSecretRefNamesIt() {
+    String reveal = ORDERS + "/connection/reveal";
+    var request = Map.of("secret", "orders-reader-connection");
+    patch("shop/secrets/orders-reader-password", "{'metadata':{'labels':null}}");
+
+    assertProblem(developer.post(reveal, request), Reason.FORBIDDEN, "spec.secretRef");
+    owner.post(reveal, request).ok();
+
+    patch(
+        "shop/databaseusers/orders-reader",
+        "{'spec':{'secretRef':{'name':'orders-reader-password','key':'password'}}}");
+    developer.post(reveal, request).ok();
+  }
+
+  @Test
+  void showsAViewerNoLiteralsInLogs() {
+    String log = ORDERS + "/units/orders-1/logs?tail=1";
+
+    assertThat(viewer.get(log).text()).contains("ERROR:").doesNotContain("bold");
+    assertThat(List.of(developer, operator))
+        .allMatch(user -> user.get(log).text().contains("bold"));
+    try (var followed = viewer.open(log + "&follow")) {
+      eventually(() -> assertThat(followed.lines()).isNotEmpty());
+      assertThat(followed.lines().getFirst()).contains("ERROR:").doesNotContain("bold");
+    }
+  }
+
+  @Test
+  void showsTheWarningOfAProjectWithoutPodSecurity() {
+    String condition =
+        "{'type':'%s','status':'%s','reason':'Any','message':'%s','lastTransitionTime':'2026-11-22T02:01:00Z'}";
+    patch(
+        "projects/shop/status",
+        "{'status':{'conditions':[%s,%s]}}"
+            .formatted(
+                condition.formatted("Ready", "True", "ready"),
+                condition.formatted("PodSecurityEnforced", "False", "no level")));
+
+    eventually(() ->
+        assertHas(named(admin.get("/projects"), "shop"), "{'ready':true,'message':'no level'}"));
+  }
+
+  @Test
   void refusesAndAuditsTheChangesOfAViewer() {
     addUnusedStore(server);
 

@@ -273,12 +273,12 @@ abstract class UnitSetApiCases extends OnRecordedHub {
   @Test
   void readsLogs() {
     String logs = ORDERS + "/units/orders-1/logs";
-    List<JsonNode> lines = viewer.get(logs + "?tail=5").items();
+    List<JsonNode> lines = developer.get(logs + "?tail=5").items();
 
     assertThat(lines).hasSize(5);
     assertThat(lines.getLast().path("text").asText())
         .contains("<img src=x onerror=alert(1)> & <b>bold</b>");
-    assertThat(viewer.get(logs + "?since=" + lines.get(3).path("time").asText()).items())
+    assertThat(developer.get(logs + "?since=" + lines.get(3).path("time").asText()).items())
         .containsExactly(lines.getLast());
     assertThat(viewer.get(logs + "?source=Agent").each("source"))
         .isNotEmpty()
@@ -293,7 +293,7 @@ abstract class UnitSetApiCases extends OnRecordedHub {
 
   @Test
   void followsALog() {
-    try (var log = viewer.open(ORDERS + "/units/orders-1/logs?follow&tail=1")) {
+    try (var log = developer.open(ORDERS + "/units/orders-1/logs?follow&tail=1")) {
       assertThat(log.header("Content-Type")).startsWith("application/x-ndjson");
       eventually(() -> assertThat(log.lines()).anyMatch(line -> line.contains("followed line 1")));
       log.lines().forEach(line -> ContractCheck.validate("LogLine", ContractCheck.parse(line)));

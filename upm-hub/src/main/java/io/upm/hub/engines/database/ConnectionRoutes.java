@@ -1,5 +1,6 @@
 package io.upm.hub.engines.database;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.DatabaseUser;
 import io.upm.api.ProvisionStatus;
@@ -35,7 +36,11 @@ public record ConnectionRoutes(
   private static final String CONNECTION = ClusterRoutes.UNIT_SET + "/connection";
 
   private record LoginItem(
-      String secret, boolean administrator, @Nullable String user, boolean revealable) {}
+      String secret,
+      boolean administrator,
+      @Nullable String user,
+      boolean revealable,
+      @JsonIgnore Optional<DatabaseUser> declaration) {}
 
   private record ConnectionItem(
       List<StatusView.ServiceRow> endpoints, boolean tls, List<LoginItem> logins, String command) {}
@@ -77,7 +82,8 @@ public record ConnectionRoutes(
                         binding.name(),
                         /* administrator= */ true,
                         null,
-                        set.may(HubPermission.OWN))),
+                        set.may(HubPermission.OWN),
+                        Optional.empty())),
             set.cluster().list(DatabaseUser.class, set.project()).stream()
                 .filter(user -> user.getSpec().unitSet().equals(set.name()))
                 .flatMap(user ->
@@ -87,7 +93,8 @@ public record ConnectionRoutes(
                                 binding.name(),
                                 /* administrator= */ false,
                                 ProvisionRoutes.inEngine(user),
-                                set.may(HubPermission.DEVELOP)))))
+                                set.may(HubPermission.DEVELOP),
+                                Optional.of(user)))))
         .toList();
   }
 
@@ -131,6 +138,7 @@ public record ConnectionRoutes(
                 "Revealing %s needs the role owner in project %s, because it is an administrator's Secret too."
                     .formatted(name, set.project()));
           }
+          login.declaration().ifPresent(new AdoptedPasswords(set)::requireRevealable);
           var entries = new TreeMap<String, String>();
           secret
               .getData()

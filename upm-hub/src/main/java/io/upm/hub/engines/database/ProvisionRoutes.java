@@ -201,6 +201,12 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
                 .put("name", DeclaredName.distinct(set.name(), name)));
     ObjectNode spec = manifest.withObjectProperty("spec");
     ownFields.accept(spec);
+    String declared = manifest.at("/metadata/name").asText();
+    if (type == DatabaseUser.class) {
+      new AdoptedPasswords(set).requireNoAdoption(declared);
+    } else if (spec.has("owner")) {
+      new AdoptedPasswords(set).requireNoAdoption(Names.owner(declared));
+    }
     fields
         .textMap("options")
         .forEach((key, value) -> spec.withObjectProperty("options").put(key, value));
@@ -239,8 +245,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
         || (set.may(HubPermission.DEVELOP)
             && set.cluster()
                 .find(Secret.class, set.project(), secret)
-                .filter(
-                    found -> !found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED))
+                .filter(found -> !AdoptedPasswords.isGenerated(found))
                 .isPresent())) {
       throw ApiProblem.conflict(
           "UPM didn't generate the password of %s. Change it in Secret %s."

@@ -108,6 +108,11 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     return cluster.may(permission, project());
   }
 
+  /** Developers and operators can read the data anyway, through a password or a backup. */
+  public boolean maySeeData() {
+    return may(HubPermission.DEVELOP) || may(HubPermission.OPERATE);
+  }
+
   /**
    * Refuses a caller who doesn't own both this set's project and another one.
    *

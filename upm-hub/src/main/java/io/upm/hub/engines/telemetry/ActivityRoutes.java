@@ -6,7 +6,6 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
-import io.upm.hub.api.HubPermission;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.link.GatewayRequest;
@@ -27,10 +26,9 @@ public record ActivityRoutes(RequestedSet.Finder sets) {
     if (!set.hasUnit(unit)) {
       throw ApiProblem.notFound("Unit", unit);
     }
-    // Both roles can read the data anyway, through a password or a backup.
-    boolean seesData = set.may(HubPermission.DEVELOP) || set.may(HubPermission.OPERATE);
     return ApiReply.ok(
-        ActivityView.of(unit, askAgent(set, unit, seesData ? "tablesWithLiterals" : "tables")));
+        ActivityView.of(
+            unit, askAgent(set, unit, set.maySeeData() ? "tablesWithLiterals" : "tables")));
   }
 
   /** Returns an object with the engine's running values, which is empty if they can't be read. */

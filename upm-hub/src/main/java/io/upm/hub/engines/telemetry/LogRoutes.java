@@ -42,7 +42,10 @@ public record LogRoutes(RequestedSet.Finder sets) {
   private static final Redaction REDACTION = new Redaction(List.of());
 
   private record FollowedLog(
-      RequestedSet set, GatewayResponse log, Function<String, Stream<LineItem>> parser)
+      RequestedSet set,
+      boolean hasLiterals,
+      GatewayResponse log,
+      Function<String, Stream<LineItem>> parser)
       implements ApiReply.Streamed {
     @Override
     public void writeTo(OutputStream output) throws IOException {
@@ -51,7 +54,7 @@ public record LogRoutes(RequestedSet.Finder sets) {
 
     @Override
     public boolean isStillAllowed() {
-      return set.may(HubPermission.VIEW);
+      return set.may(HubPermission.VIEW) && (!hasLiterals || set.maySeeData());
     }
   }
 
@@ -80,11 +83,13 @@ public record LogRoutes(RequestedSet.Finder sets) {
                 call.flag("previous"),
                 since.map(time -> "&sinceTime=" + time.truncatedTo(ChronoUnit.SECONDS)).orElse(""),
                 follow ? "&follow=true" : "&limitBytes=" + MAX_BYTES);
+    boolean hasLiterals = set.maySeeData();
+    Function<LogLine, String> visibleText = hasLiterals ? LogLine::text : LogLiterals::mask;
     Function<String, Stream<LineItem>> parser =
-        line -> parse(line, since.orElse(Instant.MIN), source).stream();
+        line -> parse(line, since.orElse(Instant.MIN), source, visibleText).stream();
     GatewayResponse log = open(set.cluster(), path);
     return follow
-        ? ApiReply.streamed("application/x-ndjson", new FollowedLog(set, log, parser))
+        ? ApiReply.streamed("application/x-ndjson", new FollowedLog(set, hasLiterals, log, parser))
         : ApiReply.items(set.cluster().text(log).lines().flatMap(parser).toList());
   }
 
@@ -119,7 +124,11 @@ public record LogRoutes(RequestedSet.Finder sets) {
   }
 
   /** Kubernetes selects by whole seconds, so the exact time is compared here. */
-  private static Optional<LineItem> parse(String line, Instant since, Predicate<LogLine> source) {
+  private static Optional<LineItem> parse(
+      String line,
+      Instant since,
+      Predicate<LogLine> source,
+      Function<LogLine, String> visibleText) {
     String[] parts = line.split(" ", 2);
     Instant time = Fields.time(parts[0]);
     if (time == null || !time.isAfter(since)) {
@@ -127,7 +136,8 @@ public record LogRoutes(RequestedSet.Finder sets) {
     }
     return Optional.of(LogLine.of(parts.length == 2 ? parts[1] : ""))
         .filter(source)
-        .map(parsed -> new LineItem(parts[0], parsed.source(), REDACTION.logLine(parsed.text())));
+        .map(parsed ->
+            new LineItem(parts[0], parsed.source(), REDACTION.logLine(visibleText.apply(parsed))));
   }
 
   private static Instant time(String text) {
