@@ -8,6 +8,7 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.ChangeFeed;
 import io.upm.hub.api.HubAccess;
 import io.upm.hub.engines.DatabaseFeatures;
+import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterInfoRoutes;
@@ -66,7 +67,13 @@ public final class ClusterFeatures implements HubFeatures {
         new ClusterFleet(
             new FleetCluster(settings.clusterName(), decorator.apply(gateway), feed).start());
     this.executor = new ChangeExecutor(audit);
-    this.databases = new DatabaseFeatures(fleet, engines, audit, settings.prometheusUrl());
+    this.databases =
+        new DatabaseFeatures(
+            fleet,
+            engines,
+            audit,
+            settings.prometheusUrl(),
+            new BucketReads(settings.allowsLoopbackStores()));
     var services =
         new FleetServices(
             fleet,

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param planService the runtime's HTTPS port, as {@code NAMESPACE/SERVICE:PORT}
  * @param trustedProxies the number of proxies that append to {@code X-Forwarded-For}
  * @param outboundProxies for webhooks and the OIDC provider
+ * @param allowsLoopbackStores whether a BackupStore may name the hub's own machine
  * @param consoleDirectory replaces the console on the classpath
  * @param kubeconfig the value of {@code KUBECONFIG}; empty for the service account
  */
@@ -37,6 +38,7 @@ public record HubSettings(
     Optional<URI> prometheusUrl,
     int trustedProxies,
     ProxyRules outboundProxies,
+    boolean allowsLoopbackStores,
     Optional<OidcSettings> oidc,
     Optional<Path> consoleDirectory,
     Optional<Path> kubeconfig) {
@@ -71,6 +73,10 @@ public record HubSettings(
             values.url("UPM_HUB_PROMETHEUS_URL"),
             values.integer("UPM_HUB_TRUSTED_PROXIES", MAX_PROXIES).orElse(0),
             proxies,
+            values
+                .matching("UPM_HUB_LOOPBACK_STORES", "(?i)true|false", "true or false")
+                .map(Boolean::valueOf)
+                .orElse(false),
             oidc(values, proxies),
             values.readablePath("UPM_HUB_CONSOLE_DIRECTORY"),
             values.text("KUBECONFIG").map(Path::of));

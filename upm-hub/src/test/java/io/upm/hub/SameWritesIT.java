@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -121,6 +123,40 @@ class SameWritesIT extends OnRecordedHub {
           .containsExactly("lost/ledger");
       assertThat(developer.get(ApiProbe.SHOP + "/backup-stores/s3/content").status())
           .isEqualTo(403);
+    } finally {
+      bucket.stop(0);
+    }
+  }
+
+  @Test
+  void stopsReadingABucketThatKeepsPaging() throws IOException {
+    var pages = new AtomicInteger();
+    HttpServer bucket =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0,
+            "/",
+            exchange -> {
+              String page =
+                  "<ListBucketResult>%s<NextContinuationToken>%s</NextContinuationToken></ListBucketResult>"
+                      .formatted(
+                          "<Prefix>A</Prefix>".repeat(20_000),
+                          pages.incrementAndGet() < 60 ? "more" : "");
+              try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(page.getBytes(StandardCharsets.UTF_8));
+              }
+            });
+    bucket.start();
+    try {
+      patch(
+          "shop/backupstores/s3",
+          "{'spec':{'prefix':null,'endpoint':'http://127.0.0.1:%d'}}"
+              .formatted(bucket.getAddress().getPort()));
+      assertProblem(
+          owner.get(ApiProbe.SHOP + "/backup-stores/s3/content"),
+          Reason.CONFLICT,
+          "more than 32 MiB");
     } finally {
       bucket.stop(0);
     }

@@ -3,6 +3,7 @@ package io.upm.hub.engines;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.engines.backup.BackupStoreRoutes;
+import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.engines.database.ConnectionRoutes;
 import io.upm.hub.engines.database.FleetListRoutes;
 import io.upm.hub.engines.database.OperationRoutes;
@@ -32,14 +33,20 @@ import java.util.Optional;
 public final class DatabaseFeatures implements AutoCloseable {
   private final RequestedSet.Finder sets;
   private final AuditTrail audit;
+  private final BucketReads buckets;
   private final SetStatusReader statuses = new SetStatusReader();
   private final AgentMetrics agents;
   private final Optional<PrometheusMetrics> prometheus;
 
   public DatabaseFeatures(
-      ClusterFleet fleet, EngineCatalog engines, AuditTrail audit, Optional<URI> prometheusUrl) {
+      ClusterFleet fleet,
+      EngineCatalog engines,
+      AuditTrail audit,
+      Optional<URI> prometheusUrl,
+      BucketReads buckets) {
     this.sets = new RequestedSet.Finder(fleet, engines);
     this.audit = audit;
+    this.buckets = buckets;
     this.agents = AgentMetrics.start(fleet);
     this.prometheus = prometheusUrl.map(PrometheusMetrics::new);
   }
@@ -53,10 +60,10 @@ public final class DatabaseFeatures implements AutoCloseable {
     new ConnectionRoutes(sets, statuses, audit).addTo(routes);
     new ProvisionRoutes(sets).addTo(routes);
     new BackupRoutes(sets).addTo(routes);
-    new BackupStoreRoutes(sets.fleet()).addTo(routes);
+    new BackupStoreRoutes(sets.fleet(), buckets).addTo(routes);
     routes.post(
         ClusterRoutes.PROJECT + "/restores",
-        call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), call).plan());
+        call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), buckets, call).plan());
     new MoveSourceRoutes(sets, statuses).addTo(routes);
     new MoveTargetRoutes(sets, statuses).addTo(routes);
     new StandbyTopologyRoutes(sets).addTo(routes);

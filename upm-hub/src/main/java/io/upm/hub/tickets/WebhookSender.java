@@ -3,9 +3,9 @@ package io.upm.hub.tickets;
 import io.upm.api.http.ProxyRules;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.OutboundAddresses;
+import io.upm.hub.api.OutboundAddresses.Resolver;
 import io.upm.hub.store.HubDatabase;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
@@ -31,11 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** Posts one event to one webhook. No message has the URL's path or the receiver's answer. */
 final class WebhookSender implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  /** Looks up the addresses of a host. */
-  interface Resolver {
-    InetAddress[] resolve(String host) throws UnknownHostException;
-  }
 
   private final HubDatabase database;
   private final InstantSource clock;

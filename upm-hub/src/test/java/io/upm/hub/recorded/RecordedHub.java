@@ -60,6 +60,7 @@ public final class RecordedHub implements AutoCloseable {
     var environment = new HashMap<>(TestStore.in(folder).variables());
     environment.put("UPM_HUB_PORT", "0");
     environment.put("UPM_HUB_ADMIN_PORT", "0");
+    environment.put("UPM_HUB_LOOPBACK_STORES", "true");
     environment.putAll(settings);
     environment.put("UPM_NAMESPACE", RecordedInstallation.NAMESPACE);
     hub =

@@ -1,5 +1,6 @@
 package io.upm.view.bucket;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.spi.store.BackupManifest;
@@ -9,12 +10,14 @@ import io.upm.view.backup.StoredSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
  * Finds the backups in a bucket. Its listing is the only catalog: a backup is a folder {@code
@@ -26,11 +29,12 @@ public final class BackupCatalog {
   private static final String BACKUP_FOLDER = "\\d{8}T\\d{6}Z-[-a-z0-9.]+";
   private static final String LOG_ARCHIVE_SUFFIX = "_wal";
 
-  /** Log backups make thousands of manifests. */
-  private static final int CONCURRENT_READS = 16;
-
   private static final int READS_PER_MESSAGE = 200;
-  private static final JsonMapper JSON = new JsonMapper();
+
+  /** Jackson would otherwise keep the field names of all manifests, which the bucket chooses. */
+  private static final JsonMapper JSON =
+      new JsonMapper(
+          JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
 
   private final BucketReader bucket;
   private final String prefix;
@@ -83,7 +87,8 @@ public final class BackupCatalog {
       }
     }
     ExecutorService threads =
-        Executors.newFixedThreadPool(CONCURRENT_READS, Thread.ofVirtual().factory());
+        Executors.newFixedThreadPool(
+            bucket.limits().concurrentReads(), Thread.ofVirtual().factory());
     try {
       var reads =
           ids.stream()
@@ -118,7 +123,22 @@ public final class BackupCatalog {
       report(
           "upm: %s is skipped, because its manifest is damaged".formatted(bucket.location(folder)));
     }
+    backup.stream().flatMap(BackupCatalog::textsOf).forEach(bucket.limits()::admitText);
     return backup;
+  }
+
+  private static Stream<String> textsOf(StoredBackup backup) {
+    return Stream.of(
+            List.of(
+                backup.location(),
+                backup.type(),
+                backup.version(),
+                backup.action(),
+                backup.keyId(),
+                backup.generation()),
+            backup.position().keySet(),
+            backup.position().values())
+        .flatMap(Collection::stream);
   }
 
   private static Optional<JsonNode> parse(byte[] manifest) {

@@ -23,6 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -31,6 +34,7 @@ import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Document;
+import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -43,7 +47,7 @@ import org.xml.sax.helpers.DefaultHandler;
 public final class BucketReader implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
-  private static final int MAX_BODY_BYTES = 8 << 20;
+
   private static final int ATTEMPTS = 3;
   private static final int OK = 200;
   private static final int ACCEPTED = 202;
@@ -58,6 +62,7 @@ public final class BucketReader implements AutoCloseable {
   private final String accessToken;
   private final Optional<HttpProxy> proxy;
   private final HttpClient http;
+  private final BucketLimits limits;
   private volatile String region;
 
   /**
@@ -67,14 +72,17 @@ public final class BucketReader implements AutoCloseable {
    * @param secret the keys of the store's Secret
    */
   public BucketReader(BackupStoreSpec store, String endpoint, Map<String, String> secret) {
-    this(store, endpoint, secret, System.getenv());
+    this(store, endpoint, secret, System.getenv(), BucketLimits.DEFAULT);
   }
 
-  BucketReader(
+  /** Creates a reader with limits, and with the proxy settings of this environment. */
+  public BucketReader(
       BackupStoreSpec store,
       String endpoint,
       Map<String, String> secret,
-      Map<String, String> environment) {
+      Map<String, String> environment,
+      BucketLimits limits) {
+    this.limits = limits;
     this.store = store;
     this.endpoint = endpoint.strip().replaceFirst("/+$", "");
     this.region = store.actionParameters().getOrDefault("region", "us-east-1");
@@ -167,7 +175,7 @@ public final class BucketReader implements AutoCloseable {
               + "&prefix="
               + RequestSigner.escape(prefix);
       Document page = page(prefix, query, "ListBucketResult");
-      texts(page, element).stream().filter(one -> one.startsWith(prefix)).forEach(values::add);
+      values.addAll(entries(page, element, prefix));
       token =
           texts(page, "NextContinuationToken").stream().filter(next -> !next.isEmpty()).findFirst();
     } while (token.isPresent());
@@ -186,10 +194,21 @@ public final class BucketReader implements AutoCloseable {
                   + (prefix.isEmpty() ? "" : "&prefix=" + RequestSigner.escape(prefix))
                   + (marker.isEmpty() ? "" : "&marker=" + RequestSigner.escape(marker)),
               "EnumerationResults");
-      texts(page, "Name").stream().filter(name -> name.startsWith(prefix)).forEach(names::add);
+      names.addAll(entries(page, "Name", prefix));
       marker = String.join("", texts(page, "NextMarker"));
     } while (!marker.isEmpty());
     return names;
+  }
+
+  private List<String> entries(Document page, String element, String prefix) {
+    List<String> entries =
+        texts(page, element).stream().filter(one -> one.startsWith(prefix)).toList();
+    entries.forEach(limits::admitText);
+    return entries;
+  }
+
+  BucketLimits limits() {
+    return limits;
   }
 
   private Map<String, String> authorization(String method, URI uri, String signedFor) {
@@ -234,11 +253,7 @@ public final class BucketReader implements AutoCloseable {
       authorization(method, uri, signedFor).forEach(request::header);
       proxy.ifPresent(one -> one.authorize(request::header));
       try {
-        HttpResponse<byte[]> response =
-            http.send(
-                request.build(),
-                HttpResponse.BodyHandlers.limiting(
-                    HttpResponse.BodyHandlers.ofByteArray(), MAX_BODY_BYTES));
+        HttpResponse<byte[]> response = exchange(request.build());
         // Amazon S3 names the bucket's region when it refuses a request for another one.
         Optional<String> other =
             response
@@ -259,6 +274,34 @@ public final class BucketReader implements AutoCloseable {
         Thread.currentThread().interrupt();
         throw failure("reading the bucket was interrupted");
       }
+    }
+  }
+
+  /** A request's own timeout ends with the headers, and would allow a body that never ends. */
+  private HttpResponse<byte[]> exchange(HttpRequest request)
+      throws IOException, InterruptedException {
+    Duration timeout = limits.admitRequest(request.uri(), proxy);
+    var pending =
+        http.sendAsync(
+            request,
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofByteArray(), limits.maxBodyBytes()));
+    try {
+      HttpResponse<byte[]> response = pending.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      limits.admitBody(response.body());
+      return response;
+    } catch (TimeoutException e) {
+      throw new IOException(e);
+    } catch (ExecutionException e) {
+      // Java has no exception of its own for this limit.
+      if (String.valueOf(e.getMessage()).contains("exceeds capacity")) {
+        throw failure(
+            "an answer of the object store is larger than %d MiB."
+                .formatted(limits.maxBodyBytes() >> 20));
+      }
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+    } finally {
+      pending.cancel(/* mayInterruptIfRunning= */ true);
     }
   }
 
@@ -312,7 +355,7 @@ public final class BucketReader implements AutoCloseable {
     String code =
         parse(response.body())
             .flatMap(xml -> texts(xml, "Code").stream().findFirst())
-            .filter(text -> text.matches("\\w+"))
+            .filter(text -> text.matches("\\w{1,100}"))
             .orElse("");
     String verb = response.request().method().equals("GET") ? "read" : "delete";
     String advice =
@@ -354,7 +397,9 @@ public final class BucketReader implements AutoCloseable {
   private static List<String> texts(Document xml, String element) {
     NodeList nodes = xml.getElementsByTagName(element);
     return IntStream.range(0, nodes.getLength())
-        .mapToObj(index -> nodes.item(index).getTextContent())
+        .mapToObj(index -> (Element) nodes.item(index))
+        // Nested elements would repeat one text many times.
+        .map(node -> node.getElementsByTagName("*").item(0) == null ? node.getTextContent() : "")
         .toList();
   }
 

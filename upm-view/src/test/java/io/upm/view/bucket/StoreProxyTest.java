@@ -40,7 +40,12 @@ class StoreProxyTest {
                 Map.of("bucket", "b", "endpoint", url, "proxy", url.replace("//", "//ann:p%40ss@")),
                 BackupStoreSpec.class);
     try (var reader =
-        new BucketReader(store, url, Map.of("accessKey", "a", "secretKey", "s"), Map.of())) {
+        new BucketReader(
+            store,
+            url,
+            Map.of("accessKey", "a", "secretKey", "s"),
+            Map.of(),
+            BucketLimits.DEFAULT)) {
       assertThat(reader.read("key")).isEmpty();
     } finally {
       server.stop(0);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The buckets of a project. */
-public record BackupStoreRoutes(ClusterFleet fleet) {
+public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
   private static final String STORES = ClusterRoutes.PROJECT + "/backup-stores";
 
   private record StoreItem(
@@ -160,7 +160,7 @@ public record BackupStoreRoutes(ClusterFleet fleet) {
   private ApiReply content(ApiCall call) {
     var items = new ArrayList<StoredItem>();
     for (StoredSet set :
-        new StoreBucket(fleet.of(call), call.path("project"), call.path("id"))
+        new StoreBucket(buckets, fleet.of(call), call.path("project"), call.path("id"))
             .read(/* selector= */ "")) {
       List<StoredBackup> bases = set.backups().stream().filter(StoredBackup::startsSet).toList();
       if (!bases.isEmpty()) {

@@ -5,27 +5,19 @@ import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
-import io.upm.hub.api.OutboundAddresses;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.ViewException;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.bucket.BucketReader;
-import java.io.PrintWriter;
-import java.io.Writer;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Reads the backups in a BackupStore's bucket, with the keys in a Secret that the user may read.
  */
-public record StoreBucket(UserCluster cluster, String project, String store) {
-  private static final String USE_THE_TOOL = "Use upm backups and upm restore instead.";
+public record StoreBucket(BucketReads reads, UserCluster cluster, String project, String store) {
+  static final String USE_THE_TOOL = "Use upm backups and upm restore instead.";
 
   /** Returns the sets that a {@linkplain BackupCatalog#read selector} matches. */
   public List<StoredSet> read(String selector) {
@@ -44,28 +36,11 @@ public record StoreBucket(UserCluster cluster, String project, String store) {
           "%s has no access key, and the hub can't use the Pods' identity. %s"
               .formatted(store, USE_THE_TOOL));
     }
-    Optional.ofNullable(spec.endpoint()).ifPresent(this::requireAllowed);
-    Optional.ofNullable(spec.proxy()).ifPresent(this::requireAllowed);
-    try (var bucket =
-        new BucketReader(spec, Objects.requireNonNullElse(spec.endpoint(), ""), keys)) {
-      return new BackupCatalog(bucket, spec.keyPrefix(), new PrintWriter(Writer.nullWriter()))
-          .read(selector);
+    try {
+      return reads.read(cluster.name() + "/" + project, spec, keys, selector);
     } catch (ViewException e) {
       throw ApiProblem.conflict(
           "The hub can't read the bucket of %s: %s".formatted(store, e.getMessage()));
-    }
-  }
-
-  private void requireAllowed(String url) {
-    String host = url.strip().replaceFirst("^(?:\\w+://)?(?:[^/?#]*@)?(\\[.*?]|[^:/?#]*).*", "$1");
-    try {
-      if (Stream.of(InetAddress.getAllByName(host)).anyMatch(OutboundAddresses::isRefused)) {
-        throw ApiProblem.conflict(
-            "%s names a link-local, multicast or metadata address, to which the hub doesn't connect. %s"
-                .formatted(store, USE_THE_TOOL));
-      }
-    } catch (UnknownHostException e) {
-      // A proxy may know the name. Otherwise the reader reports it.
     }
   }
 }

@@ -13,6 +13,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.backup.BackupRoutes;
+import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.backup.StoreBucket;
 import io.upm.hub.fleet.ClusterWrite;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 public final class RestoreRequest {
   private final UserCluster cluster;
   private final EngineCatalog engines;
+  private final BucketReads buckets;
   private final String project;
   private final RequestFields fields;
   private final String name;
@@ -51,9 +53,11 @@ public final class RestoreRequest {
   private final String backup;
   private String until;
 
-  public RestoreRequest(UserCluster cluster, EngineCatalog engines, ApiCall call) {
+  public RestoreRequest(
+      UserCluster cluster, EngineCatalog engines, BucketReads buckets, ApiCall call) {
     this.cluster = cluster;
     this.engines = engines;
+    this.buckets = buckets;
     this.project = call.path("project");
     this.fields =
         call.fields(
@@ -152,7 +156,7 @@ public final class RestoreRequest {
   private PlannedChange planFromBucket(String store) {
     String path = from.contains("/") ? from : project + "/" + from;
     StoredSet stored =
-        new StoreBucket(cluster, project, store)
+        new StoreBucket(buckets, cluster, project, store)
             .read(path).stream()
                 .filter(set -> set.path().equals(path))
                 .findFirst()

@@ -14,6 +14,7 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.ChangeFeed;
 import io.upm.hub.audit.AuditLog;
 import io.upm.hub.engines.DatabaseFeatures;
+import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterRoutes;
@@ -110,7 +111,9 @@ final class RunHarness implements AutoCloseable {
     AuditTrail audit = new InterruptedAudit(new AuditLog(database, feed, fleet, this::now));
     var engines = new EngineCatalog();
     var clusterRoutes = new ClusterRoutes(new ApiRoutes(), new ChangeExecutor(audit));
-    databases = new DatabaseFeatures(fleet, engines, audit, Optional.empty());
+    databases =
+        new DatabaseFeatures(
+            fleet, engines, audit, Optional.empty(), new BucketReads(/* allowsLoopback= */ false));
     databases.addTo(clusterRoutes);
     new PluginRoutes(fleet, engines).addTo(clusterRoutes);
     services =

@@ -1,0 +1,88 @@
+package io.upm.hub.engines.backup;
+
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.http.ProxyRules;
+import io.upm.view.backup.StoredSet;
+import io.upm.view.bucket.BackupCatalog;
+import io.upm.view.bucket.BucketReader;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Runs the hub's reads of buckets, each within {@link HubBucketLimits}. Two run at a time, so that
+ * they fit into the heap. A project gets only one of them, so that its slow store blocks no other
+ * project.
+ */
+public final class BucketReads {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private final Semaphore ofHub = new Semaphore(2, /* fair= */ true);
+  private final Map<String, Semaphore> ofProjects = new ConcurrentHashMap<>();
+  private final Supplier<StoreAddresses> addressChecks;
+  private final Map<String, String> environment;
+  private final Duration timeout;
+
+  public BucketReads(boolean allowsLoopback) {
+    this(
+        () -> new StoreAddresses(InetAddress::getAllByName, allowsLoopback),
+        System.getenv(),
+        TIMEOUT);
+  }
+
+  BucketReads(
+      Supplier<StoreAddresses> addressChecks, Map<String, String> environment, Duration timeout) {
+    this.addressChecks = addressChecks;
+    this.environment = environment;
+    this.timeout = timeout;
+  }
+
+  /**
+   * @param project as {@code CLUSTER/NAME}
+   */
+  List<StoredSet> read(
+      String project, BackupStoreSpec store, Map<String, String> keys, String selector) {
+    return withPermit(
+        ofProjects.computeIfAbsent(project, _ -> new Semaphore(1, /* fair= */ true)),
+        () -> withPermit(ofHub, () -> readCatalog(store, keys, selector)));
+  }
+
+  private List<StoredSet> readCatalog(
+      BackupStoreSpec store, Map<String, String> keys, String selector) {
+    try (StoreAddresses addresses = addressChecks.get();
+        var bucket =
+            new BucketReader(
+                store,
+                Objects.requireNonNullElse(store.endpoint(), ""),
+                keys,
+                environment,
+                new HubBucketLimits(addresses, ProxyRules.from(environment), timeout))) {
+      return new BackupCatalog(bucket, store.keyPrefix(), new PrintWriter(Writer.nullWriter()))
+          .read(selector);
+    }
+  }
+
+  private <T> T withPermit(Semaphore permits, Supplier<T> read) {
+    try {
+      if (!permits.tryAcquire(timeout.dividedBy(4).toMillis(), TimeUnit.MILLISECONDS)) {
+        throw HubBucketLimits.refusal("other reads of buckets are still running.");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HubBucketLimits.refusal("the hub is stopping.");
+    }
+    try {
+      return read.get();
+    } finally {
+      permits.release();
+    }
+  }
+}
