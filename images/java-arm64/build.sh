@@ -4,7 +4,7 @@
 # jre_arm64 MODULES: as "jre" does. The runtime has its own C library, because it needs a newer one than many images have.
 jre_arm64() {
   local modules=$1 target
-  target=$UPM_CACHE/jre/java-$JAVA_FEATURE-arm64-$(fingerprint "$IMAGES"/{java-arm64,libc} "$(jdk)/release" "=$modules")
+  target=$UPM_CACHE/jre/java-$JAVA_FEATURE-arm64-$(fingerprint "$IMAGES"/{java-arm64,libc,lib/java.sh,lib/TrustStore.java} "$(jdk)/release" "=$modules")
   once "$target" make_jre_arm64 "$modules"
   echo "$target"
 }
@@ -16,6 +16,7 @@ make_jre_arm64() {
   "$(jdk)/bin/jlink" --module-path "$jmods" --add-modules "$modules" --strip-java-debug-attributes --no-man-pages --no-header-files \
     --exclude-files '**.debuginfo' --output "$work/out" >&2
   rm -f "$work/out/lib/jrt-fs.jar"
+  trust_public_roots "$work/out"
   add_libc "$work/out" arm64
 }
 

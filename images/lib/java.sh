@@ -27,7 +27,7 @@ jre() {
     return
   fi
   home=$(jdk)
-  target=$UPM_CACHE/jre/java-$JAVA_FEATURE-$(fingerprint "$IMAGES/lib/java.sh" "$home/release" "=$modules")
+  target=$UPM_CACHE/jre/java-$JAVA_FEATURE-$(fingerprint "$IMAGES"/lib/{java.sh,TrustStore.java} "$home/release" "=$modules")
   once "$target" make_jre "$home" "$modules"
   echo "$target"
 }
@@ -40,17 +40,31 @@ make_jre() {
   "$home/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --add-modules "$modules" --strip-debug --no-man-pages --no-header-files --output "$work/out" >&2
   # jlink's own index of the runtime; only tools that read another JDK need it.
   rm -f "$work/out/lib/jrt-fs.jar"
-  forget_local_authorities "$home" "$work/out/lib/security/cacerts"
+  trust_public_roots "$work/out"
 }
 
-# Debian's Java trusts whom this machine trusts; who gets the image may not.
-forget_local_authorities() {
-  local file
-  for file in /usr/local/share/ca-certificates/*.crt; do
-    if [[ -e $file ]]; then
-      "$1/bin/keytool" -delete -alias "debian:$(basename "$file" .crt).pem" -keystore "$2" -storepass changeit >&2 || true
-    fi
-  done
+# trust_public_roots HOME: replaces the trust store that jlink has copied, which has this machine's private CAs.
+trust_public_roots() {
+  local roots
+  roots=$(public_roots)
+  rm -f "$1/lib/security/cacerts"
+  install -m 644 "$roots/cacerts" "$1/lib/security/cacerts"
+}
+
+# public_roots: prints a folder with Mozilla's roots, as roots.pem and cacerts. They come from Debian's signed package, again for each JDK build.
+public_roots() {
+  local target
+  target=$UPM_CACHE/jre/roots-$(fingerprint "$IMAGES"/lib/{java.sh,TrustStore.java} "$(jdk)/release")
+  once "$target" make_public_roots
+  echo "$target"
+}
+
+make_public_roots() {
+  unpack_debian "$1/root" amd64 "$LIBC_SUITE" ca-certificates
+  mkdir "$1/parts"
+  # Not every caller stops at a failure, and an empty store must not get into the cache.
+  cat "$1"/root/usr/share/ca-certificates/mozilla/*.crt >"$1/parts/roots.pem" &&
+    "$(jdk)/bin/java" "$IMAGES/lib/TrustStore.java" <"$1/parts/roots.pem" >"$1/parts/cacerts" && mv "$1/parts" "$1/out"
 }
 
 # An AOT cache runs on any processor only when Java takes no machine code out of it, which it tells with this flag.
