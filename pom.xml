@@ -54,22 +54,22 @@
     <!-- The fabric8 line that JOSDK 5.2.3 pins; 8.0 moved to Jackson 3 and does not link. -->
     <fabric8.version>7.5.2</fabric8.version>
     <kotlin.version>2.2.21</kotlin.version>
-    <pf4j.version>3.15.0</pf4j.version>
+    <pf4j.version>3.15.1</pf4j.version>
     <!-- Newest version whose okhttp transport and protoc plugin both resolve. -->
     <grpc.version>1.82.2</grpc.version>
     <protobuf.version>4.34.2</protobuf.version>
-    <jackson.version>2.20.1</jackson.version>
-    <jackson-annotations.version>2.20</jackson-annotations.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.21</logback.version>
+    <jackson.version>2.21.9</jackson.version>
+    <jackson-annotations.version>2.21</jackson-annotations.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.5.38</logback.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <pebble.version>4.1.2</pebble.version>
+    <micrometer.version>1.17.4</micrometer.version>
+    <pebble.version>4.1.3</pebble.version>
     <mysql.version>9.5.0</mysql.version>
     <jedis.version>7.5.3</jedis.version>
-    <bouncycastle.version>1.82</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <victools.version>4.38.0</victools.version>
 
     <!-- Java's own caches refer to classes softly. Those of an unloaded plugin are to go at once, not when memory is short. -->
@@ -172,7 +172,7 @@
       <dependency><groupId>io.pebbletemplates</groupId><artifactId>pebble</artifactId><version>${pebble.version}</version></dependency>
       <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql.version}</version></dependency>
       <dependency>
-        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.13</version>
+        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version>
         <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
@@ -209,7 +209,7 @@
       <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>3.55.0</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>13.13.0</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><version>13.13.0</version></dependency>
-      <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>3.5.7</version></dependency>
+      <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>3.5.11</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39.1</version></dependency>

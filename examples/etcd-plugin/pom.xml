@@ -21,7 +21,7 @@
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId><version>${upm.version}</version><scope>provided</scope></dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.20.1</version>
+      <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.9</version>
       <exclusions>
         <!-- The host provides the SPI. -->
         <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></exclusion>
