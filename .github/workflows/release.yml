@@ -1,10 +1,13 @@
-name: Self-test and release
+name: Test and release
 
 on:
   pull_request:
   push:
     branches: [main]
     tags: ["v*"]
+  # Finds the advisories that were published since the last commit.
+  schedule:
+    - cron: "17 4 * * 1"
   workflow_dispatch:
 
 permissions:
@@ -15,25 +18,83 @@ defaults:
     shell: bash
 
 jobs:
-  build:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with: {distribution: temurin, java-version: "25"}
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with: {go-version: "1.26", check-latest: true, cache: false}
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+      - name: Lint the scripts and the workflows
+        run: |
+          micromamba create --yes --prefix "$RUNNER_TEMP/lint" --channel conda-forge actionlint=1.7.12
+          PATH=$RUNNER_TEMP/lint/bin:$PATH hack/upm/check-lint
+      - name: Lint and test the Java modules
+        run: ./mvnw --batch-mode --no-transfer-progress verify
+      - name: Lint and test the console
+        run: |
+          hack/console npm run check
+          hack/console npm test
+      - name: Lint and test the Go programs
+        run: |
+          for folder in agent/launcher agent/mover images/agent/install images/libc; do
+            go -C "$folder" vet ./...
+            go -C "$folder" test -short ./...
+          done
+
+  dockerfile:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-go@v6
-        with: {go-version: "1.26", cache: false}
-      - name: Build the images, the tool and an object store
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
+      - run: for target in agent runtime hub cli; do docker build --target "$target" .; done
+
+  # The release is built once. The later jobs test, scan and publish these files.
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with: {distribution: temurin, java-version: "25"}
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with: {go-version: "1.26", check-latest: true, cache: false}
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+      - name: Check that the tag is the project's version
+        if: github.ref_type == 'tag'
         run: |
-          out=$RUNNER_TEMP/upm
-          version=$(sed -n 's/^version: //p' charts/upm/Chart.yaml)
-          for name in agent runtime; do docker build --target "$name" --tag "upm.local/upm-$name:$version" .; done
-          docker build --target cli --output "$out" .
-          docker save --output "$out/images.tar" upm.local/upm-{agent,runtime}:"$version"
-          hack/cluster/cluster build s3
-          cp ~/.cache/upm/bin/versitygw-*/versitygw "$out/bin/"
-          tar -C "$RUNNER_TEMP" -cf upm.tar upm
-      - uses: actions/upload-artifact@v4
-        with: {name: upm, path: upm.tar, retention-days: 1}
+          grep -Fx "version: ${GITHUB_REF_NAME#v}" charts/upm/Chart.yaml
+      - name: Build an object store for the self-test
+        run: |
+          UPM_CACHE=$RUNNER_TEMP/cache hack/cluster/cluster build s3
+          cp "$RUNNER_TEMP"/cache/bin/versitygw-*/versitygw "$RUNNER_TEMP/"
+      - name: Build the release
+        run: ./upm release --out "$RUNNER_TEMP/release"
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with: {name: release, path: "${{ runner.temp }}/release", include-hidden-files: true, compression-level: 0, retention-days: 3}
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with: {name: object-store, path: "${{ runner.temp }}/versitygw", retention-days: 3}
+
+  scan:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with: {name: release, path: "${{ runner.temp }}/release"}
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+      - name: Scan the libraries for known vulnerabilities
+        run: |
+          micromamba create --yes --prefix "$RUNNER_TEMP/scan" --channel conda-forge osv-scanner=2.2.2
+          PATH=$RUNNER_TEMP/scan/bin:$PATH hack/upm/scan-release "$RUNNER_TEMP/release"
 
   selftest:
     needs: build
@@ -44,20 +105,21 @@ jobs:
       matrix:
         engine: [mysql, postgresql, redis, kafka, zookeeper, elasticsearch]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: "25"}
-      - uses: actions/download-artifact@v4
-        with: {name: upm, path: "${{ runner.temp }}"}
-      - uses: helm/kind-action@v1
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with: {name: release, path: "${{ runner.temp }}/release"}
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with: {name: object-store, path: "${{ runner.temp }}/upm/bin"}
+      - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with: {cluster_name: kind}
-      - name: Install UPM
+      - name: Install the release
+        working-directory: ${{ runner.temp }}
         run: |
           sudo sysctl -w vm.max_map_count=1048576
-          tar -C "$RUNNER_TEMP" -xf "$RUNNER_TEMP/upm.tar"
-          echo "$RUNNER_TEMP/upm/bin" >>"$GITHUB_PATH"
-          kind load image-archive "$RUNNER_TEMP/upm/images.tar"
-          helm install upm charts/upm --namespace upm-system --create-namespace --set replicas=1 --wait
+          tar -C upm --strip-components=1 -xzf release/upm-*-linux-amd64.tar.gz
+          chmod +x upm/bin/versitygw
+          echo "$PWD/upm/bin" >>"$GITHUB_PATH"
+          for archive in release/images/*.tar; do kind load image-archive "$archive"; done
+          helm install upm release/charts/upm-*.tgz --namespace upm-system --create-namespace --set replicas=1 --set hub.enabled=true --wait
       - name: Start an object store on the runner
         working-directory: ${{ runner.temp }}
         run: |
@@ -83,37 +145,34 @@ jobs:
 
   publish:
     if: github.ref_type == 'tag'
-    needs: selftest
+    needs: [test, dockerfile, scan, selftest]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 30
     permissions:
+      attestations: write
       contents: write
+      # Signs with this workflow's identity, so there is no key to keep.
+      id-token: write
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: {persist-credentials: false}
-      - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: "25"}
-      - uses: actions/setup-go@v6
-        with: {go-version: "1.26", cache: false}
-      - uses: mamba-org/setup-micromamba@v2
-      - name: Check that the tag is the project's version
-        run: |
-          grep -Fx "version: ${GITHUB_REF_NAME#v}" charts/upm/Chart.yaml
-      # Unlike the Dockerfile, this trains the AOT caches and builds for both architectures.
-      - name: Build the release
-        run: ./upm release --out "$RUNNER_TEMP/release"
-      - name: Publish the images, the chart and the tool
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with: {name: release, path: "${{ runner.temp }}/release"}
+      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - name: Publish and sign the images and the chart
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          release=$RUNNER_TEMP/release version=${GITHUB_REF_NAME#v} registry=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
-          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          for name in agent runtime hub; do
-            skopeo copy --all "oci-archive:$release/images/upm-$name-$version.tar" "docker://$registry/upm-$name:$version"
-          done
-          sed -i "s|upm\.local/|$registry/|" charts/upm/values.yaml
-          helm package charts/upm --destination "$RUNNER_TEMP"
-          helm push "$RUNNER_TEMP/upm-$version.tgz" "oci://$registry/charts"
-          gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." "$release"/upm-* "$release"/plugins/* "$release/SHA256SUMS"
+          hack/upm/publish-release "$RUNNER_TEMP/release" "ghcr.io/${GITHUB_REPOSITORY_OWNER,,}"
+          grep -E '  (upm-[^/]*|plugins/.*)$' "$RUNNER_TEMP/release/SHA256SUMS" | cat images.sha256 - >subjects.sha256
+      - uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
+        with: {subject-checksums: subjects.sha256}
+      - name: Publish the tool, the plugins, the SBOM and the notices
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." SHA256SUMS.sigstore.json \
+            "$RUNNER_TEMP"/release/{upm-*.zip,upm-*.tar.gz,plugins/*,sbom/*,THIRD-PARTY-NOTICES.txt,SHA256SUMS}

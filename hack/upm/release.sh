@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # "./upm release": a folder that holds all of UPM. Who has it needs no checkout, neither to install UPM nor to write plugins.
 
-RELEASE_PACKAGES=(skopeo)
+RELEASE_PACKAGES=(jq skopeo)
 # What authors of plugins build against, and what that needs.
 PUBLISHED=(upm-spi upm-host upm-testkit upm-scenarios plugins/kit upm-archetype)
 SOURCE_PLUGIN=org.apache.maven.plugins:maven-source-plugin:3.4.0
@@ -50,6 +50,7 @@ do_release() {
   version=$(project_version)
   debian_packages "${RELEASE_PACKAGES[@]}"
   release_maven
+  release_components
   release_portable_command_line
   release_command_line amd64
   if with_arm64; then release_command_line arm64; fi
@@ -68,7 +69,7 @@ do_release() {
   echo "= $version"
 }
 
-# As Maven installed them, with sources and Javadoc, in the layout of a repository; and what all of UPM is made of.
+# As Maven installed them, with sources and Javadoc, in the layout of a repository.
 release_maven() {
   local folder artifact version target file
   version=$(project_version)
@@ -87,11 +88,20 @@ release_maven() {
   find "$OUT/maven" -type f ! -name '*.pom' ! -name '*.jar' -delete
   # Maven asks for them.
   find "$OUT/maven" -type f -print0 | while read -r -d '' file; do sha1sum <"$file" | cut -d' ' -f1 >"$file.sha1"; done
+}
+
+# The lists of the libraries in UPM, and their licence notices.
+release_components() {
+  local version
+  version=$(project_version)
   echo "> SBOM"
   mkdir -p "$OUT/sbom"
   maven "-Dmaven.repo.local=$REPOSITORY" --projects '!acceptance' "$SBOM_PLUGIN:makeAggregateBom" -DincludeTestScope=false \
     -DoutputFormat=json -DoutputName="upm-$version.cdx" "-DoutputDirectory=$OUT/sbom"
   console_sbom "$version" >"$OUT/sbom/upm-console-$version.cdx.json"
+  "$REPO/hack/upm/third-party" go-sbom >"$OUT/sbom/upm-mover-$version.cdx.json"
+  echo "> licence notices"
+  "$REPO/hack/upm/third-party" notices "$OUT/sbom" "$REPOSITORY" >"$OUT/THIRD-PARTY-NOTICES.txt"
 }
 
 # console_sbom VERSION: from a copy of the lock file, because npm needs a version and the console's package has none.
@@ -107,6 +117,7 @@ console_sbom() (
 # command_line_folder DIR: the tool and the libraries for plugin authors, without Java.
 command_line_folder() {
   "$REPO/hack/package-cli" "$1"
+  cp "$OUT/THIRD-PARTY-NOTICES.txt" "$1/"
   cp -r "$OUT/maven" "$1/maven"
   find "$1/maven" -name '*-javadoc.jar*' -delete
 }
@@ -134,7 +145,11 @@ release_command_line() {
 }
 
 # java_for ARCHITECTURE: the folder of a Java runtime.
-java_for() (
+java_for() { with_image_functions jre "$CLI_MODULES" "$1"; }
+
+with_image_functions() (
+  set -e
+  shopt -s inherit_errexit
   IMAGES=$REPO/images
   for file in common java rootfs; do
     # shellcheck source=/dev/null
@@ -145,7 +160,7 @@ java_for() (
   # shellcheck source=/dev/null
   . "$IMAGES/java-arm64/build.sh"
   mkdir -p "$UPM_CACHE/work"
-  jre "$CLI_MODULES" "$1"
+  "$@"
 )
 
 # pack_folder PARENT NAME…: the same files give the same bytes.
@@ -178,7 +193,7 @@ oci_archive() {
 
 # The manual, and where to begin.
 release_pages() {
-  cp -r "$REPO"/{docs,examples,LICENSE,CHANGELOG.md} "$OUT/"
+  cp -r "$REPO"/{docs,examples,LICENSE,CHANGELOG.md,SECURITY.md} "$OUT/"
   # What the manual links to.
   (cd "$REPO" && cp --parents README.md upm-testkit/README.md charts/upm/templates/{rbac,hub-roles}.yaml \
     upm-hub/src/main/resources/openapi.yaml "$OUT/")
@@ -199,6 +214,7 @@ release_tests() {
   if ((code)); then
     count_failure release "no release was made, see $LOGS/test_release.log"
   else
+    use_supply_chain_tools
     checks "$REPO/hack/upm/check-release" "$OUT"
   fi
   rm -rf "$OUT"

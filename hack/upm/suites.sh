@@ -64,7 +64,8 @@ declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellchec
   [cli]="$CLI_FIXTURES docs/reference/cli.md" [hub]=docs/hub/workflows.md [acceptance]=.
   [console]="upm-hub/console upm-hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
-    upm-scenarios/pom.xml upm-scenarios/src/main
+    upm-scenarios/pom.xml upm-scenarios/src/main .github/osv-scanner.toml
+    hack/upm/check-publishing hack/upm/check-supply-chain.sh hack/upm/publish-release hack/upm/scan-release hack/upm/third-party
     hack/package-cli hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
   [readme]="$INSTALLED_INPUTS README.md examples/demo.yaml examples/redis-cluster.yaml images hack/upm"
   [dockerfile]="$INSTALLED_INPUTS Dockerfile .dockerignore mvnw pom.xml images/hub images/lay-out hack/package-cli hack/upm/check-dockerfile"

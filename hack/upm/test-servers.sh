@@ -6,6 +6,8 @@ SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
 HUB_MYSQL_VERSION=8.0.33
 HUB_MYSQL_DIR=$UPM_CACHE/bin/mysql-server-$HUB_MYSQL_VERSION
 ACTIONLINT_VERSION=1.7.12
+COSIGN_VERSION=3.0.4
+OSV_SCANNER_VERSION=2.2.2
 AZURITE_VERSION=3.37.0
 AZURITE_DIR=$UPM_CACHE/bin/azurite-$AZURITE_VERSION
 KEYCLOAK_VERSION=26.4.0
@@ -63,6 +65,16 @@ do_hub_mysql() {
 use_actionlint() {
   conda_package "$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION" "actionlint=$ACTIONLINT_VERSION"
   PATH+=:$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION/bin
+}
+
+use_supply_chain_tools() {
+  local package
+  for package in "cosign=$COSIGN_VERSION" "osv-scanner=$OSV_SCANNER_VERSION"; do
+    conda_package "$UPM_CACHE/bin/${package/=/-}" "$package"
+    PATH+=:$UPM_CACHE/bin/${package/=/-}/bin
+  done
+  "$REPO/hack/cluster/cluster" build registry
+  PATH+=:$REGISTRY_DIR
 }
 
 do_minio() { conda_package "$MINIO_DIR" "minio-server=$MINIO_VERSION"; }
