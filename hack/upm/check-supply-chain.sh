@@ -35,9 +35,11 @@ shipped_jars() {
   for plugin in "$RELEASE"/plugins/*.zip; do unzip -Z1 "$plugin"; done | grep '^lib/.*\.jar$'
 }
 
+# Kafka's plugin has a part of kafka-clients under a name of its own.
 every_jar_has_a_notice() {
   local jars
-  jars=$(shipped_jars | sed 's|.*/||' | grep -v '^upm-' | sort -u) &&
+  jars=$(shipped_jars | sed 's|.*/||' | grep -vE '^(upm-|kafka-clients-protocol)' | sort -u) &&
+    grep -q '^==== org.apache.kafka:kafka-clients ' "$NOTICES" &&
     ! grep -vFxf <(sed -nE 's/^==== [^ ]+:([^ ]+) (.*)/\1-\2.jar/p' "$NOTICES") <<<"$jars"
 }
 
