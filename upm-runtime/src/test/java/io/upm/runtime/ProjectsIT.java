@@ -312,7 +312,6 @@ class ProjectsIT {
     // These controllers watch only the scene's namespace, so it gets the project's level.
     TestCluster cluster = scene.cluster();
     setPodSecurityLevel(cluster.namespace(), podSecurityLevel());
-    cluster.secret();
 
     cluster.apply("plain", "spec/units=1");
     scene.awaitReady("plain", 1);
