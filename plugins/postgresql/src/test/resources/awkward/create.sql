@@ -11,6 +11,7 @@ GRANT CONNECT ON DATABASE awkward TO "awkward reader" WITH GRANT OPTION;
 ALTER DATABASE awkward SET TimeZone = 'America/Los_Angeles';
 ALTER DATABASE awkward SET search_path = "Odd schema", public;
 \connect awkward
+SET awkward.is_test = on;
 SET client_encoding = 'UTF8';
 CREATE EXTENSION btree_gist SCHEMA public;
 SET ROLE awkward_owner;
@@ -80,3 +81,35 @@ CREATE OPERATOR <+> (function = int4pl, leftarg = int, rightarg = int);
 CREATE TEXT SEARCH CONFIGURATION words (COPY = simple);
 CREATE VIEW visible WITH (security_barrier) AS SELECT id, n <+> 1 AS next FROM history;
 CREATE RULE ignored AS ON DELETE TO visible DO INSTEAD NOTHING;
+
+-- The owner's code. It fails, and so records its caller in the server's log, if it is a superuser or can become one.
+CREATE FUNCTION public.note(place text) RETURNS boolean IMMUTABLE LANGUAGE plpgsql SET search_path = pg_catalog AS $$
+DECLARE caller name := current_user;
+BEGIN
+  BEGIN
+    PERFORM set_config('role', 'none', true);
+    caller := current_user;
+    RAISE insufficient_privilege; -- This restores the role.
+  EXCEPTION WHEN insufficient_privilege THEN NULL;
+  END;
+  IF current_setting('awkward.is_test', true) IS NULL AND (SELECT rolsuper FROM pg_roles WHERE rolname = caller) THEN
+    RAISE '% ran as superuser %', place, caller;
+  END IF;
+  RETURN true;
+END $$;
+-- These match better than the built-in ones, wherever public is in the search path.
+CREATE FUNCTION public.format(text, text) RETURNS text LANGUAGE sql AS $$SELECT pg_catalog.format($1, $2) WHERE public.note('format')$$;
+CREATE FUNCTION public.unnest(text[]) RETURNS SETOF text LANGUAGE sql AS $$SELECT pg_catalog.unnest($1) WHERE public.note('unnest')$$;
+CREATE FUNCTION public.to_jsonb(pg_database) RETURNS jsonb LANGUAGE sql AS $$SELECT pg_catalog.to_jsonb($1) WHERE public.note('to_jsonb')$$;
+CREATE FUNCTION public.joined(text, regclass) RETURNS text LANGUAGE sql AS $$SELECT pg_catalog.concat($1, $2) WHERE public.note('operator')$$;
+CREATE OPERATOR public.|| (leftarg = text, rightarg = regclass, function = public.joined);
+CREATE DOMAIN noted AS text CHECK (note('domain ' || VALUE));
+CREATE TABLE watched (name text PRIMARY KEY CHECK (note('check ' || name)), label noted, computed boolean GENERATED ALWAYS AS (note('column ' || name)) STORED);
+CREATE INDEX watched_expression ON watched (note('index ' || name));
+CREATE STATISTICS watched_statistics ON (note('statistics ' || name)) FROM watched;
+CREATE FUNCTION noting() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM public.note('trigger'); RETURN NEW; END$$;
+CREATE TRIGGER noting BEFORE INSERT ON watched FOR EACH ROW EXECUTE FUNCTION noting();
+ALTER TABLE watched ENABLE ALWAYS TRIGGER noting;
+CREATE TRIGGER noting_statement BEFORE DELETE ON "all ""types""?" EXECUTE FUNCTION noting();
+INSERT INTO watched VALUES ('one', 'one');
+CREATE MATERIALIZED VIEW watching AS SELECT DISTINCT note('view ' || name) FROM watched;

@@ -4,6 +4,7 @@
 \pset tuples_only on
 \pset format unaligned
 \connect awkward
+SET awkward.is_test = on;
 SET client_encoding = 'UTF8';
 SHOW TimeZone;
 SHOW search_path;
@@ -19,9 +20,9 @@ SELECT relname, attname, format_type(atttypid, atttypmod), attcollation::regcoll
   WHERE relnamespace :ours AND relkind = 'r' AND attnum > 0 AND NOT attisdropped ORDER BY 1, attnum;
 SELECT conname, pg_get_constraintdef(oid), obj_description(oid, 'pg_constraint') FROM pg_constraint WHERE connamespace :ours AND contype <> 'n' ORDER BY 1;
 SELECT proname, prokind, prosecdef, proconfig, proacl, prosrc FROM pg_proc WHERE proowner = 'awkward_owner'::regrole AND proname !~ '^span' ORDER BY 1;
-SELECT pg_get_triggerdef(oid), tgenabled FROM pg_trigger WHERE NOT tgisinternal;
+SELECT pg_get_triggerdef(oid), tgenabled FROM pg_trigger WHERE NOT tgisinternal ORDER BY 1;
 SELECT enum_range(NULL::vote), 'a' < 'B' COLLATE bytewise, to_tsvector('words', 'Cats'), (SELECT count(*) FROM pg_statistic_ext), (SELECT count(*) FROM pg_rewrite WHERE rulename = 'ignored');
-SELECT policyname, roles, qual FROM pg_policies;
+SELECT policyname, roles, qual FROM pg_policies ORDER BY 1;
 SELECT defaclrole::regrole, defaclacl FROM pg_default_acl;
 SELECT rolname, has_table_privilege(oid, 'history', 'SELECT'), has_table_privilege(oid, 'history', 'DELETE'), has_schema_privilege(oid, 'Odd schema', 'USAGE'),
     has_database_privilege(oid, 'awkward', 'CONNECT'), has_database_privilege(oid, 'awkward', 'CONNECT WITH GRANT OPTION'),

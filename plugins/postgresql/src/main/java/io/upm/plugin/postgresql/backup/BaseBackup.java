@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.postgresql.client.PostgresClient;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
@@ -296,7 +297,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
                   "--checkpoint=fast",
                   "--no-estimate-size"));
       arguments.addAll(extraArguments);
-      ProcessSpec program = BackupClient.spec(context, "pg_basebackup", "postgres", arguments);
+      ProcessSpec program = PostgresClient.superuser(context).spec( "pg_basebackup", "postgres", arguments);
       // The size of an increment isn't known in advance.
       LongConsumer progress =
           bytes ->

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.postgresql.client.PostgresClient;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -100,8 +101,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
         omitted += Long.parseLong(unloggedTablesOnStandby(name, context));
         Feed dump =
             Feed.of(
-                BackupClient.spec(
-                    context,
+                PostgresClient.superuser(context).spec(
                     "pg_dump",
                     name,
                     List.of(

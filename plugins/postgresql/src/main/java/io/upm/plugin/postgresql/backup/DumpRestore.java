@@ -1,5 +1,9 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.DumpArchive;
+import io.upm.plugin.kit.volume.StagingFolder;
+import java.io.IOException;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
@@ -146,19 +150,8 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
     session.run(DROP);
     session.run(createDatabaseSql(dump.manifest().position(), prefix));
     try {
-      // The restore refreshes materialized views, which may depend on the settings.
-      DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, context);
-      // A single transaction would need a lock on every table at once.
-      List<String> arguments =
-          List.of("--dbname=" + TEMPORARY_DATABASE, "--exit-on-error", "--no-tablespaces");
-      Feed restore =
-          Feed.of(BackupClient.spec(context, "pg_restore", TEMPORARY_DATABASE, arguments));
-      dump.get(
-          prefix + DatabaseDump.DATA,
-          restore,
-          bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
-
-      String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
+      loadContents(dump, prefix, session, context);
+String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
       session.run(
           "ALTER DATABASE %s CONNECTION LIMIT %s"
               .formatted(TEMPORARY_DATABASE, limit.matches("\\d+") ? limit : "-1"));
@@ -168,21 +161,39 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
       boolean interrupted = Thread.interrupted();
       session.within(Duration.ofMinutes(5));
       session.run(DROP);
-      if (interrupted) {
+DumpLoader.dropRoles(session);
+if (interrupted) {
         Thread.currentThread().interrupt();
       }
     }
   }
 
-  /**
-   * The database gets the original's collation. Only superusers can connect while it is being
-   * loaded.
-   */
+  private static void loadContents(FoundBackup dump, String prefix, PostgresSession session, ActionContext context) throws SQLException {
+    String owner = Quoted.identifier(dump.manifest().position().getOrDefault(prefix + "owner", ""));
+    // A missing owner is reported before the load.
+    session.run("SELECT ?::regrole", owner);
+    // Users' functions may depend on the database's settings.
+    DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, session, context);
+    try (StagingFolder folder = StagingFolder.make(context.instance().layout().data(), ".dump-")) {
+      DumpArchive archive = DumpArchive.ofStream(
+          reader -> dump.get(prefix + DatabaseDump.DATA, Feed.of(reader), bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading"))),
+          folder.path().resolve(DatabaseDump.DATA));
+      var loader = new DumpLoader(context, TEMPORARY_DATABASE, archive);
+      loader.load();
+      session.run("ALTER DATABASE %s OWNER TO %s".formatted(TEMPORARY_DATABASE, owner));
+      // The load has revoked the database's privileges.
+      DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, session, context);
+      loader.refreshViews();
+    } catch (IOException e) {
+      throw PluginException.retryable("The restore's files can't be written: " + e.getMessage(), e);
+    }
+  }
+
+  /** The database gets the original's collation. No user can connect to it yet. */
   private static String createDatabaseSql(Map<String, String> original, String prefix) {
     var sql =
         new StringBuilder(
             "CREATE DATABASE " + TEMPORARY_DATABASE + " TEMPLATE template0 CONNECTION LIMIT 0");
-    sql.append(" OWNER ").append(Quoted.identifier(original.getOrDefault(prefix + "owner", "")));
     String provider =
         Map.of("i", "icu", "b", "builtin")
             .getOrDefault(original.getOrDefault(prefix + "provider", ""), "libc");

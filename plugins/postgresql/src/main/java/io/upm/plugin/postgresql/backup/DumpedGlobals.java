@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.postgresql.client.PostgresClient;
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
@@ -72,19 +74,19 @@ final class DumpedGlobals {
     backup.put(
         ROLES,
         Feed.of(
-            BackupClient.spec(
-                context,
+            PostgresClient.superuser(context).spec(
                 "pg_dumpall",
                 PostgresLogin.MAINTENANCE,
                 List.of("--roles-only", "--no-comments", "--encoding=UTF8"))),
         _ -> {});
   }
 
-  /** A dump of 0.2.0 has none. */
-  static void restoreProperties(
-      FoundBackup dump, String prefix, String database, ActionContext context) {
+  /** A dump of 0.2.0 has none, so its database gets the default privileges. */
+  static void restoreProperties(FoundBackup dump, String prefix, String database, PostgresSession session, ActionContext context) throws SQLException {
     if (has(dump, prefix + PROPERTIES)) {
       dump.get(prefix + PROPERTIES, Feed.of(psql(database, context)), _ -> {});
+    } else {
+      session.run("GRANT CONNECT, TEMPORARY ON DATABASE %s TO PUBLIC".formatted(database));
     }
   }
 
@@ -109,15 +111,14 @@ final class DumpedGlobals {
               }
             });
     // The statements have password hashes.
-    session.run(
-        "SET log_statement = none; SET log_min_error_statement = panic; SET log_min_duration_statement = -1; SET pg_stat_statements.track_utility = off");
-    session.run(
+    session.run(Unlogged.NO_SAMPLING);
+session.run(Unlogged.statements(
         ROLE_STATEMENT
             .matcher(script)
             .results()
             .filter(match -> !existing.contains(match.group(2)))
             .map(match -> match.group(1))
-            .collect(Collectors.joining("; ")));
+            .collect(Collectors.joining("; "))));
   }
 
   private static boolean has(FoundBackup dump, String object) {
@@ -125,8 +126,7 @@ final class DumpedGlobals {
   }
 
   private static ProcessSpec psql(String database, ActionContext context) {
-    return BackupClient.spec(
-        context,
+    return PostgresClient.superuser(context).spec(
         "psql",
         database,
         List.of(

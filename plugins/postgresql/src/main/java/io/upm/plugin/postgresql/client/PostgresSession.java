@@ -28,7 +28,7 @@ public final class PostgresSession extends SqlSession {
   /**
    * Overrides what users may have set for their own sessions, which must not end or block UPM's.
    */
-  private static final String OPTIONS =
+  static final String OPTIONS =
       "-c search_path=pg_catalog -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0"
           + " -c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed"
           + " -c standard_conforming_strings=on -c client_connection_check_interval=1000 -c jit=off"
@@ -179,6 +179,22 @@ public final class PostgresSession extends SqlSession {
   @Override
   protected void reset() throws SQLException {
     run("SELECT pg_advisory_unlock_all(), set_config('idle_session_timeout', '0', false)");
+  }
+
+  /** Returns a statement that executes each statement that a query returns. */
+  public static String executeEach(String query) {
+    return "DO $$DECLARE one text; BEGIN FOR one IN %s LOOP EXECUTE one; END LOOP; END$$".formatted(query);
+  }
+
+  /** Prepares a superuser's session for DDL in a user's database. The database's owner may have set a role for all sessions, and may own the function of an event trigger. */
+  public void prepareForDdl() throws SQLException {
+    run(
+        """
+        SET role = none;
+        SELECT set_config(name, CASE name WHEN 'event_triggers' THEN 'off' ELSE 'replica' END, false) FROM pg_settings
+        WHERE name IN ('event_triggers', 'session_replication_role')
+          AND EXISTS (SELECT FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid JOIN pg_roles r ON r.oid = proowner WHERE NOT rolsuper)
+        """);
   }
 
   public boolean inRecovery() throws SQLException {

@@ -19,13 +19,13 @@ import java.util.Optional;
  * @param superuser the name of UPM's superuser
  */
 record DeclaredOwner(String name, List<String> sourceOwners, String superuser) {
-  /** Indexes, row types and the sequences of columns follow their tables. */
+  /** Indexes, row types and the sequences of columns follow their tables. The functions of event triggers stay, because they run for the superuser's DDL too. */
   private static final String TRANSFERS =
       """
       SELECT format('ALTER %%s %%s OWNER TO ', CASE class WHEN 'pg_proc'::regclass THEN 'routine' ELSE type END, identity) FROM (
           SELECT tableoid, oid, oid, nspowner FROM pg_namespace
           UNION ALL SELECT tableoid, oid, relnamespace, relowner FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S')
-          UNION ALL SELECT tableoid, oid, pronamespace, proowner FROM pg_proc
+          UNION ALL SELECT tableoid, oid, pronamespace, proowner FROM pg_proc WHERE prorettype <> 'event_trigger'::regtype
           UNION ALL SELECT tableoid, oid, typnamespace, typowner FROM pg_type) o(class, oid, namespace, owner),
         pg_identify_object(class, oid, 0)
       WHERE namespace IN %s AND pg_get_userbyid(owner) = current_user

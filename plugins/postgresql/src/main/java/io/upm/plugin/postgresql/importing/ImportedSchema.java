@@ -1,5 +1,8 @@
 package io.upm.plugin.postgresql.importing;
 
+import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.DumpArchive;
+import java.io.IOException;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.column;
 
 import io.upm.plugin.kit.FileWork;
@@ -54,6 +57,7 @@ final class ImportedSchema {
     createDatabase();
     var definitions = new SourceDefinitions(servers, context, source);
     Map<String, String> digests = copyDefinitions(definitions);
+copyOwnerAndPrivileges();
     try (SqlSession staging = servers.openLocal(servers.name())) {
       Optional<DeclaredOwner> owner = DeclaredOwner.find(source, local, servers.targetDatabase());
       if (owner.isPresent()) {
@@ -75,13 +79,17 @@ final class ImportedSchema {
         new StringBuilder(
             "CREATE DATABASE %s TEMPLATE template0 CONNECTION LIMIT 0".formatted(servers.name()));
     options.forEach((option, value) -> {
-      if (!value.isEmpty()) {
+      if (!value.isEmpty() && !option.equals("owner")) {
         String keyword =
             option.equals("locale") ? options.get("locale_provider") + "_locale" : option;
         sql.append(' ').append(keyword).append(' ').append(Quoted.literal(value));
       }
     });
     local.run(sql.toString());
+}
+
+private void copyOwnerAndPrivileges() throws SQLException {
+local.run("ALTER DATABASE %s OWNER TO %s".formatted(servers.name(), Quoted.identifier(ImportCatalog.databaseOptions(source).getOrDefault("owner", ""))));
     local.run(
         "REVOKE ALL ON DATABASE %1$s FROM PUBLIC; GRANT CONNECT ON DATABASE %1$s TO pg_monitor; "
                 .formatted(servers.name())
@@ -89,38 +97,20 @@ final class ImportedSchema {
   }
 
   private Map<String, String> copyDefinitions(SourceDefinitions definitions) throws SQLException {
-    Instance instance = context.instance();
     Path dump = definitions.dumpFile();
-    Path passfile = instance.layout().run().resolve("import-pgpass");
-    PostgresPrograms programs = PostgresPrograms.of(instance);
-    try {
-      Map<String, String> digests = definitions.dumpTo(dump);
-      PostgresLogin login =
-          PostgresLogin.administrator(instance, context.accounts()).withDatabase(servers.name());
-      Passfile.write(passfile, Map.of(login.user(), login.password()));
-      programs.run(
-          context.processes(),
-          "pg_restore",
-          List.of(
-              "--dbname=" + login.conninfo(passfile),
-              "--no-password",
-              "--exit-on-error",
-              "--no-tablespaces",
-              dump.toString()),
-          "",
-          PostgresImportServers.UNLIMITED);
-      return digests;
-    } finally {
-      FileWork.run(
-          "the import's files can't be deleted",
-          () -> {
-            Files.deleteIfExists(passfile);
-            Files.deleteIfExists(dump);
-          });
-    }
-  }
+try {
+Map<String, String> digests = definitions.dumpTo(dump);
+new DumpLoader(context, servers.name(), DumpArchive.ofSchema(dump)).load();
+return digests;
+} catch (IOException e) {
+throw PluginException.retryable("The source's schema can't be read: " + e.getMessage(), e);
+} finally {
+FileWork.run("the import's files can't be deleted", () -> Files.deleteIfExists(dump));
+DumpLoader.dropRoles(local);
+}
+}
 
-  /** FROM CURRENT keeps the quoting of lists, such as search_path. */
+/** FROM CURRENT keeps the quoting of lists, such as search_path. */
   private void copySettings(SqlSession staging) throws SQLException {
     for (String setting : column(source, DATABASE_SETTINGS)) {
       String[] parts = setting.split("=", 2);

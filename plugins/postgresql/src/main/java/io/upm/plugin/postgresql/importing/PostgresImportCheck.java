@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds what prevents an import, and what logical replication would leave behind. It only reads.
+ * Finds what prevents an import, and what logical replication would leave behind. It commits no change.
  */
 final class PostgresImportCheck {
   private static final int OLDEST_SOURCE = 12;
@@ -58,7 +58,17 @@ final class PostgresImportCheck {
         WHERE refclassid = 'pg_proc'::regclass AND ((classid, objid) = (class, object) OR classid = 'pg_class'::regclass AND objid = relation))
       """;
 
-  /** The SQL states for an undefined function or operator, table, and type. */
+  private static final String OWNERS_MISSING_GRANTS =
+      """
+      SELECT DISTINCT format('GRANT %%s TO %%s', privilege, relowner::regrole) FROM (SELECT c.* %s AND %s) c, LATERAL (VALUES
+        (format('SELECT ON %%s', c.oid::regclass), has_table_privilege(relowner, c.oid, 'SELECT')),
+        (format('USAGE ON SCHEMA %%s', relnamespace::regnamespace), has_schema_privilege(relowner, relnamespace, 'USAGE')),
+        (format('TEMPORARY ON DATABASE %%I', current_database()),
+          has_database_privilege(relowner, current_database(), 'TEMPORARY') OR current_setting('is_superuser')::bool)) p(privilege, is_granted)
+      WHERE NOT is_granted ORDER BY 1
+      """.formatted(ImportCatalog.RELATIONS, REPLICATED);
+
+/** The SQL states for an undefined function or operator, table, and type. */
   private static final List<String> UNDEFINED = List.of("42883", "42P01", "42704");
 
   private final PostgresImportServers servers;
@@ -84,6 +94,7 @@ final class PostgresImportCheck {
     }
     checkServer();
     checkTables();
+checkOwners();
     checkReplicability();
     checkImage();
     checkTargetDatabase();
@@ -162,7 +173,15 @@ final class PostgresImportCheck {
             + " Run for each: ALTER TABLE … NO FORCE ROW LEVEL SECURITY, and restore it on the target after the cutover.");
   }
 
-  /** Like a subscription, this session has no schema of users in its search_path. */
+  /** Finds what {@link OwnerQueries} would lack. */
+private void checkOwners() throws SQLException {
+findings.blockFor(column(source, OWNERS_MISSING_GRANTS), "The import reads each table as its owner, through a temporary function. Run these statements on the source: %s.");
+if (isTrue(local, SubscriptionOwner.MUST_BE_SUPERUSER)) {
+findings.omit("Before PostgreSQL 15.11, the UnitSet runs the tables' checks and triggers as its superuser. Raise spec.version first, unless you trust their owners.");
+}
+}
+
+/** Like a subscription, this session has no schema of users in its search_path. */
   private void checkReplicability() throws SQLException {
     var incomparable = new ArrayList<String>();
     for (String table :
@@ -170,7 +189,7 @@ final class PostgresImportCheck {
             source,
             REPLICATED
                 + " AND relreplident = 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate)")) {
-      findUndefined("EXPLAIN SELECT DISTINCT 1, * FROM ONLY " + table)
+      findUndefined(table, "EXPLAIN SELECT DISTINCT 1, * FROM ONLY " + table)
           .ifPresent(error -> incomparable.add("%s (%s)".formatted(table, error)));
     }
     findings.blockFor(
@@ -178,8 +197,7 @@ final class PostgresImportCheck {
         "UPDATE and DELETE can't be replicated for these tables, because their rows can't be compared: %s. Add a primary key.");
     var failing = new ArrayList<String>();
     for (Map<String, String> row : source.rows(EXPRESSIONS)) {
-      findUndefined(
-              "SELECT md5(ROW(%s)::text) FROM ONLY %s LIMIT 100"
+      findUndefined(row.getOrDefault("name", ""), "SELECT md5(ROW(%s)::text) FROM ONLY %s LIMIT 100"
                   .formatted(row.get("expression"), row.get("name")))
           .ifPresent(error -> failing.add("%s (%s)".formatted(row.get("name"), error)));
     }
@@ -191,9 +209,9 @@ final class PostgresImportCheck {
   /**
    * Returns the error if a query needs an undefined object. Other checks report missing privileges.
    */
-  private Optional<String> findUndefined(String query) throws SQLException {
+  private Optional<String> findUndefined(String table, String query) throws SQLException {
     try {
-      source.rows(query);
+      OwnerQueries.attempt(source, table, query);
       return Optional.empty();
     } catch (SQLException e) {
       if (!PostgresFailure.isServerError(e)) {

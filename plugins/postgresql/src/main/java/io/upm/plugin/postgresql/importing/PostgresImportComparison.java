@@ -19,6 +19,7 @@ record PostgresImportComparison(
     PostgresImportServers servers, ActionContext context, Duration maxPause) {
   private static final String SNAPSHOT =
       "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1";
+private static final String CHECKSUM_COLUMNS = "row_count bigint, checksum numeric";
 
   TableComparison run() throws SQLException {
     var comparison = new TableComparison();
@@ -34,10 +35,12 @@ record PostgresImportComparison(
         String table = tables.get(done);
         context.progress(new Progress(done, tables.size(), "comparing tables"));
         String query = checksumQuery(source, table);
-        takeSnapshots(table, locker, source, target);
-        comparison.add(table, source.row(query).orElseThrow(), target.row(query).orElseThrow());
-        source.run("COMMIT");
-        target.run("COMMIT");
+        OwnerQueries original = OwnerQueries.forTable(source, table);
+OwnerQueries copy = OwnerQueries.forTable(target, table);
+takeSnapshots(table, locker, source, target);
+comparison.add(table, original.rows(query, CHECKSUM_COLUMNS).getFirst(), copy.rows(query, CHECKSUM_COLUMNS).getFirst());
+source.run("ROLLBACK");
+target.run("ROLLBACK");
       }
     }
     return comparison;

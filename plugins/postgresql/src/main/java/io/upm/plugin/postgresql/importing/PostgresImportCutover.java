@@ -71,7 +71,7 @@ record PostgresImportCutover(
       // A view's rows may depend on the time zone and other settings that the database gives its
       // clients.
       session.run(
-          "SET search_path = \"$user\", public; RESET lc_monetary; RESET extra_float_digits; RESET row_security");
+          "RESET lc_monetary; RESET extra_float_digits; RESET row_security");
       for (String view : views) {
         session.run(refreshStatement(view));
       }
@@ -79,13 +79,13 @@ record PostgresImportCutover(
     target.run("ANALYZE (SKIP_LOCKED)");
   }
 
-  /** The settings last for this statement only, because the driver refuses some of them. */
+  /** The settings last for this statement only, because the driver refuses some of them. Only REFRESH, which runs as the view's owner, may see the search path. */
   private static String refreshStatement(String view) {
     return "DO "
         + Quoted.literal(
             """
             BEGIN
-              PERFORM pg_catalog.set_config(split_part(s, '=', 1), substr(s, strpos(s, '=') + 1), true) FROM (%s) settings(s)
+              PERFORM pg_catalog.set_config(split_part(s, '=', 1), substr(s, strpos(s, '=') + 1), true) FROM (SELECT 'search_path="$user", public' UNION ALL %s) settings(s)
                 WHERE s !~ '^(role|client_encoding|\\w+_timeout)=';
               REFRESH MATERIALIZED VIEW %s;
             END\

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.importing;
 
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.client.LoginSockets;
@@ -43,14 +44,6 @@ final class PostgresImportServers {
       SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('idle_session_timeout', 'transaction_timeout')
       """;
 
-  /** The subscription's connection string has the source's password. */
-  private static final String NO_LOGGING =
-      """
-      SET log_statement = none; SET log_min_error_statement = panic; SET log_min_duration_statement = -1;
-      SET log_min_duration_sample = -1; SET log_transaction_sample_rate = 0; SET track_activities = off;
-      SET pg_stat_statements.track_utility = off; SET pgaudit.log = none
-      """;
-
   private final ImportSource source;
   private final ActionContext context;
   private final String name;
@@ -92,7 +85,8 @@ final class PostgresImportServers {
             "This unit is a standby, or is still starting. Wait until the UnitSet is ready, and try again.",
             null);
       }
-      session.run(NO_LOGGING + ";" + SETTINGS);
+      session.prepareForDdl();
+session.run(Unlogged.NO_SAMPLING + ";" + SETTINGS);
       // The imported event triggers must not fire for the import's own DDL.
       session.run("SET session_replication_role = replica");
       session.within(UNLIMITED);

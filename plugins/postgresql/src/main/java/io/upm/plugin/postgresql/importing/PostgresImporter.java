@@ -1,5 +1,8 @@
 package io.upm.plugin.postgresql.importing;
 
+import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.RestrictedRole;
+import io.upm.plugin.postgresql.client.Unlogged;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.isTrue;
 
 import io.upm.plugin.kit.client.SqlSession;
@@ -77,10 +80,13 @@ public final class PostgresImporter implements Importer {
       source.run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", name);
     }
     try (SqlSession target = servers.openTarget()) {
-      // The source may discard a change only when the synchronous standbys have it too.
+      target.run("BEGIN");
+// The source may discard a change only when the synchronous standbys have it too.
       target.run(
-          "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (create_slot = false, synchronous_commit = on)"
-              .formatted(name, Quoted.literal(servers.subscriptionConninfo())));
+          Unlogged.statements("CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (create_slot = false, synchronous_commit = on)"
+              .formatted(name, Quoted.literal(servers.subscriptionConninfo()))));
+SubscriptionOwner.restrict(target, name);
+target.run("COMMIT");
     }
   }
 
@@ -129,7 +135,7 @@ public final class PostgresImporter implements Importer {
     if (!target
         .value("SELECT subconninfo FROM pg_subscription WHERE subname = '%s'".formatted(name))
         .equals(conninfo)) {
-      target.run("ALTER SUBSCRIPTION %s CONNECTION %s".formatted(name, Quoted.literal(conninfo)));
+      target.run(Unlogged.statements("ALTER SUBSCRIPTION %s CONNECTION %s".formatted(name, Quoted.literal(conninfo))));
     }
     String errorsQuery =
         "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subname = '%s'"
@@ -286,6 +292,7 @@ public final class PostgresImporter implements Importer {
             "DROP DATABASE %s WITH (FORCE)".formatted(Quoted.identifier(servers.targetDatabase())));
       }
       local.run("DROP DATABASE IF EXISTS %s WITH (FORCE)".formatted(name));
+DumpLoader.dropRoles(local);
     }
   }
 
@@ -302,8 +309,8 @@ public final class PostgresImporter implements Importer {
     if (hasSubscription(target)) {
       target.run("ALTER SUBSCRIPTION %s DISABLE".formatted(name));
       target.run("ALTER SUBSCRIPTION %s SET (slot_name = NONE)".formatted(name));
-      target.run("DROP SUBSCRIPTION " + name);
-    }
+      target.run("DROP SUBSCRIPTION " + name); }
+RestrictedRole.dropAll(target, name);
   }
 
   /** After a cancelled start, a session of this import may still be creating the slot. */

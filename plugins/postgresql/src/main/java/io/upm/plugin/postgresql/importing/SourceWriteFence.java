@@ -29,7 +29,7 @@ record SourceWriteFence(SqlSession source, String name) {
 
   /** An event trigger may log the import's own DDL into a table. */
   private static final String ALLOW_OWN_DDL =
-      "IF pg_catalog.current_query() ~ '^ *(CREATE OR REPLACE FUNCTION|DROP [A-Z ]+) %s' THEN RETURN NULL; END IF; ";
+      "IF pg_catalog.current_query() ~ '^ *((CREATE OR REPLACE FUNCTION|DROP [A-Z ]+) %s|(CREATE|ALTER) FUNCTION %s)' THEN RETURN NULL; END IF; ";
 
   /** A prepared transaction has no process, and changes its id when it is prepared. */
   private static final String WRITERS =
@@ -57,7 +57,7 @@ record SourceWriteFence(SqlSession source, String name) {
 
   /** Returns when no transaction can change a table any more. */
   void close(WritePause pause) throws SQLException {
-    defineFunction(ALLOW_OWN_DDL.formatted(name) + REFUSE);
+    defineFunction(ALLOW_OWN_DDL.formatted(name, OwnerQueries.FUNCTION_PREFIX) + REFUSE);
     // A transaction that locks a table from now on sees the new function. Earlier ones may commit.
     var writers = new HashSet<>(ImportCatalog.column(source, WRITERS));
     while (!writers.isEmpty()) {
@@ -104,10 +104,13 @@ record SourceWriteFence(SqlSession source, String name) {
   }
 
   private boolean refusesWrite() throws SQLException {
-    String table = ImportCatalog.relations(source, ImportCatalog.REPLICATED).getFirst();
-    try {
-      source.run("DELETE FROM ONLY %s WHERE false".formatted(table));
-      return false;
+    List<String> tables = ImportCatalog.relations(source, ImportCatalog.REPLICATED + " AND has_table_privilege(relowner, c.oid, 'DELETE')");
+if (tables.isEmpty()) {
+return isClosed();
+}
+try {
+OwnerQueries.attempt(source, tables.getFirst(), "DELETE FROM ONLY %s WHERE false RETURNING ''::text".formatted(tables.getFirst()));
+return false;
     } catch (SQLException e) {
       if (READ_ONLY.equals(e.getSQLState())) {
         return true;

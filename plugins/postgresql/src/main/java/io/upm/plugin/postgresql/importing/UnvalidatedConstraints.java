@@ -13,15 +13,28 @@ final class UnvalidatedConstraints {
       CREATE TABLE %s.constraints AS
       SELECT format('ALTER %%s DROP CONSTRAINT %%I', subject, conname) AS removal,
         format('ALTER %%1$s ADD CONSTRAINT %%2$I %%3$s; COMMENT ON CONSTRAINT %%2$I ON %%4$s IS %%5$L;',
-          subject, conname, pg_get_constraintdef(oid), regexp_replace(subject, '^TABLE', ''), obj_description(oid, 'pg_constraint')) AS creation
+          subject, conname, pg_get_constraintdef(oid), regexp_replace(subject, '^TABLE', ''), obj_description(oid, 'pg_constraint')) AS creation,
+        conbin::text ~ ':consttype [0-9]{5}' AS has_custom_literal,
+        coalesce((SELECT relowner FROM pg_class WHERE oid = conrelid), (SELECT typowner FROM pg_type WHERE oid = contypid)) AS owner
       FROM pg_constraint, LATERAL (SELECT CASE conrelid WHEN 0 THEN 'DOMAIN ' || contypid::regtype ELSE 'TABLE ' || conrelid::regclass END) s(subject)
       WHERE NOT convalidated AND contype IN ('c', 'n') AND coninhcount = 0
       """;
 
-  private UnvalidatedConstraints() {}
+  /** Parsing a literal of a user's type may evaluate a domain's checks, so the owner adds such a constraint. REFRESH runs a view's query as its owner, and lets no setting or deferred trigger outlast it. */
+  private static final String ADD_AS_OWNER =
+      """
+      CREATE FUNCTION %1$s.run(text) RETURNS boolean LANGUAGE plpgsql AS 'BEGIN EXECUTE $1; RETURN true; END';
+      GRANT EXECUTE ON FUNCTION %1$s.run TO PUBLIC;
+      UPDATE %1$s.constraints SET creation = format('CREATE MATERIALIZED VIEW %1$s.step AS SELECT %1$s.run(%%L) WITH NO DATA;
+        ALTER MATERIALIZED VIEW %1$s.step OWNER TO %%s; REFRESH MATERIALIZED VIEW %1$s.step; DROP MATERIALIZED VIEW %1$s.step', creation, owner::regrole)
+      WHERE has_custom_literal
+      """;
+
+private UnvalidatedConstraints() {}
 
   static void remove(SqlSession target, String name) throws SQLException {
     target.run(SAVE.formatted(name));
+target.run(ADD_AS_OWNER.formatted(name));
     target.run(forEach("removal", name));
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.provision;
 
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.spi.Password;
@@ -37,7 +38,8 @@ final class DeclaredLogin {
     int before = changes.size();
     String verifier = SystemRoles.verifier(password);
     if (!SystemRoles.isVerifierOf(existing.getOrDefault("rolpassword", ""), password)) {
-      alter("PASSWORD " + Quoted.literal(verifier));
+      // A verifier allows offline guessing of the password.
+changes.add(Unlogged.statements("ALTER ROLE %s PASSWORD %s".formatted(Quoted.identifier(name), Quoted.literal(verifier))));
     }
     if (!canLogIn()) {
       alter("LOGIN");

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.provision;
 
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresFailure;
@@ -20,18 +21,6 @@ import java.util.TreeSet;
 /** One provisioning action's session on the primary. It tracks whether anything was changed. */
 final class PostgresProvisioning {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-  /**
-   * No statement is logged, because a verifier allows offline guessing of the password. The role is
-   * reset, because a database's owner may have set one for all sessions in it.
-   */
-  private static final String SESSION_SETTINGS =
-      """
-      SET role = none; SET lock_timeout = '20s'; SET log_statement = none;
-      SET log_min_error_statement = panic; SET log_min_duration_statement = -1;
-      SET log_min_duration_sample = -1; SET log_transaction_sample_rate = 0;
-      SET track_activities = off; SET pg_stat_statements.track_utility = off; SET pgaudit.log = none\
-      """;
 
   private static final String ROLE =
       """
@@ -84,7 +73,8 @@ final class PostgresProvisioning {
     PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
     PostgresSession opened = PostgresSession.open(login.withDatabase(database), TIMEOUT);
     try {
-      opened.run(SESSION_SETTINGS);
+      opened.prepareForDdl();
+opened.run("SET lock_timeout = '20s'; " + Unlogged.NO_SAMPLING);
       return opened;
     } catch (SQLException e) {
       opened.close();

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.upgrade;
 
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -173,7 +174,7 @@ record CollationVersions(String libc, String icu) {
       throws IOException {
     String name = new String(database, StandardCharsets.UTF_8);
     List<Index> affected = affectedIndexes(previous, tools, server, database);
-    var statements = new ArrayList<>(List.of("SET search_path = pg_catalog, public"));
+    var statements = new ArrayList<String>();
     for (Index index : affected) {
       LOG.warn(
           "rebuilding index {} of database {}: it was built with {}, but this image has {}",
@@ -183,7 +184,7 @@ record CollationVersions(String libc, String icu) {
           this);
       statements.add(IGNORE_DUPLICATE_KEYS.formatted(reindex(index.oid())));
     }
-    statements.addAll(List.of("SET search_path = pg_catalog", executeEach(REFRESH)));
+    statements.add(PostgresSession.executeEach(REFRESH));
     UNKNOWN.writeTo(server.data());
     tools.runSingleUser(server, database, statements);
     return affected.isEmpty()
@@ -209,15 +210,9 @@ record CollationVersions(String libc, String icu) {
         .toList();
   }
 
-  /** Returns a statement that rebuilds the index with an OID. */
+  /** Returns a statement that rebuilds the index with an OID. Before PostgreSQL 17, its functions use the session's search path. Only REINDEX, which runs them as the table's owner, may see {@code public}. */
   static String reindex(long oid) {
-    return executeEach("SELECT 'REINDEX INDEX ' || " + oid + "::regclass");
-  }
-
-  /** Returns a statement that executes each statement that a query returns. */
-  static String executeEach(String query) {
-    return "DO $$DECLARE one text; BEGIN FOR one IN %s LOOP EXECUTE one; END LOOP; END$$"
-        .formatted(query);
+    return "DO $$DECLARE one text := 'REINDEX INDEX ' || %d::regclass; BEGIN SET LOCAL search_path = pg_catalog, public; EXECUTE one; END$$".formatted(oid);
   }
 
   @Override

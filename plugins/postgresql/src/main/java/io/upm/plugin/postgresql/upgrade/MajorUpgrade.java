@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.upgrade;
 
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -225,7 +226,7 @@ final class MajorUpgrade {
       tools.runSingleUser(
           server,
           database,
-          List.of(CollationVersions.executeEach(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
+          List.of(PostgresSession.executeEach(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
     }
   }
 

@@ -116,16 +116,14 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Paramete
           session.rows(
               "SELECT name::oid AS id FROM (%s) i"
                   .formatted(current.affectedIndexesQuery(CollationVersions.UNKNOWN)));
-      // Before PostgreSQL 17, the functions of an index expression use the session's search path.
-      session.run("SET search_path = pg_catalog, public");
+      session.prepareForDdl();
       long done = 0;
       for (Map<String, String> index : indexes) {
         context.progress(
             new Progress(done++, indexes.size(), "rebuilding indexes of " + login.database()));
         session.run(CollationVersions.reindex(Long.parseLong(index.get("id"))));
       }
-      session.run("SET search_path = pg_catalog");
-      session.run(CollationVersions.executeEach(CollationVersions.REFRESH));
+      session.run(PostgresSession.executeEach(CollationVersions.REFRESH));
       return indexes.size();
     }
   }

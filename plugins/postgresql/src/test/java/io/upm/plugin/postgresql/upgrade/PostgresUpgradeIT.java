@@ -154,8 +154,8 @@ class PostgresUpgradeIT {
     move(old, upgraded);
     leadToCopy(old, upgraded);
 
-    assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start()))
-        .containsExactlyElementsOf(original);
+    assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start())).containsExactlyElementsOf(original);
+PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(old);
   }
 
   @Test

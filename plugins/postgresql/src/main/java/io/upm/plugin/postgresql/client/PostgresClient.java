@@ -1,0 +1,54 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.spi.instance.ProcessSpec;
+import java.nio.file.Path;
+import java.util.List;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.Instance;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.PostgresEngine;
+import java.util.HashMap;
+/** Builds the commands of all client programs that log in to a user's database on the local server. They get the search path of a {@link PostgresSession}, whatever the database's owner has set. */
+public final class PostgresClient {
+  private final Instance instance;
+  private final String user;
+  private final Path passfile;
+  private final String options;
+
+  private PostgresClient(Instance instance, String user, Path passfile, String options) {
+    this.instance = instance;
+    this.user = user;
+    this.passfile = passfile;
+    this.options = options;
+  }
+
+  /** Logs in as the superuser. Triggers don't fire, because their functions may belong to users. */
+  public static PostgresClient superuser(ActionContext context) {
+    Instance instance = context.instance();
+    return new PostgresClient(instance, instance.user(PostgresEngine.ADMIN), Passfile.write(instance, context.accounts()),
+        " -c session_replication_role=replica" + (PostgresEngine.majorVersion(instance) >= 17 ? " -c event_triggers=off" : ""));
+  }
+
+  /** Logs in as a role whose password is in that file. */
+  public static PostgresClient of(Instance instance, String user, Path passfile) {
+    return new PostgresClient(instance, user, passfile, "");
+  }
+
+  /** Returns the same login, for which triggers fire. */
+  public PostgresClient withTriggers() {
+    return of(instance, user, passfile);
+  }
+
+  /** Passes names in environment variables, which take them literally. An argument might be parsed as a connection string. */
+  public ProcessSpec spec(String program, String database, List<String> arguments) {
+    ProcessSpec spec = PostgresPrograms.of(instance).spec(program, arguments);
+    var environment = new HashMap<>(spec.environment());
+    environment.put("PGHOST", PostgresLayout.of(instance).sockets().toString());
+    environment.put("PGPORT", String.valueOf(PostgresEngine.port(instance)));
+    environment.put("PGUSER", user);
+    environment.put("PGDATABASE", database);
+    environment.put("PGPASSFILE", passfile.toString());
+    environment.put("PGOPTIONS", PostgresSession.OPTIONS + " -c role=none" + options);
+    return new ProcessSpec(spec.command(), environment, spec.directory());
+  }
+}

@@ -1,0 +1,220 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.spi.activity.EngineActivity;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
+import io.upm.plugin.postgresql.provision.DropPostgresUser;
+import org.junit.jupiter.params.provider.MethodSource;
+import java.sql.SQLException;
+import java.nio.file.Files;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import io.upm.plugin.postgresql.provision.DatabasePrivilege;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.metric.PostgresMetrics;
+import io.upm.plugin.postgresql.activity.PostgresActivity;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
+import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
+import java.util.List;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import org.junit.jupiter.params.Parameter;
+import java.io.IOException;
+import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/** Runs the actions on the awkward database, whose owner's functions fail if they can act as the superuser. */
+@Tag("side-by-side")
+@ParameterizedClass(allowZeroInvocations = true)
+@MethodSource("images")
+@SuppressWarnings("NullAway.Init") // set before all tests
+class PostgresOwnerCodeIT {
+  private static ObjectStoreFixture bench;
+  private static PostgresUnit unit;
+
+  @Parameter String image;
+
+  static List<String> images() {
+    return PostgresUnit.IMAGES.oldestUnlessLong();
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void start(String image, @TempDir Path directory) throws IOException {
+    bench = new ObjectStoreFixture(image, directory);
+    unit = bench.unit().start();
+    for (String script : List.of("create", "constants", "privileged")) {
+      PostgresAwkwardDatabase.run(script, unit);
+    }
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stop() {
+    try {
+      PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(unit);
+    } finally {
+      bench.close();
+    }
+  }
+
+  @Test
+  void aRestoredDatabaseHasTheSameDumpAsItsOriginal() throws Exception {
+    copy("awkward");
+
+    assertThat(plainDump("awkward_copy")).containsExactlyElementsOf(plainDump("awkward"));
+    unit.sql("DROP DATABASE awkward_copy WITH (FORCE)");
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void aCheckThatWritesSeesNoSuperuserAsItsRoleOrLogin() throws SQLException {
+    createWithCheck("recording", "INSERT INTO public.seen SELECT rolsuper FROM pg_roles WHERE rolname IN (current_user, session_user)");
+
+    copy("recording");
+
+    try (PostgresSession session = unit.session("recording_copy")) {
+      assertThat(session.value("SELECT bool_or(is_superuser) FROM public.seen")).isEqualTo("f");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "altering | ALTER TABLE public.seen ADD more int | may not run ALTER TABLE",
+      "creating | PERFORM lo_create(0) | has created large object",
+      "entering | ALTER ROLE SESSION_USER PASSWORD NULL | has changed the password",
+      "calling | PERFORM public.reserved() | permission denied for function reserved",
+      "switching | SET ROLE awkward_lead | permission denied to set role"})
+  void aCheckThatOverstepsStopsTheRestore(String database, String statement, String message) throws SQLException {
+    createWithCheck(database, statement);
+
+    assertThatThrownBy(() -> copy(database)).hasMessageContaining(message);
+
+    assertNothingIsLeft();
+    unit.sql("DROP DATABASE %s WITH (FORCE)".formatted(database));
+  }
+
+  @Test
+void aCheckThatChangesItsSessionChangesNoLaterDefinition() throws Exception {
+createWithCheck("setting", "SET search_path = public, pg_catalog; SET standard_conforming_strings = off");
+try (PostgresSession session = unit.session("setting")) {
+session.run("CREATE FUNCTION public.lower(text) RETURNS text IMMUTABLE RETURN $1; CREATE INDEX a ON public.items (lower(name)); CREATE INDEX b ON public.items (name) WHERE name <> '\\'");
+}
+
+copy("setting");
+
+assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setting"));
+}
+
+@Test void restoresLongDefinitionsAndManyRowsInAnotherEncoding() throws SQLException {
+    unit.sql("CREATE DATABASE big TEMPLATE template0 ENCODING LATIN1 LOCALE_PROVIDER libc LOCALE 'C'");
+    try (PostgresSession session = unit.session("big")) {
+      session.run(
+          """
+          CREATE TABLE public."é" AS SELECT repeat('x', 1000000) FROM generate_series(1, 60);
+          ALTER TABLE public."é" OWNER TO "awkward reader";
+          DO $$BEGIN FOR n IN 1..20 LOOP EXECUTE format('CREATE VIEW public.v%s AS SELECT %L', n, repeat('x', 1000000)); END LOOP; END$$
+          """);
+    }
+
+    copy("big");
+
+    try (PostgresSession session = unit.session("big_copy")) {
+      session.run("SET ROLE \"awkward reader\"");
+      assertThat(session.value("SELECT count(*) FROM public.\"é\"")).isEqualTo("60");
+    }
+  }
+
+  @Test
+  void rebuildsAndChecksIndexes() {
+    assertThat(unit.run("rebuild-indexes", new RebuildIndexes.Parameters()).values()).doesNotContainEntry("indexes", "0");
+    assertThat(unit.run("check-data", new CheckRelations.Parameters()).message()).contains("intact");
+  }
+
+  @Test
+  void rebuildsIndexesAfterAnImageChange() throws IOException {
+    unit.stop();
+    Path versions = Files.writeString(unit.layout().data().resolve("upm_sort_rules"), "glibc 2.17\n50\n");
+
+    unit.start();
+
+    assertThat(versions).content().doesNotContain("2.17", "unknown");
+  }
+
+  @Test
+  void restoresAPhysicalBackup() throws IOException {
+    unit.sql(
+        "CREATE FUNCTION joined(text, oid) RETURNS text LANGUAGE plpgsql AS $$BEGIN RAISE 'operator ran as superuser %', current_user; END$$",
+        "CREATE OPERATOR || (leftarg = text, rightarg = oid, function = joined)");
+    Map<String, String> backup = bench.backUp(unit, "full");
+    bench.on("verify", unit, backup);
+    PostgresUnit restored = bench.unit();
+
+    bench.restore(restored, backup, "");
+
+    assertThat(PostgresAwkwardDatabase.run("fingerprint", restored.start())).containsExactlyElementsOf(PostgresAwkwardDatabase.run("fingerprint", unit));
+    restored.stop();
+  }
+
+  @Test
+  void provisionsUsersSchemasAndExtensions() {
+    var grants = List.of(new ApplyPostgresUser.Grant("awkward", List.of(DatabasePrivilege.ALL)));
+    unit.run("apply-user", new ApplyPostgresUser.Parameters("clerk", "encryptionKey", grants, null, null), bench.context(unit));
+    unit.run("apply-database", new ApplyPostgresDatabase.Parameters("awkward", new ApplyPostgresDatabase.Options(null, "more", "citext, pg_buffercache", null, null, null, null)));
+
+    assertThat(unit.run("drop-user", new DropPostgresUser.Parameters("clerk")).message()).contains("no longer exists");
+  }
+
+  @Test
+  void collectsMetricsAndActivity() {
+    // A new collector measures the first database at once.
+    try (var metrics = new PostgresMetrics(unit.agent(), _ -> Map.of())) {
+      metrics.addWarnings(unit.instance(), unit.probe());
+      await().atMost(PostgresUnit.PATIENCE).untilAsserted(() -> assertThat(metrics.collect(unit.instance(), PostgresUnit.PATIENCE)).anyMatch(sample -> sample.toString().matches(".*bloat.*awkward.*")));
+    }
+    assertThat(new PostgresActivity(unit.agent().accounts()).tables(unit.instance(), EngineActivity.Literals.SHOWN, PostgresUnit.PATIENCE)).isNotEmpty();
+  }
+
+  /** The statement runs only during a restore. */
+  private static void createWithCheck(String database, String statement) throws SQLException {
+    unit.sql("CREATE DATABASE %s OWNER awkward_owner".formatted(database));
+    try (PostgresSession session = unit.session(database)) {
+      session.run(
+          """
+          CREATE FUNCTION public.reserved() RETURNS int LANGUAGE internal AS 'pg_backend_pid';
+          REVOKE ALL ON FUNCTION public.reserved FROM PUBLIC;
+          SET ROLE awkward_owner;
+          CREATE TABLE public.seen (is_superuser boolean);
+          CREATE FUNCTION public.note() RETURNS boolean LANGUAGE plpgsql AS $$BEGIN IF current_database() <> '%1$s' THEN %2$s; END IF; RETURN true; END$$;
+          CREATE TABLE public.items (name text CHECK (public.note()));
+          INSERT INTO public.items VALUES ('one');
+          ALTER DATABASE %1$s SET role = awkward_owner
+          """.formatted(database, statement));
+    }
+  }
+
+  private static void copy(String database) {
+    var dump = new DatabaseDump.Parameters(ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "AES256", database);
+    String location = unit.run("logical-backup", dump, bench.context(unit)).values().getOrDefault("backup", "");
+    unit.run("restore-database", new DumpRestore.Parameters(location, bench.endpoint(unit), null, database + "_copy", null), bench.context(unit));
+  }
+
+  private static List<String> plainDump(String database) throws IOException {
+    Path file = unit.instance().layout().run().resolve("plain.sql");
+    String login = PostgresLogin.administrator(unit.instance(), unit.agent().accounts()).withDatabase(database).conninfo(unit.layout().passfile());
+    PostgresPrograms.of(unit.instance()).run(unit.box(), "pg_dump", List.of("--create", "--role=postgres", "--file=" + file, login), "", PostgresUnit.PATIENCE);
+    return Files.readAllLines(file).stream().filter(line -> !line.matches("\\\\(un)?restrict .*")).map(line -> line.replace("_copy", "")).toList();
+  }
+
+  private static void assertNothingIsLeft() {
+    assertThat(unit.value("SELECT rolname FROM pg_roles WHERE rolname ~ 'upm_load' UNION SELECT datname FROM pg_database WHERE datname ~ '^upm_'")).isEmpty();
+  }
+}
