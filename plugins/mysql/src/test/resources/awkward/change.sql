@@ -7,3 +7,4 @@ INSERT INTO votes VALUES (5, '🤷', '🍎,🍐');
 UPDATE documents SET j = JSON_SET(j, '$.tax', 0.190) WHERE id = 4;
 ALTER TABLE history ADD later FLOAT DEFAULT 1234567;
 INSERT INTO history (id) VALUES (2);
+INSERT INTO watched VALUES (2);

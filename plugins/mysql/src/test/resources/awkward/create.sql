@@ -94,3 +94,20 @@ GRANT SELECT (id), UPDATE (vote) ON votes TO awkward_reader;
 GRANT EXECUTE ON FUNCTION greet TO awkward_reader;
 CREATE USER 'awkward ü'@'10.%' DEFAULT ROLE awkward_reader REQUIRE SSL WITH MAX_USER_CONNECTIONS 3 ACCOUNT LOCK ATTRIBUTE '{"team": "a"}';
 GRANT INSERT ON awkward.* TO 'awkward ü'@'10.%' WITH GRANT OPTION;
+
+-- The owner's code. It fails, which the status variable Com_signal counts, if it runs as another account.
+CREATE USER awkward_owner ACCOUNT LOCK;
+GRANT ALL ON awkward.* TO awkward_owner;
+DELIMITER //
+CREATE DEFINER = awkward_owner FUNCTION note () RETURNS INT DETERMINISTIC SQL SECURITY INVOKER BEGIN
+  DECLARE message TEXT DEFAULT CONCAT('note ran as ', CURRENT_USER());
+  IF CURRENT_USER() <> 'awkward_owner@%' THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = message; END IF;
+  RETURN 1;
+END//
+DELIMITER ;
+CREATE TABLE watched (n INT PRIMARY KEY);
+CREATE DEFINER = awkward_owner TRIGGER noting BEFORE INSERT ON watched FOR EACH ROW DO note();
+CREATE DEFINER = awkward_owner TRIGGER noting_floats BEFORE INSERT ON parts FOR EACH ROW DO note();
+CREATE DEFINER = awkward_owner SQL SECURITY INVOKER VIEW watching AS SELECT note() AS n FROM watched WHERE n = note();
+CREATE DEFINER = awkward_owner EVENT noting ON SCHEDULE EVERY 1 YEAR STARTS '2037-01-01' DO DO note();
+INSERT INTO watched VALUES (1);

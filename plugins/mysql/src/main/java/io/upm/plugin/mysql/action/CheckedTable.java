@@ -38,7 +38,7 @@ record CheckedTable(String schema, String name) {
 
   long countRows(MysqlSession session) throws SQLException {
     return session
-        .row("SELECT COUNT(*) AS number FROM " + quoted())
+        .row("SELECT COUNT(*) AS number FROM " + quoted() + Sql.NOT_A_VIEW)
         .map(row -> Long.parseLong(row.get("number")))
         .orElse(0L);
   }

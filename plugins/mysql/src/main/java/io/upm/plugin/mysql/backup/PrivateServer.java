@@ -1,5 +1,7 @@
 package io.upm.plugin.mysql.backup;
 
+import io.upm.plugin.mysql.MysqlPrograms;
+import java.util.stream.Stream;
 import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -143,13 +145,11 @@ public final class PrivateServer implements AutoCloseable {
 
   /** Returns a client process that reads statements from its standard input. */
   public ProcessSpec client() {
-    return program(
-        "mysql",
-        List.of(
-            "--binary-mode",
-            "--comments",
-            "--default-character-set=utf8mb4",
-            "--max-allowed-packet=1G"));
+    return client(List.of());
+}
+
+private ProcessSpec client(List<String> options) {
+return program("mysql", Stream.concat(MysqlPrograms.CLIENT_OPTIONS.stream(), options.stream()).toList());
   }
 
   /**
@@ -213,7 +213,7 @@ public final class PrivateServer implements AutoCloseable {
   private String run(String statements, String failureMessage, Duration timeout) {
     Result done =
         processes.run(
-            program("mysql", List.of("--batch", "--raw", "--skip-column-names")),
+            client(List.of("--batch", "--raw", "--skip-column-names")),
             statements.getBytes(StandardCharsets.UTF_8),
             timeout);
     if (!done.succeeded()) {

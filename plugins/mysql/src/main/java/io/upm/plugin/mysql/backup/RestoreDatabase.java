@@ -1,5 +1,7 @@
 package io.upm.plugin.mysql.backup;
 
+import io.upm.plugin.mysql.MysqlPrograms;
+import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
@@ -193,18 +195,13 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     // next attempt replaces what a killed agent left.
     Path options = run.resolve("restore-database.cnf");
     OwnerOnly.write(options, ClientOptions.of(context));
-    List<String> client =
-        List.of(
-            "mysql",
-            "--defaults-file=" + options,
-            "--binary-mode",
-            "--comments",
-            "--default-character-set=utf8mb4",
-            "--max-allowed-packet=1G",
+    var client = new ArrayList<>(List.of("mysql", "--defaults-file=" + options));
+client.addAll(MysqlPrograms.CLIENT_OPTIONS);
+client.addAll(List.of(
             // A replica would refuse a table that its own strict mode forbids.
             "--init-command=SET innodb_strict_mode = "
                 + (context.instance().peers().size() > 1 ? "DEFAULT" : "OFF"),
-            "--database=" + target);
+            "--database=" + target));
     try (SessionDefaults defaults = SessionDefaults.forLoad(context)) {
       source.get(
           LogicalBackup.DATA,

@@ -34,7 +34,7 @@ public final class DumpScripts implements AutoCloseable {
       SET @length = 0;
       SELECT 'DO 0';
       SELECT IF((@length := IF(@length > 500000, 0, @length) + %1$s) = %1$s, %2$s, ','),
-        IFNULL(CONCAT('(', %3$s, ')'), EXP(RAND() + 1000 * LENGTH(%4$s))) FROM %5$s t;
+        IFNULL(CONCAT('(', %3$s, ')'), EXP(RAND() + 1000 * LENGTH(%4$s))) FROM %5$s;
       SELECT ';';
       ROLLBACK TO SAVEPOINT unlocked;
       """;
@@ -119,7 +119,7 @@ public final class DumpScripts implements AutoCloseable {
             : columns.stream().map(DumpedColumn::literal).collect(Collectors.joining(", ',', ")),
         "'A row of %s exceeds max_allowed_packet. Raise that variable.'"
             .formatted(table.name().replaceAll("\\W", "_")),
-        table.qualifiedName());
+        table.qualifiedName() + " t" + Sql.NOT_A_VIEW);
   }
 
   /** A stored program keeps the settings of the session that creates it. */

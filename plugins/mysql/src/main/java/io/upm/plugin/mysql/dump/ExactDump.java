@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.dump;
 
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.spi.PluginException;
@@ -40,13 +41,12 @@ public final class ExactDump implements AutoCloseable {
         { cat "$dir/snapshot.sql" &&
           { mysqldump --defaults-file="$dir/source.cnf" "$@" 2>"$dir/log" || fail; } | { await planned && [[ ! -e $dir/failed ]] && cat "$dir/head.sql" -; } >&3 &&
           cat "$dir/tail.sql"
-        } | { mysql --defaults-file="$dir/source.cnf" --batch --raw --quick --skip-column-names --skip-reconnect \
-          --default-character-set=utf8mb4 --max-allowed-packet=1G || fail; }
+        } | { mysql --defaults-file="$dir/source.cnf" --batch --raw --quick --skip-column-names --skip-reconnect %1$s || fail; }
       } 3>&1
       mkdir "$dir/started" && await locked || exit
       [[ -e $dir/target.cnf ]] || { dump "$@"; exit; }
-      dump "$@" | LC_ALL=C sed "$repair" | mysql --defaults-file="$dir/target.cnf" --binary-mode --comments --default-character-set=utf8mb4 --max-allowed-packet=1G
-      """;
+      dump "$@" | LC_ALL=C sed "$repair" | mysql --defaults-file="$dir/target.cnf" %1$s
+      """.formatted(String.join(" ", MysqlPrograms.CLIENT_OPTIONS));
 
   /** The named lock shows that the client has its snapshot. */
   private static final String SNAPSHOT =
@@ -129,7 +129,7 @@ public final class ExactDump implements AutoCloseable {
                 SCRIPT,
                 "dump",
                 folder.path().toString(),
-                DumpRepair.IMPORT_SCRIPT,
+                DumpRepair.importScript(),
                 "--verbose",
                 "--single-transaction",
                 "--quick",

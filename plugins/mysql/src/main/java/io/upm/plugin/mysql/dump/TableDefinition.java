@@ -103,7 +103,7 @@ public final class TableDefinition {
       server
           .row(
               "SELECT CONCAT(CAST(DEFAULT(%s) AS DOUBLE)) AS digits FROM %s LIMIT 1"
-                  .formatted(Sql.quoted(column.name()), table.qualifiedName()))
+                  .formatted(Sql.quoted(column.name()), table.qualifiedName() + Sql.NOT_A_VIEW))
           .ifPresent(exact ->
               replace(column, "float[^']*? DEFAULT '", "[^']*", exact.getOrDefault("digits", "")));
     }
@@ -113,7 +113,7 @@ public final class TableDefinition {
     try {
       server.run(
           "CREATE TEMPORARY TABLE %s (position INT PRIMARY KEY) ENGINE = InnoDB SELECT 0 AS position, %s AS content FROM %s LIMIT 0"
-              .formatted(copy, Sql.quoted(column.name()), table.qualifiedName()));
+              .formatted(copy, Sql.quoted(column.name()), table.qualifiedName() + Sql.NOT_A_VIEW));
       return true;
     } catch (SQLException e) {
       if (!ACCESS_DENIED.contains(e.getErrorCode())) {

@@ -73,6 +73,6 @@ record MysqlImportComparison(
                     .formatted(Sql.quoted(column.getOrDefault("name", ""))))
             .collect(Collectors.joining());
     return "SELECT COUNT(*) AS row_count, SUM(CRC32(CONCAT_WS(',', ''%s))) AS checksum FROM %s"
-        .formatted(values, table);
+        .formatted(values, table + Sql.NOT_A_VIEW);
   }
 }

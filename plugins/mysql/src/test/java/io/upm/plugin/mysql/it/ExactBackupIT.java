@@ -58,7 +58,8 @@ class ExactBackupIT {
               .values()
               .get("recoverableUntil");
 
-      unit.stop();
+      assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isZero();
+unit.stop();
       new MysqlRestore(InstantSource.system())
           .run(new MysqlRestore.Parameters(full, null, null, "true", until), context);
       unit.lifecycle().initialize(unit.instance());

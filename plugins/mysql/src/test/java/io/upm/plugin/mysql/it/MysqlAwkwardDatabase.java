@@ -46,7 +46,12 @@ final class MysqlAwkwardDatabase {
     return result.output().lines().toList();
   }
 
-  /** Returns the fingerprint without the server's accounts. */
+  /** Returns how often the owner's function has run as another account since the server started. */
+static int foreignCalls(MysqlUnit unit) {
+return Integer.parseInt(unit.rows("SHOW GLOBAL STATUS LIKE 'Com_signal'").getFirst().get("value"));
+}
+
+/** Returns the fingerprint without the server's accounts. */
   static List<String> fingerprintOfDatabase(MysqlUnit unit) throws IOException {
     return run("fingerprint", unit).stream().filter(line -> !line.startsWith("account")).toList();
   }
