@@ -13,10 +13,19 @@ import java.util.List;
 
 /** Lists the programs that the plugin runs in MySQL's image. The official image has all of them. */
 public final class MysqlPrograms {
-  /** The options of every {@code mysql} client that reads users' names or definitions. They turn off the client's own commands, such as {@code system}, and its access to files. */
-public static final List<String> CLIENT_OPTIONS = List.of("--binary-mode", "--local-infile=0", "--comments", "--default-character-set=utf8mb4", "--max-allowed-packet=1G");
+  /**
+   * The options of every {@code mysql} client that reads users' names or definitions. They turn off
+   * the client's own commands, such as {@code system}, and its access to files.
+   */
+  public static final List<String> CLIENT_OPTIONS =
+      List.of(
+          "--binary-mode",
+          "--local-infile=0",
+          "--comments",
+          "--default-character-set=utf8mb4",
+          "--max-allowed-packet=1G");
 
-private static final String IMPORT = "import-start";
+  private static final String IMPORT = "import-start";
 
   private MysqlPrograms() {}
 

@@ -1,9 +1,8 @@
 package io.upm.plugin.mysql.backup;
 
-import io.upm.plugin.mysql.MysqlPrograms;
-import java.util.stream.Stream;
 import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.engine.PrivateServerOptions;
@@ -26,6 +25,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * A temporary server on a data directory that is not in use yet. It is reachable only through its
@@ -146,10 +146,11 @@ public final class PrivateServer implements AutoCloseable {
   /** Returns a client process that reads statements from its standard input. */
   public ProcessSpec client() {
     return client(List.of());
-}
+  }
 
-private ProcessSpec client(List<String> options) {
-return program("mysql", Stream.concat(MysqlPrograms.CLIENT_OPTIONS.stream(), options.stream()).toList());
+  private ProcessSpec client(List<String> options) {
+    return program(
+        "mysql", Stream.concat(MysqlPrograms.CLIENT_OPTIONS.stream(), options.stream()).toList());
   }
 
   /**

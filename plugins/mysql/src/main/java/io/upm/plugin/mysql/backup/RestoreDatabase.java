@@ -1,7 +1,5 @@
 package io.upm.plugin.mysql.backup;
 
-import io.upm.plugin.mysql.MysqlPrograms;
-import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
@@ -11,6 +9,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -32,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -196,8 +196,9 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     Path options = run.resolve("restore-database.cnf");
     OwnerOnly.write(options, ClientOptions.of(context));
     var client = new ArrayList<>(List.of("mysql", "--defaults-file=" + options));
-client.addAll(MysqlPrograms.CLIENT_OPTIONS);
-client.addAll(List.of(
+    client.addAll(MysqlPrograms.CLIENT_OPTIONS);
+    client.addAll(
+        List.of(
             // A replica would refuse a table that its own strict mode forbids.
             "--init-command=SET innodb_strict_mode = "
                 + (context.instance().peers().size() > 1 ? "DEFAULT" : "OFF"),

@@ -13,10 +13,13 @@ public final class Sql {
   public static final String DATABASE_WORDS =
       "1 to 64 letters, digits, _, $ and -, and not a system database";
 
-  /** Follows a user's table in a FROM clause. The server refuses this hint for a view. The user may have replaced the table with one, whose functions would run with this session's privileges. */
-public static final String NOT_A_VIEW = " USE INDEX FOR ORDER BY ()";
+  /**
+   * Follows a user's table in a FROM clause. The server refuses this hint for a view. The user may
+   * have replaced the table with one, whose functions would run with this session's privileges.
+   */
+  public static final String NOT_A_VIEW = " USE INDEX FOR ORDER BY ()";
 
-private Sql() {}
+  private Sql() {}
 
   /** Quotes an identifier. */
   public static String quoted(String name) {

@@ -1,10 +1,10 @@
 package io.upm.plugin.mysql.dump;
 
-import java.util.UUID;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Corrects mysqldump's output while it is loaded, so that dumps of any age benefit.
@@ -14,11 +14,14 @@ import java.util.Map;
  * February 31, which would silently become zero, and foreign keys that only 8.0 allows by default.
  * A routine's delimiter moves to a line of its own, because the body may end in a comment.
  *
- * <p>The client and the server disagree about some quotes and comments. So the client could find the delimiter within a user's stored program, and run the rest as the administrator. Each load therefore gets a delimiter that no user can guess. For its events, mysqldump itself chooses one that they don't contain.
+ * <p>The client and the server disagree about some quotes and comments. So the client could find
+ * the delimiter within a user's stored program, and run the rest as the administrator. Each load
+ * therefore gets a delimiter that no user can guess. For its events, mysqldump itself chooses one
+ * that they don't contain.
  */
 public final class DumpRepair {
   /** The script for sed, with a placeholder for the end of the delimiter. */
-private static final String SCRIPT =
+  private static final String SCRIPT =
       """
       1i /*!80400 SET restrict_fk_on_non_standard_key = OFF */;
       /^DELIMITER ;;$/{
@@ -55,19 +58,20 @@ private static final String SCRIPT =
 
   private DumpRepair() {}
 
-/** The client's delimiter has at most 15 characters. */
-private static String script() {
-return SCRIPT.formatted(UUID.randomUUID().toString().substring(24));
-}
+  /** The client's delimiter has at most 15 characters. */
+  private static String script() {
+    return SCRIPT.formatted(UUID.randomUUID().toString().substring(24));
+  }
 
-/** An import creates no general tablespaces, so each table gets a file of its own. */
-static String importScript() {
-return "s|^) /\\*!50100 TABLESPACE `[^`]*` \\*/|)|\n" + script();
-}
+  /** An import creates no general tablespaces, so each table gets a file of its own. */
+  static String importScript() {
+    return "s|^) /\\*!50100 TABLESPACE `[^`]*` \\*/|)|\n" + script();
+  }
 
   /** Returns a consumer that passes the corrected dump to a client. */
   public static Feed into(ProcessSpec client) {
     return Feed.through(
-        new ProcessSpec(List.of("sed", script()), Map.of("LC_ALL", "C"), client.directory()), client);
+        new ProcessSpec(List.of("sed", script()), Map.of("LC_ALL", "C"), client.directory()),
+        client);
   }
 }

@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.dump;
 
-import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
@@ -46,7 +46,8 @@ public final class ExactDump implements AutoCloseable {
       mkdir "$dir/started" && await locked || exit
       [[ -e $dir/target.cnf ]] || { dump "$@"; exit; }
       dump "$@" | LC_ALL=C sed "$repair" | mysql --defaults-file="$dir/target.cnf" %1$s
-      """.formatted(String.join(" ", MysqlPrograms.CLIENT_OPTIONS));
+      """
+          .formatted(String.join(" ", MysqlPrograms.CLIENT_OPTIONS));
 
   /** The named lock shows that the client has its snapshot. */
   private static final String SNAPSHOT =

@@ -217,9 +217,14 @@ final class MysqlImportCheck {
                         "events WHERE " + databases.contain("event_schema"))
                     .map(from -> "SELECT DISTINCT definer FROM information_schema." + from)
                     .collect(Collectors.joining(" UNION "))));
-    List<String> privileged = column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv)");
-findings.omitFor(definers.stream().filter(privileged::contains).toList(), "These definers have server-wide privileges in the UnitSet: %s. Their views and stored programs get those, so change the definers that you don't trust.");
-definers.removeAll(column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user"));
+    List<String> privileged =
+        column(
+            target,
+            "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv)");
+    findings.omitFor(
+        definers.stream().filter(privileged::contains).toList(),
+        "These definers have server-wide privileges in the UnitSet: %s. Their views and stored programs get those, so change the definers that you don't trust.");
+    definers.removeAll(column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user"));
     findings.blockFor(
         definers,
         "Views, routines, triggers or events run as accounts that the UnitSet lacks: %s. Declare a DatabaseUser with that name and host for each, with grants on the databases.");

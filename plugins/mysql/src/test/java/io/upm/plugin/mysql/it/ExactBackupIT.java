@@ -59,7 +59,7 @@ class ExactBackupIT {
               .get("recoverableUntil");
 
       assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isZero();
-unit.stop();
+      unit.stop();
       new MysqlRestore(InstantSource.system())
           .run(new MysqlRestore.Parameters(full, null, null, "true", until), context);
       unit.lifecycle().initialize(unit.instance());

@@ -47,11 +47,12 @@ final class MysqlAwkwardDatabase {
   }
 
   /** Returns how often the owner's function has run as another account since the server started. */
-static int foreignCalls(MysqlUnit unit) {
-return Integer.parseInt(unit.rows("SHOW GLOBAL STATUS LIKE 'Com_signal'").getFirst().get("value"));
-}
+  static int foreignCalls(MysqlUnit unit) {
+    return Integer.parseInt(
+        unit.rows("SHOW GLOBAL STATUS LIKE 'Com_signal'").getFirst().get("value"));
+  }
 
-/** Returns the fingerprint without the server's accounts. */
+  /** Returns the fingerprint without the server's accounts. */
   static List<String> fingerprintOfDatabase(MysqlUnit unit) throws IOException {
     return run("fingerprint", unit).stream().filter(line -> !line.startsWith("account")).toList();
   }

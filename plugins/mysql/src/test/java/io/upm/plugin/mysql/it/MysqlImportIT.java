@@ -130,7 +130,7 @@ class MysqlImportIT {
   @Test
   void importsTheAwkwardDatabaseExactly() throws Exception {
     MysqlAwkwardDatabase.run("create", source);
-target.run("CREATE USER awkward_owner");
+    target.run("CREATE USER awkward_owner");
     source.run(
         "GRANT SELECT, SHOW VIEW, TRIGGER, EVENT, LOCK TABLES, ALTER, EXECUTE ON awkward.* TO mover");
     String omissions = run("check", "awkward").get("omissions");
@@ -145,7 +145,10 @@ target.run("CREATE USER awkward_owner");
     assertThat(MysqlAwkwardDatabase.fingerprintOfDatabase(target))
         .containsExactlyElementsOf(original);
     assertThat(Stream.of(source, target).map(MysqlAwkwardDatabase::foreignCalls)).containsOnly(0);
-assertThat(omissions).contains("server-wide privileges in the UnitSet: root@%.", "awkward.votes.vote", "CREATE TEMPORARY TABLES");
+    assertThat(omissions)
+        .contains(
+            "server-wide privileges in the UnitSet: root@%.",
+            "awkward.votes.vote", "CREATE TEMPORARY TABLES");
   }
 
   @Test

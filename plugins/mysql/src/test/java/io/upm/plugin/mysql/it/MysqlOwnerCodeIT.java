@@ -1,33 +1,38 @@
 package io.upm.plugin.mysql.it;
 
-import java.util.List;
-import io.upm.spi.action.ActionContext;
-import io.upm.spi.activity.EngineActivity;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.upm.testkit.engine.LocalImages;
-import org.junit.jupiter.api.Test;
-import java.sql.SQLException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
-import io.upm.plugin.mysql.backup.RestoreDatabase;
-import java.io.IOException;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.InstantSource;
-import io.upm.plugin.mysql.action.CheckData;
-import io.upm.plugin.mysql.backup.LogicalBackup;
-import io.upm.plugin.mysql.client.MysqlSession;
-import java.util.Map;
-import java.time.Duration;
-import io.upm.testkit.engine.FolderStore;
-import io.upm.plugin.mysql.MysqlEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.action.CheckData;
+import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.testkit.engine.FolderStore;
+import io.upm.testkit.engine.LocalImages;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-/** Runs the actions on the awkward database, whose owner's function fails if it runs as another account. */
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs the actions on the awkward database, whose owner's function fails if it runs as another
+ * account.
+ */
 @Tag("side-by-side")
 @ParameterizedClass(allowZeroInvocations = true)
 @MethodSource("images")
@@ -37,7 +42,7 @@ class MysqlOwnerCodeIT {
   private static ActionContext context;
 
   @Parameter String image;
-private int earlierCalls;
+  private int earlierCalls;
 
   static List<String> images() {
     return new LocalImages("mysql").oldestUnlessLong();
@@ -64,7 +69,8 @@ private int earlierCalls;
 
   @Test
   void theOwnersFunctionRecordsAnotherCaller() {
-    assertThatThrownBy(() -> unit.rows("TABLE awkward.watching")).hasStackTraceContaining("note ran as root");
+    assertThatThrownBy(() -> unit.rows("TABLE awkward.watching"))
+        .hasStackTraceContaining("note ran as root");
 
     assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isGreaterThan(earlierCalls);
   }
@@ -72,42 +78,58 @@ private int earlierCalls;
   @Test
   void checksMetricsAndARenamingRestoreRunNoOwnersCode() {
     new CheckData().run(new CheckData.Parameters(null), context);
-    assertThat(unit.lifecycle().metrics().orElseThrow().collect(unit.instance(), Duration.ofMinutes(1))).isNotEmpty();
-    assertThat(unit.lifecycle().activity().orElseThrow().tables(unit.instance(), EngineActivity.Literals.SHOWN, Duration.ofMinutes(1))).isNotEmpty();
+    assertThat(
+            unit.lifecycle()
+                .metrics()
+                .orElseThrow()
+                .collect(unit.instance(), Duration.ofMinutes(1)))
+        .isNotEmpty();
+    assertThat(
+            unit.lifecycle()
+                .activity()
+                .orElseThrow()
+                .tables(unit.instance(), EngineActivity.Literals.SHOWN, Duration.ofMinutes(1)))
+        .isNotEmpty();
     copy("awkward");
 
     assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isEqualTo(earlierCalls);
-    assertThat(unit.rows("SELECT definer FROM information_schema.events WHERE event_name = 'noting' UNION SELECT definer FROM information_schema.views WHERE table_name = 'watching'"))
+    assertThat(
+            unit.rows(
+                "SELECT definer FROM information_schema.events WHERE event_name = 'noting' UNION SELECT definer FROM information_schema.views WHERE table_name = 'watching'"))
         .containsExactly(Map.of("definer", "awkward_owner@%"));
   }
 
   @Test
   void checkDataReadsNoViewThatHasReplacedATable() {
     unit.run("CREATE TABLE shop.swapped (n INT PRIMARY KEY)");
-    var swapping = new MysqlUnitContext(unit) {
-      @Override
-      public void progress(Progress progress) {
-        if (progress.message().equals("checking shop.swapped")) {
-          swap();
-        }
-      }
-    };
+    var swapping =
+        new MysqlUnitContext(unit) {
+          @Override
+          public void progress(Progress progress) {
+            if (progress.message().equals("checking shop.swapped")) {
+              swap();
+            }
+          }
+        };
 
-    assertThatThrownBy(() -> new CheckData().run(new CheckData.Parameters(null), swapping)).hasMessageContaining("shop.swapped");
+    assertThatThrownBy(() -> new CheckData().run(new CheckData.Parameters(null), swapping))
+        .hasMessageContaining("shop.swapped");
 
     assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isEqualTo(earlierCalls);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-      "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\" -- \" ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
-      "SET sql_mode = 'NO_BACKSLASH_ESCAPES'|CREATE PROCEDURE p () SELECT 'a\\' -- ' ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
-      "CREATE PROCEDURE p () SELECT 1 AS `a\\` -- ` ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
-      "CREATE PROCEDURE p () SELECT 1 --\1 ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
-      "CREATE TABLE t (n INT)|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1 --\1 ;; CREATE DATABASE stray ;; DO 1\n, 2",
-"CREATE TABLE t (n FLOAT)|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1 --\1 ;; CREATE DATABASE stray ;; DO 1\n, 2",
-"CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO DO 1 --\1 ;; CREATE DATABASE stray ;; DO 1\n, 2",
-"CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO SELECT 'a\\'; CREATE DATABASE stray; SELECT 1 -- '|SET sql_mode = 'NO_BACKSLASH_ESCAPES'|ALTER EVENT e COMMENT 'x'"})
+  @ValueSource(
+      strings = {
+        "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\" -- \" ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
+        "SET sql_mode = 'NO_BACKSLASH_ESCAPES'|CREATE PROCEDURE p () SELECT 'a\\' -- ' ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
+        "CREATE PROCEDURE p () SELECT 1 AS `a\\` -- ` ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
+        "CREATE PROCEDURE p () SELECT 1 --\1 ;; CREATE DATABASE stray ;; SELECT 1\n, 2",
+        "CREATE TABLE t (n INT)|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1 --\1 ;; CREATE DATABASE stray ;; DO 1\n, 2",
+        "CREATE TABLE t (n FLOAT)|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1 --\1 ;; CREATE DATABASE stray ;; DO 1\n, 2",
+        "CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO DO 1 --\1 ;; CREATE DATABASE stray ;; DO 1\n, 2",
+        "CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO SELECT 'a\\'; CREATE DATABASE stray; SELECT 1 -- '|SET sql_mode = 'NO_BACKSLASH_ESCAPES'|ALTER EVENT e COMMENT 'x'"
+      })
   void noPartOfAProgramsTextBecomesAStatementOfTheRestore(String statements) throws SQLException {
     try (MysqlSession session = unit.admin()) {
       session.run("USE shop");
@@ -121,22 +143,30 @@ private int earlierCalls;
     assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
   }
 
-@Test
-void aRoutineThatQuotesADumpKeepsItsText() {
-unit.run("CREATE FUNCTION shop.script () RETURNS TEXT DETERMINISTIC RETURN '\nDELIMITER ;;\nCREATE x ;;\nDELIMITER ;\n'");
+  @Test
+  void aRoutineThatQuotesADumpKeepsItsText() {
+    unit.run(
+        "CREATE FUNCTION shop.script () RETURNS TEXT DETERMINISTIC RETURN '\nDELIMITER ;;\nCREATE x ;;\nDELIMITER ;\n'");
 
-copy("shop");
+    copy("shop");
 
-assertThat(unit.value("SELECT copy.script()")).isEqualTo(unit.value("SELECT shop.script()"));
-}
+    assertThat(unit.value("SELECT copy.script()")).isEqualTo(unit.value("SELECT shop.script()"));
+  }
 
-private static void swap() {
+  private static void swap() {
     unit.run("DROP TABLE shop.swapped");
     unit.run("CREATE SQL SECURITY INVOKER VIEW shop.swapped AS SELECT n FROM awkward.watching");
   }
 
   private static void copy(String database) {
-    String backup = new LogicalBackup(InstantSource.system()).run(new LogicalBackup.Parameters("s3://backups/", null, null, null, null, null, database, List.of()), context).values().getOrDefault("backup", "");
+    String backup =
+        new LogicalBackup(InstantSource.system())
+            .run(
+                new LogicalBackup.Parameters(
+                    "s3://backups/", null, null, null, null, null, database, List.of()),
+                context)
+            .values()
+            .getOrDefault("backup", "");
     new RestoreDatabase().run(new RestoreDatabase.Parameters(backup, null, null, "copy"), context);
   }
 }

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.plugin.postgresql.client.PostgresClient;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
@@ -19,6 +18,7 @@ import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
@@ -297,7 +297,8 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
                   "--checkpoint=fast",
                   "--no-estimate-size"));
       arguments.addAll(extraArguments);
-      ProcessSpec program = PostgresClient.superuser(context).spec( "pg_basebackup", "postgres", arguments);
+      ProcessSpec program =
+          PostgresClient.superuser(context).spec("pg_basebackup", "postgres", arguments);
       // The size of an increment isn't known in advance.
       LongConsumer progress =
           bytes ->

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -49,7 +49,7 @@ public final class CheckRelations implements AgentAction<CheckRelations.Paramete
         context
             .processes()
             .run(
-                PostgresClient.superuser(context).spec( "pg_amcheck", "postgres", arguments),
+                PostgresClient.superuser(context).spec("pg_amcheck", "postgres", arguments),
                 new byte[0],
                 PrivateRecovery.UNLIMITED);
     if (!result.succeeded()) {

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.plugin.postgresql.client.PostgresClient;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -8,6 +7,7 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -101,15 +101,16 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
         omitted += Long.parseLong(unloggedTablesOnStandby(name, context));
         Feed dump =
             Feed.of(
-                PostgresClient.superuser(context).spec(
-                    "pg_dump",
-                    name,
-                    List.of(
-                        "--format=custom",
-                        // A name may be a keyword in the version that restores it.
-                        "--quote-all-identifiers",
-                        "--compress=0",
-                        "--no-subscriptions")));
+                PostgresClient.superuser(context)
+                    .spec(
+                        "pg_dump",
+                        name,
+                        List.of(
+                            "--format=custom",
+                            // A name may be a keyword in the version that restores it.
+                            "--quote-all-identifiers",
+                            "--compress=0",
+                            "--no-subscriptions")));
         backup.put(
             prefix + DATA,
             dump,

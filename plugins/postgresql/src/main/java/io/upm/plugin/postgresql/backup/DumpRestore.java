@@ -1,18 +1,17 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.plugin.postgresql.load.DumpLoader;
-import io.upm.plugin.postgresql.load.DumpArchive;
-import io.upm.plugin.kit.volume.StagingFolder;
-import java.io.IOException;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.load.DumpArchive;
+import io.upm.plugin.postgresql.load.DumpLoader;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -24,6 +23,7 @@ import io.upm.spi.action.FormField;
 import io.upm.spi.store.Feed;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -151,7 +151,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
     session.run(createDatabaseSql(dump.manifest().position(), prefix));
     try {
       loadContents(dump, prefix, session, context);
-String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
+      String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
       session.run(
           "ALTER DATABASE %s CONNECTION LIMIT %s"
               .formatted(TEMPORARY_DATABASE, limit.matches("\\d+") ? limit : "-1"));
@@ -161,23 +161,30 @@ String limit = dump.manifest().position().getOrDefault(prefix + "connection_limi
       boolean interrupted = Thread.interrupted();
       session.within(Duration.ofMinutes(5));
       session.run(DROP);
-DumpLoader.dropRoles(session);
-if (interrupted) {
+      DumpLoader.dropRoles(session);
+      if (interrupted) {
         Thread.currentThread().interrupt();
       }
     }
   }
 
-  private static void loadContents(FoundBackup dump, String prefix, PostgresSession session, ActionContext context) throws SQLException {
+  private static void loadContents(
+      FoundBackup dump, String prefix, PostgresSession session, ActionContext context)
+      throws SQLException {
     String owner = Quoted.identifier(dump.manifest().position().getOrDefault(prefix + "owner", ""));
     // A missing owner is reported before the load.
     session.run("SELECT ?::regrole", owner);
     // Users' functions may depend on the database's settings.
     DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, session, context);
     try (StagingFolder folder = StagingFolder.make(context.instance().layout().data(), ".dump-")) {
-      DumpArchive archive = DumpArchive.ofStream(
-          reader -> dump.get(prefix + DatabaseDump.DATA, Feed.of(reader), bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading"))),
-          folder.path().resolve(DatabaseDump.DATA));
+      DumpArchive archive =
+          DumpArchive.ofStream(
+              reader ->
+                  dump.get(
+                      prefix + DatabaseDump.DATA,
+                      Feed.of(reader),
+                      bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading"))),
+              folder.path().resolve(DatabaseDump.DATA));
       var loader = new DumpLoader(context, TEMPORARY_DATABASE, archive);
       loader.load();
       session.run("ALTER DATABASE %s OWNER TO %s".formatted(TEMPORARY_DATABASE, owner));

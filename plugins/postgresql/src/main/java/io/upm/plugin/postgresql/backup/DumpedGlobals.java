@@ -1,13 +1,13 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.plugin.postgresql.client.PostgresClient;
-import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
@@ -74,15 +74,22 @@ final class DumpedGlobals {
     backup.put(
         ROLES,
         Feed.of(
-            PostgresClient.superuser(context).spec(
-                "pg_dumpall",
-                PostgresLogin.MAINTENANCE,
-                List.of("--roles-only", "--no-comments", "--encoding=UTF8"))),
+            PostgresClient.superuser(context)
+                .spec(
+                    "pg_dumpall",
+                    PostgresLogin.MAINTENANCE,
+                    List.of("--roles-only", "--no-comments", "--encoding=UTF8"))),
         _ -> {});
   }
 
   /** A dump of 0.2.0 has none, so its database gets the default privileges. */
-  static void restoreProperties(FoundBackup dump, String prefix, String database, PostgresSession session, ActionContext context) throws SQLException {
+  static void restoreProperties(
+      FoundBackup dump,
+      String prefix,
+      String database,
+      PostgresSession session,
+      ActionContext context)
+      throws SQLException {
     if (has(dump, prefix + PROPERTIES)) {
       dump.get(prefix + PROPERTIES, Feed.of(psql(database, context)), _ -> {});
     } else {
@@ -112,13 +119,14 @@ final class DumpedGlobals {
             });
     // The statements have password hashes.
     session.run(Unlogged.NO_SAMPLING);
-session.run(Unlogged.statements(
-        ROLE_STATEMENT
-            .matcher(script)
-            .results()
-            .filter(match -> !existing.contains(match.group(2)))
-            .map(match -> match.group(1))
-            .collect(Collectors.joining("; "))));
+    session.run(
+        Unlogged.statements(
+            ROLE_STATEMENT
+                .matcher(script)
+                .results()
+                .filter(match -> !existing.contains(match.group(2)))
+                .map(match -> match.group(1))
+                .collect(Collectors.joining("; "))));
   }
 
   private static boolean has(FoundBackup dump, String object) {
@@ -126,15 +134,16 @@ session.run(Unlogged.statements(
   }
 
   private static ProcessSpec psql(String database, ActionContext context) {
-    return PostgresClient.superuser(context).spec(
-        "psql",
-        database,
-        List.of(
-            "--no-psqlrc",
-            "--quiet",
-            "--no-align",
-            "--tuples-only",
-            "--set=ON_ERROR_STOP=1",
-            "--set=VERBOSITY=terse"));
+    return PostgresClient.superuser(context)
+        .spec(
+            "psql",
+            database,
+            List.of(
+                "--no-psqlrc",
+                "--quiet",
+                "--no-align",
+                "--tuples-only",
+                "--set=ON_ERROR_STOP=1",
+                "--set=VERBOSITY=terse"));
   }
 }

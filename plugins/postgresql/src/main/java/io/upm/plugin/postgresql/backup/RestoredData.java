@@ -118,7 +118,8 @@ record RestoredData(
                 "--single",
                 "-D",
                 data.toString(),
-                "--config_file=/dev/null", "--search_path=pg_catalog",
+                "--config_file=/dev/null",
+                "--search_path=pg_catalog",
                 "--exit_on_error=on"));
     arguments.addAll(
         List.of("--shared_buffers=16MB", "--huge_pages=off", "--log_min_error_statement=panic"));

@@ -1,14 +1,18 @@
 package io.upm.plugin.postgresql.client;
 
-import io.upm.spi.instance.ProcessSpec;
-import java.nio.file.Path;
-import java.util.List;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Instance;
-import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.instance.ProcessSpec;
+import java.nio.file.Path;
 import java.util.HashMap;
-/** Builds the commands of all client programs that log in to a user's database on the local server. They get the search path of a {@link PostgresSession}, whatever the database's owner has set. */
+import java.util.List;
+
+/**
+ * Builds the commands of all client programs that log in to a user's database on the local server.
+ * They get the search path of a {@link PostgresSession}, whatever the database's owner has set.
+ */
 public final class PostgresClient {
   private final Instance instance;
   private final String user;
@@ -25,8 +29,12 @@ public final class PostgresClient {
   /** Logs in as the superuser. Triggers don't fire, because their functions may belong to users. */
   public static PostgresClient superuser(ActionContext context) {
     Instance instance = context.instance();
-    return new PostgresClient(instance, instance.user(PostgresEngine.ADMIN), Passfile.write(instance, context.accounts()),
-        " -c session_replication_role=replica" + (PostgresEngine.majorVersion(instance) >= 17 ? " -c event_triggers=off" : ""));
+    return new PostgresClient(
+        instance,
+        instance.user(PostgresEngine.ADMIN),
+        Passfile.write(instance, context.accounts()),
+        " -c session_replication_role=replica"
+            + (PostgresEngine.majorVersion(instance) >= 17 ? " -c event_triggers=off" : ""));
   }
 
   /** Logs in as a role whose password is in that file. */
@@ -39,7 +47,10 @@ public final class PostgresClient {
     return of(instance, user, passfile);
   }
 
-  /** Passes names in environment variables, which take them literally. An argument might be parsed as a connection string. */
+  /**
+   * Passes names in environment variables, which take them literally. An argument might be parsed
+   * as a connection string.
+   */
   public ProcessSpec spec(String program, String database, List<String> arguments) {
     ProcessSpec spec = PostgresPrograms.of(instance).spec(program, arguments);
     var environment = new HashMap<>(spec.environment());

@@ -183,10 +183,14 @@ public final class PostgresSession extends SqlSession {
 
   /** Returns a statement that executes each statement that a query returns. */
   public static String executeEach(String query) {
-    return "DO $$DECLARE one text; BEGIN FOR one IN %s LOOP EXECUTE one; END LOOP; END$$".formatted(query);
+    return "DO $$DECLARE one text; BEGIN FOR one IN %s LOOP EXECUTE one; END LOOP; END$$"
+        .formatted(query);
   }
 
-  /** Prepares a superuser's session for DDL in a user's database. The database's owner may have set a role for all sessions, and may own the function of an event trigger. */
+  /**
+   * Prepares a superuser's session for DDL in a user's database. The database's owner may have set
+   * a role for all sessions, and may own the function of an event trigger.
+   */
   public void prepareForDdl() throws SQLException {
     run(
         """

@@ -37,7 +37,7 @@ record PostgresImageRequirements(Instance instance) {
     return List.of(
         postgresProgram("pg_basebackup").forActions(BaseBackups.METHOD),
         ImageRequirement.program("bash").forActions(BaseBackups.METHOD, "restore-database"),
-ImageRequirement.program("head").forActions("restore-database"),
+        ImageRequirement.program("head").forActions("restore-database"),
         ImageRequirement.program("tee").forActions(BaseBackups.METHOD),
         ImageRequirement.program("tar").forActions(BaseBackups.METHOD, "restore"),
         postgresProgram("pg_dump").forActions("logical-backup", "import-start"),

@@ -19,7 +19,10 @@ import java.util.Optional;
  * @param superuser the name of UPM's superuser
  */
 record DeclaredOwner(String name, List<String> sourceOwners, String superuser) {
-  /** Indexes, row types and the sequences of columns follow their tables. The functions of event triggers stay, because they run for the superuser's DDL too. */
+  /**
+   * Indexes, row types and the sequences of columns follow their tables. The functions of event
+   * triggers stay, because they run for the superuser's DDL too.
+   */
   private static final String TRANSFERS =
       """
       SELECT format('ALTER %%s %%s OWNER TO ', CASE class WHEN 'pg_proc'::regclass THEN 'routine' ELSE type END, identity) FROM (

@@ -28,7 +28,10 @@ record ImportRecord(String fingerprint, boolean isCutOver) {
     }
     try (SqlSession target = servers.openTarget()) {
       // A user's view of that name would run its functions in this session.
-return ImportCatalog.isTrue(target, "NOT EXISTS (SELECT FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE c.oid = to_regclass('%s.state') AND rolsuper)".formatted(servers.name()))
+      return ImportCatalog.isTrue(
+              target,
+              "NOT EXISTS (SELECT FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE c.oid = to_regclass('%s.state') AND rolsuper)"
+                  .formatted(servers.name()))
           ? Optional.empty()
           : target
               .row("SELECT * FROM %s.state".formatted(servers.name()))

@@ -1,24 +1,19 @@
 package io.upm.plugin.postgresql.importing;
 
-import io.upm.plugin.postgresql.load.DumpLoader;
-import io.upm.plugin.postgresql.load.DumpArchive;
-import java.io.IOException;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.column;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.client.SqlSession;
-import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresFailure;
-import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.load.DumpArchive;
+import io.upm.plugin.postgresql.load.DumpLoader;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
-import io.upm.spi.instance.Instance;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,7 +52,7 @@ final class ImportedSchema {
     createDatabase();
     var definitions = new SourceDefinitions(servers, context, source);
     Map<String, String> digests = copyDefinitions(definitions);
-copyOwnerAndPrivileges();
+    copyOwnerAndPrivileges();
     try (SqlSession staging = servers.openLocal(servers.name())) {
       Optional<DeclaredOwner> owner = DeclaredOwner.find(source, local, servers.targetDatabase());
       if (owner.isPresent()) {
@@ -86,10 +81,15 @@ copyOwnerAndPrivileges();
       }
     });
     local.run(sql.toString());
-}
+  }
 
-private void copyOwnerAndPrivileges() throws SQLException {
-local.run("ALTER DATABASE %s OWNER TO %s".formatted(servers.name(), Quoted.identifier(ImportCatalog.databaseOptions(source).getOrDefault("owner", ""))));
+  private void copyOwnerAndPrivileges() throws SQLException {
+    local.run(
+        "ALTER DATABASE %s OWNER TO %s"
+            .formatted(
+                servers.name(),
+                Quoted.identifier(
+                    ImportCatalog.databaseOptions(source).getOrDefault("owner", ""))));
     local.run(
         "REVOKE ALL ON DATABASE %1$s FROM PUBLIC; GRANT CONNECT ON DATABASE %1$s TO pg_monitor; "
                 .formatted(servers.name())
@@ -98,19 +98,19 @@ local.run("ALTER DATABASE %s OWNER TO %s".formatted(servers.name(), Quoted.ident
 
   private Map<String, String> copyDefinitions(SourceDefinitions definitions) throws SQLException {
     Path dump = definitions.dumpFile();
-try {
-Map<String, String> digests = definitions.dumpTo(dump);
-new DumpLoader(context, servers.name(), DumpArchive.ofSchema(dump)).load();
-return digests;
-} catch (IOException e) {
-throw PluginException.retryable("The source's schema can't be read: " + e.getMessage(), e);
-} finally {
-FileWork.run("the import's files can't be deleted", () -> Files.deleteIfExists(dump));
-DumpLoader.dropRoles(local);
-}
-}
+    try {
+      Map<String, String> digests = definitions.dumpTo(dump);
+      new DumpLoader(context, servers.name(), DumpArchive.ofSchema(dump)).load();
+      return digests;
+    } catch (IOException e) {
+      throw PluginException.retryable("The source's schema can't be read: " + e.getMessage(), e);
+    } finally {
+      FileWork.run("the import's files can't be deleted", () -> Files.deleteIfExists(dump));
+      DumpLoader.dropRoles(local);
+    }
+  }
 
-/** FROM CURRENT keeps the quoting of lists, such as search_path. */
+  /** FROM CURRENT keeps the quoting of lists, such as search_path. */
   private void copySettings(SqlSession staging) throws SQLException {
     for (String setting : column(source, DATABASE_SETTINGS)) {
       String[] parts = setting.split("=", 2);

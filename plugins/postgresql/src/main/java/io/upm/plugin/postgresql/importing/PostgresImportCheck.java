@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds what prevents an import, and what logical replication would leave behind. It commits no change.
+ * Finds what prevents an import, and what logical replication would leave behind. It commits no
+ * change.
  */
 final class PostgresImportCheck {
   private static final int OLDEST_SOURCE = 12;
@@ -66,9 +67,10 @@ final class PostgresImportCheck {
         (format('TEMPORARY ON DATABASE %%I', current_database()),
           has_database_privilege(relowner, current_database(), 'TEMPORARY') OR current_setting('is_superuser')::bool)) p(privilege, is_granted)
       WHERE NOT is_granted ORDER BY 1
-      """.formatted(ImportCatalog.RELATIONS, REPLICATED);
+      """
+          .formatted(ImportCatalog.RELATIONS, REPLICATED);
 
-/** The SQL states for an undefined function or operator, table, and type. */
+  /** The SQL states for an undefined function or operator, table, and type. */
   private static final List<String> UNDEFINED = List.of("42883", "42P01", "42704");
 
   private final PostgresImportServers servers;
@@ -94,7 +96,7 @@ final class PostgresImportCheck {
     }
     checkServer();
     checkTables();
-checkOwners();
+    checkOwners();
     checkReplicability();
     checkImage();
     checkTargetDatabase();
@@ -174,14 +176,17 @@ checkOwners();
   }
 
   /** Finds what {@link OwnerQueries} would lack. */
-private void checkOwners() throws SQLException {
-findings.blockFor(column(source, OWNERS_MISSING_GRANTS), "The import reads each table as its owner, through a temporary function. Run these statements on the source: %s.");
-if (isTrue(local, SubscriptionOwner.MUST_BE_SUPERUSER)) {
-findings.omit("Before PostgreSQL 15.11, the UnitSet runs the tables' checks and triggers as its superuser. Raise spec.version first, unless you trust their owners.");
-}
-}
+  private void checkOwners() throws SQLException {
+    findings.blockFor(
+        column(source, OWNERS_MISSING_GRANTS),
+        "The import reads each table as its owner, through a temporary function. Run these statements on the source: %s.");
+    if (isTrue(local, SubscriptionOwner.MUST_BE_SUPERUSER)) {
+      findings.omit(
+          "Before PostgreSQL 15.11, the UnitSet runs the tables' checks and triggers as its superuser. Raise spec.version first, unless you trust their owners.");
+    }
+  }
 
-/** Like a subscription, this session has no schema of users in its search_path. */
+  /** Like a subscription, this session has no schema of users in its search_path. */
   private void checkReplicability() throws SQLException {
     var incomparable = new ArrayList<String>();
     for (String table :
@@ -197,7 +202,9 @@ findings.omit("Before PostgreSQL 15.11, the UnitSet runs the tables' checks and 
         "UPDATE and DELETE can't be replicated for these tables, because their rows can't be compared: %s. Add a primary key.");
     var failing = new ArrayList<String>();
     for (Map<String, String> row : source.rows(EXPRESSIONS)) {
-      findUndefined(row.getOrDefault("name", ""), "SELECT md5(ROW(%s)::text) FROM ONLY %s LIMIT 100"
+      findUndefined(
+              row.getOrDefault("name", ""),
+              "SELECT md5(ROW(%s)::text) FROM ONLY %s LIMIT 100"
                   .formatted(row.get("expression"), row.get("name")))
           .ifPresent(error -> failing.add("%s (%s)".formatted(row.get("name"), error)));
     }

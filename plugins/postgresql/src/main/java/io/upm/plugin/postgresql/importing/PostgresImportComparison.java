@@ -19,7 +19,7 @@ record PostgresImportComparison(
     PostgresImportServers servers, ActionContext context, Duration maxPause) {
   private static final String SNAPSHOT =
       "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1";
-private static final String CHECKSUM_COLUMNS = "row_count bigint, checksum numeric";
+  private static final String CHECKSUM_COLUMNS = "row_count bigint, checksum numeric";
 
   TableComparison run() throws SQLException {
     var comparison = new TableComparison();
@@ -36,11 +36,14 @@ private static final String CHECKSUM_COLUMNS = "row_count bigint, checksum numer
         context.progress(new Progress(done, tables.size(), "comparing tables"));
         String query = checksumQuery(source, table);
         OwnerQueries original = OwnerQueries.forTable(source, table);
-OwnerQueries copy = OwnerQueries.forTable(target, table);
-takeSnapshots(table, locker, source, target);
-comparison.add(table, original.rows(query, CHECKSUM_COLUMNS).getFirst(), copy.rows(query, CHECKSUM_COLUMNS).getFirst());
-source.run("ROLLBACK");
-target.run("ROLLBACK");
+        OwnerQueries copy = OwnerQueries.forTable(target, table);
+        takeSnapshots(table, locker, source, target);
+        comparison.add(
+            table,
+            original.rows(query, CHECKSUM_COLUMNS).getFirst(),
+            copy.rows(query, CHECKSUM_COLUMNS).getFirst());
+        source.run("ROLLBACK");
+        target.run("ROLLBACK");
       }
     }
     return comparison;

@@ -70,8 +70,7 @@ record PostgresImportCutover(
     try (SqlSession session = servers.openTarget()) {
       // A view's rows may depend on the time zone and other settings that the database gives its
       // clients.
-      session.run(
-          "RESET lc_monetary; RESET extra_float_digits; RESET row_security");
+      session.run("RESET lc_monetary; RESET extra_float_digits; RESET row_security");
       for (String view : views) {
         session.run(refreshStatement(view));
       }
@@ -79,7 +78,10 @@ record PostgresImportCutover(
     target.run("ANALYZE (SKIP_LOCKED)");
   }
 
-  /** The settings last for this statement only, because the driver refuses some of them. Only REFRESH, which runs as the view's owner, may see the search path. */
+  /**
+   * The settings last for this statement only, because the driver refuses some of them. Only
+   * REFRESH, which runs as the view's owner, may see the search path.
+   */
   private static String refreshStatement(String view) {
     return "DO "
         + Quoted.literal(

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.importing;
 
-import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.client.LoginSockets;
@@ -12,6 +11,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.net.URLEncoder;
@@ -86,7 +86,7 @@ final class PostgresImportServers {
             null);
       }
       session.prepareForDdl();
-session.run(Unlogged.NO_SAMPLING + ";" + SETTINGS);
+      session.run(Unlogged.NO_SAMPLING + ";" + SETTINGS);
       // The imported event triggers must not fire for the import's own DDL.
       session.run("SET session_replication_role = replica");
       session.within(UNLIMITED);

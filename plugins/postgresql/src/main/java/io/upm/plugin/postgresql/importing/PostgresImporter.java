@@ -1,8 +1,5 @@
 package io.upm.plugin.postgresql.importing;
 
-import io.upm.plugin.postgresql.load.DumpLoader;
-import io.upm.plugin.postgresql.load.RestrictedRole;
-import io.upm.plugin.postgresql.client.Unlogged;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.isTrue;
 
 import io.upm.plugin.kit.client.SqlSession;
@@ -15,6 +12,9 @@ import io.upm.plugin.kit.importing.Importer;
 import io.upm.plugin.kit.importing.TableComparison;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.Unlogged;
+import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.RestrictedRole;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import java.sql.SQLException;
@@ -81,12 +81,13 @@ public final class PostgresImporter implements Importer {
     }
     try (SqlSession target = servers.openTarget()) {
       target.run("BEGIN");
-// The source may discard a change only when the synchronous standbys have it too.
+      // The source may discard a change only when the synchronous standbys have it too.
       target.run(
-          Unlogged.statements("CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (create_slot = false, synchronous_commit = on)"
-              .formatted(name, Quoted.literal(servers.subscriptionConninfo()))));
-SubscriptionOwner.restrict(target, name);
-target.run("COMMIT");
+          Unlogged.statements(
+              "CREATE SUBSCRIPTION %1$s CONNECTION %2$s PUBLICATION %1$s WITH (create_slot = false, synchronous_commit = on)"
+                  .formatted(name, Quoted.literal(servers.subscriptionConninfo()))));
+      SubscriptionOwner.restrict(target, name);
+      target.run("COMMIT");
     }
   }
 
@@ -135,7 +136,9 @@ target.run("COMMIT");
     if (!target
         .value("SELECT subconninfo FROM pg_subscription WHERE subname = '%s'".formatted(name))
         .equals(conninfo)) {
-      target.run(Unlogged.statements("ALTER SUBSCRIPTION %s CONNECTION %s".formatted(name, Quoted.literal(conninfo))));
+      target.run(
+          Unlogged.statements(
+              "ALTER SUBSCRIPTION %s CONNECTION %s".formatted(name, Quoted.literal(conninfo))));
     }
     String errorsQuery =
         "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subname = '%s'"
@@ -292,7 +295,7 @@ target.run("COMMIT");
             "DROP DATABASE %s WITH (FORCE)".formatted(Quoted.identifier(servers.targetDatabase())));
       }
       local.run("DROP DATABASE IF EXISTS %s WITH (FORCE)".formatted(name));
-DumpLoader.dropRoles(local);
+      DumpLoader.dropRoles(local);
     }
   }
 
@@ -309,8 +312,9 @@ DumpLoader.dropRoles(local);
     if (hasSubscription(target)) {
       target.run("ALTER SUBSCRIPTION %s DISABLE".formatted(name));
       target.run("ALTER SUBSCRIPTION %s SET (slot_name = NONE)".formatted(name));
-      target.run("DROP SUBSCRIPTION " + name); }
-RestrictedRole.dropAll(target, name);
+      target.run("DROP SUBSCRIPTION " + name);
+    }
+    RestrictedRole.dropAll(target, name);
   }
 
   /** After a cancelled start, a session of this import may still be creating the slot. */

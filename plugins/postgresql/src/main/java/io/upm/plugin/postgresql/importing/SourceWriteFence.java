@@ -104,13 +104,19 @@ record SourceWriteFence(SqlSession source, String name) {
   }
 
   private boolean refusesWrite() throws SQLException {
-    List<String> tables = ImportCatalog.relations(source, ImportCatalog.REPLICATED + " AND has_table_privilege(relowner, c.oid, 'DELETE')");
-if (tables.isEmpty()) {
-return isClosed();
-}
-try {
-OwnerQueries.attempt(source, tables.getFirst(), "DELETE FROM ONLY %s WHERE false RETURNING ''::text".formatted(tables.getFirst()));
-return false;
+    List<String> tables =
+        ImportCatalog.relations(
+            source,
+            ImportCatalog.REPLICATED + " AND has_table_privilege(relowner, c.oid, 'DELETE')");
+    if (tables.isEmpty()) {
+      return isClosed();
+    }
+    try {
+      OwnerQueries.attempt(
+          source,
+          tables.getFirst(),
+          "DELETE FROM ONLY %s WHERE false RETURNING ''::text".formatted(tables.getFirst()));
+      return false;
     } catch (SQLException e) {
       if (READ_ONLY.equals(e.getSQLState())) {
         return true;

@@ -20,7 +20,11 @@ final class UnvalidatedConstraints {
       WHERE NOT convalidated AND contype IN ('c', 'n') AND coninhcount = 0
       """;
 
-  /** Parsing a literal of a user's type may evaluate a domain's checks, so the owner adds such a constraint. REFRESH runs a view's query as its owner, and lets no setting or deferred trigger outlast it. */
+  /**
+   * Parsing a literal of a user's type may evaluate a domain's checks, so the owner adds such a
+   * constraint. REFRESH runs a view's query as its owner, and lets no setting or deferred trigger
+   * outlast it.
+   */
   private static final String ADD_AS_OWNER =
       """
       CREATE FUNCTION %1$s.run(text) RETURNS boolean LANGUAGE plpgsql AS 'BEGIN EXECUTE $1; RETURN true; END';
@@ -30,11 +34,11 @@ final class UnvalidatedConstraints {
       WHERE has_custom_literal
       """;
 
-private UnvalidatedConstraints() {}
+  private UnvalidatedConstraints() {}
 
   static void remove(SqlSession target, String name) throws SQLException {
     target.run(SAVE.formatted(name));
-target.run(ADD_AS_OWNER.formatted(name));
+    target.run(ADD_AS_OWNER.formatted(name));
     target.run(forEach("removal", name));
   }
 

@@ -1,18 +1,23 @@
 package io.upm.plugin.postgresql.load;
 
-import java.io.DataInputStream;
-import java.nio.file.Path;
-import java.util.List;
 import io.upm.spi.PluginException;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.io.BufferedInputStream;
 import java.nio.file.Files;
-/** Reads the table of contents at the start of a dump in pg_dump's custom format. {@code pg_restore --list} is no substitute, because it doesn't quote names. */
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the table of contents at the start of a dump in pg_dump's custom format. {@code pg_restore
+ * --list} is no substitute, because it doesn't quote names.
+ */
 final class DumpContents {
   /** PostgreSQL 15 writes the format 1.14, 16 writes 1.15, and 17 and 18 write 1.16. */
   private static final int OLDEST_MINOR = 14;
+
   private static final int NEWEST_MINOR = 16;
   private static final int PRE_DATA = 2;
 
@@ -46,7 +51,10 @@ final class DumpContents {
     String magic = readBytes(6);
     minor = input.readUnsignedByte();
     input.skipNBytes(1); // revision
-    if (!magic.equals("PGDMP\1") || minor < OLDEST_MINOR || minor > NEWEST_MINOR || input.readByte() != Integer.BYTES) {
+    if (!magic.equals("PGDMP\1")
+        || minor < OLDEST_MINOR
+        || minor > NEWEST_MINOR
+        || input.readByte() != Integer.BYTES) {
       throw PluginException.user("The dump is not in the custom format of pg_dump 15 to 18.");
     }
     offsetBytes = input.readUnsignedByte();
@@ -75,7 +83,17 @@ final class DumpContents {
     if (kind.equals("ENCODING")) {
       encoding = definition.replaceAll("(?s).*'(\\w+)'.*", "$1");
     }
-    return new DumpEntry(id, kind, precedesData, hasData, DumpEntry.dependsOnSession(kind, definition), DumpEntry.optionsOf(kind, definition), drop, owner, encoding, dependencies);
+    return new DumpEntry(
+        id,
+        kind,
+        precedesData,
+        hasData,
+        DumpEntry.dependsOnSession(kind, definition),
+        DumpEntry.optionsOf(kind, definition),
+        drop,
+        owner,
+        encoding,
+        dependencies);
   }
 
   /** A number is a byte for the sign, and four in little-endian order. */

@@ -1,23 +1,35 @@
 package io.upm.plugin.postgresql.load;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.Locale;
-import java.util.regex.Matcher;
 import io.upm.plugin.postgresql.client.Quoted;
-import java.util.Objects;
-import java.util.List;
-import java.util.HexFormat;
-import java.util.regex.MatchResult;
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
- * One step of a dump, and the decision who runs it. Texts have one character for each byte, because only the server knows all encodings.
+ * One step of a dump, and the decision who runs it. Texts have one character for each byte, because
+ * only the server knows all encodings.
  *
  * @param options the result of {@link #optionsOf}
  * @param drop the object's DROP statement, which has its quoted name
  */
-record DumpEntry(int id, String kind, boolean precedesData, boolean hasData, boolean needsNewSession, String options, String drop, String owner, String encoding, List<Integer> dependencies) {
+record DumpEntry(
+    int id,
+    String kind,
+    boolean precedesData,
+    boolean hasData,
+    boolean needsNewSession,
+    String options,
+    String drop,
+    String owner,
+    String encoding,
+    List<Integer> dependencies) {
   /** Who runs an entry, and when. */
   enum Phase {
     /** It can run a user's code, or needs the same owner as an entry that can. */
@@ -31,13 +43,39 @@ record DumpEntry(int id, String kind, boolean precedesData, boolean hasData, boo
   }
 
   /** Even a literal can run code: parsing an array of a domain evaluates the domain's checks. */
-  private static final Set<String> OBJECTS = Set.of("AGGREGATE", "DOMAIN", "FOREIGN TABLE", "FUNCTION", "MATERIALIZED VIEW", "PROCEDURE", "SEQUENCE", "STATISTICS", "TABLE", "VIEW");
+  private static final Set<String> OBJECTS =
+      Set.of(
+          "AGGREGATE",
+          "DOMAIN",
+          "FOREIGN TABLE",
+          "FUNCTION",
+          "MATERIALIZED VIEW",
+          "PROCEDURE",
+          "SEQUENCE",
+          "STATISTICS",
+          "TABLE",
+          "VIEW");
 
   /** These have no owner of their own. */
-  private static final Set<String> PARTS = Set.of("CHECK CONSTRAINT", "CONSTRAINT", "DEFAULT", "FK CONSTRAINT", "INDEX", "INDEX ATTACH", "POLICY", "RULE", "SEQUENCE OWNED BY", "TABLE ATTACH", "TABLE DATA", "TRIGGER");
+  private static final Set<String> PARTS =
+      Set.of(
+          "CHECK CONSTRAINT",
+          "CONSTRAINT",
+          "DEFAULT",
+          "FK CONSTRAINT",
+          "INDEX",
+          "INDEX ATTACH",
+          "POLICY",
+          "RULE",
+          "SEQUENCE OWNED BY",
+          "TABLE ATTACH",
+          "TABLE DATA",
+          "TRIGGER");
 
-  private static final Pattern QUOTED = Pattern.compile("'[^']*+'|\"([a-zA-Z0-9_.]++)\"|\"[^\"]*+\"");
-  private static final Pattern ROUTINE_OPTIONS = Pattern.compile("\n {4}LANGUAGE (\\S+)(.*)(?:\n {4}SET .*)*+");
+  private static final Pattern QUOTED =
+      Pattern.compile("'[^']*+'|\"([a-zA-Z0-9_.]++)\"|\"[^\"]*+\"");
+  private static final Pattern ROUTINE_OPTIONS =
+      Pattern.compile("\n {4}LANGUAGE (\\S+)(.*)(?:\n {4}SET .*)*+");
   private static final Pattern SETTING = Pattern.compile("\n {4}SET ([\\w.]+) ");
   private static final Pattern FILE_OPTION = Pattern.compile("\n {4}(filename|program) '',?\n");
   private static final Pattern INITIAL_STATE = Pattern.compile("INITCOND = ");
@@ -46,12 +84,19 @@ record DumpEntry(int id, String kind, boolean precedesData, boolean hasData, boo
     dependencies = List.copyOf(dependencies);
   }
 
-  /** Whether a function that has run earlier in the session could change a definition's meaning. standard_conforming_strings decides whether a backslash escapes a quote. A materialized view's names are resolved before {@link RestrictedRole} can reset the search path. */
-static boolean dependsOnSession(String kind, String definition) {
-return definition.contains("\\'") || kind.equals("MATERIALIZED VIEW");
-}
+  /**
+   * Whether a function that has run earlier in the session could change a definition's meaning.
+   * standard_conforming_strings decides whether a backslash escapes a quote. A materialized view's
+   * names are resolved before {@link RestrictedRole} can reset the search path.
+   */
+  static boolean dependsOnSession(String kind, String definition) {
+    return definition.contains("\\'") || kind.equals("MATERIALIZED VIEW");
+  }
 
-/** Returns the part of a definition that {@link #phase} depends on. Literals are emptied and names put into lower case, so that neither can pass for a keyword. */
+  /**
+   * Returns the part of a definition that {@link #phase} depends on. Literals are emptied and names
+   * put into lower case, so that neither can pass for a keyword.
+   */
   static String optionsOf(String kind, String definition) {
     return switch (kind) {
       case "FUNCTION", "PROCEDURE" -> findUnquoted(ROUTINE_OPTIONS, definition);
@@ -67,7 +112,9 @@ return definition.contains("\\'") || kind.equals("MATERIALIZED VIEW");
   }
 
   private static String mask(MatchResult quoted) {
-    return quoted.group().startsWith("'") ? "''" : Objects.requireNonNullElse(quoted.group(1), "?").toLowerCase(Locale.ROOT);
+    return quoted.group().startsWith("'")
+        ? "''"
+        : Objects.requireNonNullElse(quoted.group(1), "?").toLowerCase(Locale.ROOT);
   }
 
   Phase phase(Set<String> untrustedLanguages) {
@@ -88,7 +135,10 @@ return definition.contains("\\'") || kind.equals("MATERIALIZED VIEW");
     return switch (kind) {
       case "AGGREGATE" -> options.isEmpty();
       case "FOREIGN TABLE" -> !options.isEmpty();
-      default -> routine.matches() && (untrustedLanguages.contains(routine.group(1)) || routine.group(2).matches(".* (LEAKPROOF|SUPPORT)\\b.*"));
+      default ->
+          routine.matches()
+              && (untrustedLanguages.contains(routine.group(1))
+                  || routine.group(2).matches(".* (LEAKPROOF|SUPPORT)\\b.*"));
     };
   }
 
@@ -114,10 +164,14 @@ return definition.contains("\\'") || kind.equals("MATERIALIZED VIEW");
   /** Returns a PL/pgSQL statement that gives the object to its owner. */
   String assignOwner() {
     String object = drop.substring("DROP ".length(), drop.lastIndexOf(';'));
-    return "EXECUTE %s;".formatted(decoded("ALTER " + object + " OWNER TO " + Quoted.identifier(owner)));
+    return "EXECUTE %s;"
+        .formatted(decoded("ALTER " + object + " OWNER TO " + Quoted.identifier(owner)));
   }
 
   private String decoded(String text) {
-    return "convert_from(decode('%s', 'hex'), %s)".formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.ISO_8859_1)), Quoted.literal(encoding));
+    return "convert_from(decode('%s', 'hex'), %s)"
+        .formatted(
+            HexFormat.of().formatHex(text.getBytes(StandardCharsets.ISO_8859_1)),
+            Quoted.literal(encoding));
   }
 }

@@ -1,39 +1,43 @@
 package io.upm.plugin.postgresql.load;
 
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.UUID;
-import java.sql.SQLException;
-import java.nio.file.Files;
-import io.upm.plugin.postgresql.client.SystemRoles;
-import io.upm.spi.Password;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.client.Passfile;
-import java.util.LinkedHashSet;
-import java.time.Duration;
+import io.upm.plugin.postgresql.client.PostgresClient;
+import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
-import io.upm.plugin.postgresql.client.PostgresClient;
-import java.util.Collection;
-import java.nio.file.Path;
-import io.upm.spi.action.ActionContext;
-import io.upm.plugin.kit.client.SqlSession;
-import io.upm.plugin.postgresql.client.PostgresLogin;
-import java.util.List;
-import java.util.Set;
-import java.io.IOException;
-import io.upm.spi.PluginException;
-import java.util.ArrayList;
-import java.util.Map;
+import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.postgresql.load.DumpEntry.Phase;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
  * Loads a dump into a new database, without running its owners' code as the superuser.
  *
- * <p>A {@link RestrictedRole} creates all that has an expression, and loads the rows. It has its own login, because a function could undo SET ROLE. In between, the superuser creates what that role can't, such as extensions. Then each object gets its owner, and the superuser restores privileges and comments.
+ * <p>A {@link RestrictedRole} creates all that has an expression, and loads the rows. It has its
+ * own login, because a function could undo SET ROLE. In between, the superuser creates what that
+ * role can't, such as extensions. Then each object gets its owner, and the superuser restores
+ * privileges and comments.
  *
- * <p>The database must belong to the superuser, because any other owner could connect during the load. It ends with a connection limit of 0, and with no privileges for other roles.
+ * <p>The database must belong to the superuser, because any other owner could connect during the
+ * load. It ends with a connection limit of 0, and with no privileges for other roles.
  */
 public final class DumpLoader {
   private static final String SCHEMA_PREFIX = "upm_load_";
@@ -48,7 +52,10 @@ public final class DumpLoader {
       FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))) WHERE datname = current_database() AND grantee <> datdba
       """;
 
-  /** A dump may have rows, policies and children for the tables that the superuser has created, such as those of extensions. */
+  /**
+   * A dump may have rows, policies and children for the tables that the superuser has created, such
+   * as those of extensions.
+   */
   private static final String LEND_TABLES =
       """
       INSERT INTO pg_temp.lent SELECT oid, relowner FROM pg_class
@@ -69,18 +76,30 @@ public final class DumpLoader {
     this.archive = archive;
   }
 
-  /** Drops the roles that loads have left. Call it after each load, and after dropping the database of a failed one. */
+  /**
+   * Drops the roles that loads have left. Call it after each load, and after dropping the database
+   * of a failed one.
+   */
   public static void dropRoles(SqlSession maintenance) throws SQLException {
     RestrictedRole.dropAll(maintenance, SCHEMA_PREFIX + "[0-9a-f]+");
   }
 
   /** Loads everything but the rows of materialized views. */
   public void load() throws SQLException, IOException {
-    PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database);
+    PostgresLogin login =
+        PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database);
     try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
       session.run("SET role = none; " + Unlogged.NO_SAMPLING);
-      runAll(session, archive.entries().stream().filter(DumpEntry::hasOwnOwner).map(DumpEntry::requireOwner).distinct().toList());
-      var role = new RestrictedRole(session, SCHEMA_PREFIX + UUID.randomUUID().toString().replace("-", ""));
+      runAll(
+          session,
+          archive.entries().stream()
+              .filter(DumpEntry::hasOwnOwner)
+              .map(DumpEntry::requireOwner)
+              .distinct()
+              .toList());
+      var role =
+          new RestrictedRole(
+              session, SCHEMA_PREFIX + UUID.randomUUID().toString().replace("-", ""));
       admitOnly(role);
       var remaining = new LinkedHashSet<>(archive.entries());
       List<DumpEntry> created = loadInOrder(remaining, role);
@@ -92,7 +111,10 @@ public final class DumpLoader {
     }
   }
 
-  /** Call it when the database has its owner, because the views' queries may need that role's privileges. */
+  /**
+   * Call it when the database has its owner, because the views' queries may need that role's
+   * privileges.
+   */
   public void refreshViews() throws IOException {
     restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
   }
@@ -107,11 +129,14 @@ public final class DumpLoader {
     session.run("ALTER DATABASE %s CONNECTION LIMIT -1".formatted(database));
     session.run("CREATE TEMPORARY TABLE lent (relation regclass, owner regrole)");
     role.create();
-    session.run(Unlogged.statements("ALTER ROLE %s PASSWORD %s".formatted(role.quotedName(), Quoted.literal(verifier))));
+    session.run(
+        Unlogged.statements(
+            "ALTER ROLE %s PASSWORD %s".formatted(role.quotedName(), Quoted.literal(verifier))));
   }
 
   /** Runs and removes the entries of the first two phases. Returns those that the role has run. */
-  private List<DumpEntry> loadInOrder(Set<DumpEntry> remaining, RestrictedRole role) throws SQLException, IOException {
+  private List<DumpEntry> loadInOrder(Set<DumpEntry> remaining, RestrictedRole role)
+      throws SQLException, IOException {
     var created = new ArrayList<DumpEntry>();
     while (true) {
       List<DumpEntry> prerequisites = takeNext(Phase.PREREQUISITE, remaining, role.session());
@@ -129,72 +154,114 @@ public final class DumpLoader {
   }
 
   /** The languages are read each time, because extensions add some. */
-  private static List<DumpEntry> takeNext(Phase phase, Set<DumpEntry> remaining, SqlSession session) throws SQLException {
-    Set<String> untrusted = session.pairs("SELECT lanname, oid FROM pg_language WHERE NOT lanpltrusted").keySet();
-    List<DumpEntry> next = remaining.stream().filter(entry -> entry.phase(untrusted).compareTo(Phase.FINAL) < 0).takeWhile(entry -> entry.phase(untrusted) == phase).toList();
+  private static List<DumpEntry> takeNext(Phase phase, Set<DumpEntry> remaining, SqlSession session)
+      throws SQLException {
+    Set<String> untrusted =
+        session.pairs("SELECT lanname, oid FROM pg_language WHERE NOT lanpltrusted").keySet();
+    List<DumpEntry> next =
+        remaining.stream()
+            .filter(entry -> entry.phase(untrusted).compareTo(Phase.FINAL) < 0)
+            .takeWhile(entry -> entry.phase(untrusted) == phase)
+            .toList();
     next.forEach(remaining::remove);
     return new ArrayList<>(next);
   }
 
   /** Until a privileged routine has its privileges, everyone may call it. */
-  private static List<DumpEntry> takeRoutinePrivileges(List<DumpEntry> prerequisites, Set<DumpEntry> remaining) {
-    Set<Integer> routines = prerequisites.stream().filter(DumpEntry::isRoutine).map(DumpEntry::id).collect(Collectors.toSet());
-    List<DumpEntry> privileges = remaining.stream().filter(entry -> entry.kind().equals("ACL") && entry.dependencies().stream().anyMatch(routines::contains)).toList();
+  private static List<DumpEntry> takeRoutinePrivileges(
+      List<DumpEntry> prerequisites, Set<DumpEntry> remaining) {
+    Set<Integer> routines =
+        prerequisites.stream()
+            .filter(DumpEntry::isRoutine)
+            .map(DumpEntry::id)
+            .collect(Collectors.toSet());
+    List<DumpEntry> privileges =
+        remaining.stream()
+            .filter(entry ->
+                entry.kind().equals("ACL")
+                    && entry.dependencies().stream().anyMatch(routines::contains))
+            .toList();
     privileges.forEach(remaining::remove);
     return privileges;
   }
 
-  private void restoreAs(RestrictedRole role, List<DumpEntry> entries) throws SQLException, IOException {
+  private void restoreAs(RestrictedRole role, List<DumpEntry> entries)
+      throws SQLException, IOException {
     SqlSession session = role.session();
     role.grantAccess();
     session.run(PostgresSession.executeEach(LEND_TABLES.formatted(role.quotedName())));
     for (String parameter : entries.stream().flatMap(DumpEntry::parameters).distinct().toList()) {
-      session.run("GRANT SET ON PARAMETER %s TO %s".formatted(Quoted.identifier(parameter), role.quotedName()));
+      session.run(
+          "GRANT SET ON PARAMETER %s TO %s"
+              .formatted(Quoted.identifier(parameter), role.quotedName()));
     }
-    Path passfile = Passfile.write(context.instance().layout().run().resolve("load-pgpass"), Map.of(role.name(), password));
+    Path passfile =
+        Passfile.write(
+            context.instance().layout().run().resolve("load-pgpass"),
+            Map.of(role.name(), password));
     try {
       PostgresClient client = PostgresClient.of(context.instance(), role.name(), passfile);
-int start = 0;
-for (int end = 1; end <= entries.size(); end++) {
-if (end == entries.size() || entries.get(end).needsNewSession()) {
-restore(entries.subList(start, end), client, "--no-owner");
-start = end;
-}
-}
+      int start = 0;
+      for (int end = 1; end <= entries.size(); end++) {
+        if (end == entries.size() || entries.get(end).needsNewSession()) {
+          restore(entries.subList(start, end), client, "--no-owner");
+          start = end;
+        }
+      }
     } finally {
       Files.delete(passfile);
     }
     // Any role may change its own password, and no event trigger sees that.
-    if (!session.value("SELECT rolpassword FROM pg_authid WHERE rolname = " + Quoted.literal(role.name())).equals(verifier)) {
+    if (!session
+        .value("SELECT rolpassword FROM pg_authid WHERE rolname = " + Quoted.literal(role.name()))
+        .equals(verifier)) {
       throw tampered("changed the password of the role that loads it");
     }
   }
 
-  private static void assignOwners(List<DumpEntry> created, RestrictedRole role) throws SQLException {
+  private static void assignOwners(List<DumpEntry> created, RestrictedRole role)
+      throws SQLException {
     SqlSession session = role.session();
-    session.run(PostgresSession.executeEach("SELECT format('ALTER TABLE %s OWNER TO %s', relation, owner) FROM pg_temp.lent"));
+    session.run(
+        PostgresSession.executeEach(
+            "SELECT format('ALTER TABLE %s OWNER TO %s', relation, owner) FROM pg_temp.lent"));
     // A column's sequence can't change its owner before its table does.
-    runAll(session, created.stream().filter(DumpEntry::hasOwnOwner).sorted(Comparator.comparing(entry -> entry.kind().equals("SEQUENCE"))).map(DumpEntry::assignOwner).toList());
-    String extra = session.value(
-        "SELECT pg_describe_object(classid, objid, 0) FROM pg_shdepend JOIN pg_database d ON d.oid = dbid WHERE datname = current_database() AND deptype = 'o' AND refobjid = '%s'::regrole".formatted(role.quotedName()));
+    runAll(
+        session,
+        created.stream()
+            .filter(DumpEntry::hasOwnOwner)
+            .sorted(Comparator.comparing(entry -> entry.kind().equals("SEQUENCE")))
+            .map(DumpEntry::assignOwner)
+            .toList());
+    String extra =
+        session.value(
+            "SELECT pg_describe_object(classid, objid, 0) FROM pg_shdepend JOIN pg_database d ON d.oid = dbid WHERE datname = current_database() AND deptype = 'o' AND refobjid = '%s'::regrole"
+                .formatted(role.quotedName()));
     if (!extra.isEmpty()) {
       throw tampered("created " + extra);
     }
   }
 
   private static PluginException tampered(String action) {
-    return PluginException.user("The load was stopped, because a function of the database has %s. Remove that function from the original's constraints, columns and indexes, and copy the database again.".formatted(action));
+    return PluginException.user(
+        "The load was stopped, because a function of the database has %s. Remove that function from the original's constraints, columns and indexes, and copy the database again."
+            .formatted(action));
   }
 
   private static void runAll(SqlSession session, List<String> statements) throws SQLException {
-    for (List<String> batch : statements.stream().gather(Gatherers.windowFixed(STATEMENTS_PER_TRANSACTION)).toList()) {
+    for (List<String> batch :
+        statements.stream().gather(Gatherers.windowFixed(STATEMENTS_PER_TRANSACTION)).toList()) {
       session.run("DO " + Quoted.literal("BEGIN " + String.join(" ", batch) + " END"));
     }
   }
 
   /** A single transaction would need a lock on every table at once. */
-  private void restore(List<DumpEntry> entries, PostgresClient client, String... options) throws IOException {
-    var arguments = new ArrayList<>(List.of("--dbname=" + database, "--no-password", "--exit-on-error", "--no-tablespaces"));
+  private void restore(List<DumpEntry> entries, PostgresClient client, String... options)
+      throws IOException {
+    var arguments =
+        new ArrayList<>(
+            List.of(
+                "--dbname=" + database, "--no-password", "--exit-on-error", "--no-tablespaces"));
     arguments.addAll(List.of(options));
     archive.restore(entries, client.spec("pg_restore", database, arguments), context.processes());
   }

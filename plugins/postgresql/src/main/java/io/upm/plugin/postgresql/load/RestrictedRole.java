@@ -4,8 +4,11 @@ import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import java.sql.SQLException;
+
 /**
- * A temporary role that evaluates users' expressions in one database. It is a member of no role, and an event trigger keeps the functions that it calls from running DDL. So they can't replace an object that the superuser refers to later.
+ * A temporary role that evaluates users' expressions in one database. It is a member of no role,
+ * and an event trigger keeps the functions that it calls from running DDL. So they can't replace an
+ * object that the superuser refers to later.
  *
  * @param session a superuser's session in that database
  * @param schema the schema for the event trigger's function
@@ -14,7 +17,10 @@ public record RestrictedRole(SqlSession session, String schema) {
   /** Declared users can't have such a name. */
   private static final String PREFIX = "upm:";
 
-  /** The call stack has more than one line if a function has sent the statement. A function may also have left a search path, which must not apply to the next definition. */
+  /**
+   * The call stack has more than one line if a function has sent the statement. A function may also
+   * have left a search path, which must not apply to the next definition.
+   */
   private static final String GUARD =
       """
       CREATE SCHEMA IF NOT EXISTS %1$s;
@@ -32,7 +38,9 @@ public record RestrictedRole(SqlSession session, String schema) {
       ALTER EVENT TRIGGER %1$s ENABLE ALWAYS
       """;
 
-  /** A function that only superusers may call stays closed, unless it is immutable or a trigger's. */
+  /**
+   * A function that only superusers may call stays closed, unless it is immutable or a trigger's.
+   */
   private static final String MISSING_ACCESS =
       """
       SELECT format('GRANT %%s TO "%1$s"', privilege) FROM (
@@ -55,7 +63,9 @@ public record RestrictedRole(SqlSession session, String schema) {
 
   /** Creates the role, which has no password yet. */
   public void create() throws SQLException {
-    session.run("CREATE ROLE %s LOGIN BYPASSRLS; %s".formatted(quotedName(), GUARD.formatted(schema, name())));
+    session.run(
+        "CREATE ROLE %s LOGIN BYPASSRLS; %s"
+            .formatted(quotedName(), GUARD.formatted(schema, name())));
   }
 
   /** Lets the role use the schemas and functions that exist by now. */
@@ -65,10 +75,15 @@ public record RestrictedRole(SqlSession session, String schema) {
 
   /** Removes the role's privileges and event trigger from the database. */
   public void revokeAccess() throws SQLException {
-    session.run("DROP OWNED BY %s; DROP FUNCTION IF EXISTS %s.guard CASCADE".formatted(quotedName(), schema));
+    session.run(
+        "DROP OWNED BY %s; DROP FUNCTION IF EXISTS %s.guard CASCADE"
+            .formatted(quotedName(), schema));
   }
 
-  /** Drops the roles whose schemas match a pattern. A role that another database still refers to only loses its login. */
+  /**
+   * Drops the roles whose schemas match a pattern. A role that another database still refers to
+   * only loses its login.
+   */
   public static void dropAll(SqlSession session, String schemaPattern) throws SQLException {
     session.run(
         """
@@ -80,6 +95,7 @@ public record RestrictedRole(SqlSession session, String schema) {
           EXCEPTION WHEN dependent_objects_still_exist THEN NULL;
           END;
         END LOOP; END$$
-        """.formatted(PREFIX + schemaPattern));
+        """
+            .formatted(PREFIX + schemaPattern));
   }
 }

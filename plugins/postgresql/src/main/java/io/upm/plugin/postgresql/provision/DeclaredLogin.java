@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.provision;
 
-import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.SystemRoles;
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.spi.Password;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,7 +39,10 @@ final class DeclaredLogin {
     String verifier = SystemRoles.verifier(password);
     if (!SystemRoles.isVerifierOf(existing.getOrDefault("rolpassword", ""), password)) {
       // A verifier allows offline guessing of the password.
-changes.add(Unlogged.statements("ALTER ROLE %s PASSWORD %s".formatted(Quoted.identifier(name), Quoted.literal(verifier))));
+      changes.add(
+          Unlogged.statements(
+              "ALTER ROLE %s PASSWORD %s"
+                  .formatted(Quoted.identifier(name), Quoted.literal(verifier))));
     }
     if (!canLogIn()) {
       alter("LOGIN");

@@ -1,12 +1,12 @@
 package io.upm.plugin.postgresql.provision;
 
-import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -74,7 +74,7 @@ final class PostgresProvisioning {
     PostgresSession opened = PostgresSession.open(login.withDatabase(database), TIMEOUT);
     try {
       opened.prepareForDdl();
-opened.run("SET lock_timeout = '20s'; " + Unlogged.NO_SAMPLING);
+      opened.run("SET lock_timeout = '20s'; " + Unlogged.NO_SAMPLING);
       return opened;
     } catch (SQLException e) {
       opened.close();

@@ -1,10 +1,10 @@
 package io.upm.plugin.postgresql.upgrade;
 
-import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
 import java.io.IOException;
@@ -210,9 +210,14 @@ record CollationVersions(String libc, String icu) {
         .toList();
   }
 
-  /** Returns a statement that rebuilds the index with an OID. Before PostgreSQL 17, its functions use the session's search path. Only REINDEX, which runs them as the table's owner, may see {@code public}. */
+  /**
+   * Returns a statement that rebuilds the index with an OID. Before PostgreSQL 17, its functions
+   * use the session's search path. Only REINDEX, which runs them as the table's owner, may see
+   * {@code public}.
+   */
   static String reindex(long oid) {
-    return "DO $$DECLARE one text := 'REINDEX INDEX ' || %d::regclass; BEGIN SET LOCAL search_path = pg_catalog, public; EXECUTE one; END$$".formatted(oid);
+    return "DO $$DECLARE one text := 'REINDEX INDEX ' || %d::regclass; BEGIN SET LOCAL search_path = pg_catalog, public; EXECUTE one; END$$"
+        .formatted(oid);
   }
 
   @Override

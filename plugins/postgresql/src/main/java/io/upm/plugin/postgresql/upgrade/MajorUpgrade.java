@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.upgrade;
 
-import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -8,6 +7,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;

@@ -1,39 +1,43 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.spi.activity.EngineActivity;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
-import io.upm.plugin.postgresql.provision.DropPostgresUser;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.sql.SQLException;
-import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.upm.plugin.postgresql.client.PostgresSession;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import io.upm.plugin.postgresql.provision.DatabasePrivilege;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
-import io.upm.plugin.postgresql.metric.PostgresMetrics;
-import io.upm.plugin.postgresql.activity.PostgresActivity;
-import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
-import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
-import java.util.List;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import io.upm.plugin.postgresql.it.PostgresUnit;
-import org.junit.jupiter.params.Parameter;
-import java.io.IOException;
-import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-/** Runs the actions on the awkward database, whose owner's functions fail if they can act as the superuser. */
+import io.upm.plugin.postgresql.activity.PostgresActivity;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.plugin.postgresql.metric.PostgresMetrics;
+import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
+import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
+import io.upm.plugin.postgresql.provision.DatabasePrivilege;
+import io.upm.plugin.postgresql.provision.DropPostgresUser;
+import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
+import io.upm.spi.activity.EngineActivity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the actions on the awkward database, whose owner's functions fail if they can act as the
+ * superuser.
+ */
 @Tag("side-by-side")
 @ParameterizedClass(allowZeroInvocations = true)
 @MethodSource("images")
@@ -77,7 +81,9 @@ class PostgresOwnerCodeIT {
 
   @Test
   void aCheckThatWritesSeesNoSuperuserAsItsRoleOrLogin() throws SQLException {
-    createWithCheck("recording", "INSERT INTO public.seen SELECT rolsuper FROM pg_roles WHERE rolname IN (current_user, session_user)");
+    createWithCheck(
+        "recording",
+        "INSERT INTO public.seen SELECT rolsuper FROM pg_roles WHERE rolname IN (current_user, session_user)");
 
     copy("recording");
 
@@ -87,13 +93,17 @@ class PostgresOwnerCodeIT {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {
-      "altering | ALTER TABLE public.seen ADD more int | may not run ALTER TABLE",
-      "creating | PERFORM lo_create(0) | has created large object",
-      "entering | ALTER ROLE SESSION_USER PASSWORD NULL | has changed the password",
-      "calling | PERFORM public.reserved() | permission denied for function reserved",
-      "switching | SET ROLE awkward_lead | permission denied to set role"})
-  void aCheckThatOverstepsStopsTheRestore(String database, String statement, String message) throws SQLException {
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "altering | ALTER TABLE public.seen ADD more int | may not run ALTER TABLE",
+        "creating | PERFORM lo_create(0) | has created large object",
+        "entering | ALTER ROLE SESSION_USER PASSWORD NULL | has changed the password",
+        "calling | PERFORM public.reserved() | permission denied for function reserved",
+        "switching | SET ROLE awkward_lead | permission denied to set role"
+      })
+  void aCheckThatOverstepsStopsTheRestore(String database, String statement, String message)
+      throws SQLException {
     createWithCheck(database, statement);
 
     assertThatThrownBy(() -> copy(database)).hasMessageContaining(message);
@@ -103,19 +113,23 @@ class PostgresOwnerCodeIT {
   }
 
   @Test
-void aCheckThatChangesItsSessionChangesNoLaterDefinition() throws Exception {
-createWithCheck("setting", "SET search_path = public, pg_catalog; SET standard_conforming_strings = off");
-try (PostgresSession session = unit.session("setting")) {
-session.run("CREATE FUNCTION public.lower(text) RETURNS text IMMUTABLE RETURN $1; CREATE INDEX a ON public.items (lower(name)); CREATE INDEX b ON public.items (name) WHERE name <> '\\'");
-}
+  void aCheckThatChangesItsSessionChangesNoLaterDefinition() throws Exception {
+    createWithCheck(
+        "setting", "SET search_path = public, pg_catalog; SET standard_conforming_strings = off");
+    try (PostgresSession session = unit.session("setting")) {
+      session.run(
+          "CREATE FUNCTION public.lower(text) RETURNS text IMMUTABLE RETURN $1; CREATE INDEX a ON public.items (lower(name)); CREATE INDEX b ON public.items (name) WHERE name <> '\\'");
+    }
 
-copy("setting");
+    copy("setting");
 
-assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setting"));
-}
+    assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setting"));
+  }
 
-@Test void restoresLongDefinitionsAndManyRowsInAnotherEncoding() throws SQLException {
-    unit.sql("CREATE DATABASE big TEMPLATE template0 ENCODING LATIN1 LOCALE_PROVIDER libc LOCALE 'C'");
+  @Test
+  void restoresLongDefinitionsAndManyRowsInAnotherEncoding() throws SQLException {
+    unit.sql(
+        "CREATE DATABASE big TEMPLATE template0 ENCODING LATIN1 LOCALE_PROVIDER libc LOCALE 'C'");
     try (PostgresSession session = unit.session("big")) {
       session.run(
           """
@@ -135,14 +149,17 @@ assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setti
 
   @Test
   void rebuildsAndChecksIndexes() {
-    assertThat(unit.run("rebuild-indexes", new RebuildIndexes.Parameters()).values()).doesNotContainEntry("indexes", "0");
-    assertThat(unit.run("check-data", new CheckRelations.Parameters()).message()).contains("intact");
+    assertThat(unit.run("rebuild-indexes", new RebuildIndexes.Parameters()).values())
+        .doesNotContainEntry("indexes", "0");
+    assertThat(unit.run("check-data", new CheckRelations.Parameters()).message())
+        .contains("intact");
   }
 
   @Test
   void rebuildsIndexesAfterAnImageChange() throws IOException {
     unit.stop();
-    Path versions = Files.writeString(unit.layout().data().resolve("upm_sort_rules"), "glibc 2.17\n50\n");
+    Path versions =
+        Files.writeString(unit.layout().data().resolve("upm_sort_rules"), "glibc 2.17\n50\n");
 
     unit.start();
 
@@ -160,17 +177,27 @@ assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setti
 
     bench.restore(restored, backup, "");
 
-    assertThat(PostgresAwkwardDatabase.run("fingerprint", restored.start())).containsExactlyElementsOf(PostgresAwkwardDatabase.run("fingerprint", unit));
+    assertThat(PostgresAwkwardDatabase.run("fingerprint", restored.start()))
+        .containsExactlyElementsOf(PostgresAwkwardDatabase.run("fingerprint", unit));
     restored.stop();
   }
 
   @Test
   void provisionsUsersSchemasAndExtensions() {
     var grants = List.of(new ApplyPostgresUser.Grant("awkward", List.of(DatabasePrivilege.ALL)));
-    unit.run("apply-user", new ApplyPostgresUser.Parameters("clerk", "encryptionKey", grants, null, null), bench.context(unit));
-    unit.run("apply-database", new ApplyPostgresDatabase.Parameters("awkward", new ApplyPostgresDatabase.Options(null, "more", "citext, pg_buffercache", null, null, null, null)));
+    unit.run(
+        "apply-user",
+        new ApplyPostgresUser.Parameters("clerk", "encryptionKey", grants, null, null),
+        bench.context(unit));
+    unit.run(
+        "apply-database",
+        new ApplyPostgresDatabase.Parameters(
+            "awkward",
+            new ApplyPostgresDatabase.Options(
+                null, "more", "citext, pg_buffercache", null, null, null, null)));
 
-    assertThat(unit.run("drop-user", new DropPostgresUser.Parameters("clerk")).message()).contains("no longer exists");
+    assertThat(unit.run("drop-user", new DropPostgresUser.Parameters("clerk")).message())
+        .contains("no longer exists");
   }
 
   @Test
@@ -178,9 +205,16 @@ assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setti
     // A new collector measures the first database at once.
     try (var metrics = new PostgresMetrics(unit.agent(), _ -> Map.of())) {
       metrics.addWarnings(unit.instance(), unit.probe());
-      await().atMost(PostgresUnit.PATIENCE).untilAsserted(() -> assertThat(metrics.collect(unit.instance(), PostgresUnit.PATIENCE)).anyMatch(sample -> sample.toString().matches(".*bloat.*awkward.*")));
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(metrics.collect(unit.instance(), PostgresUnit.PATIENCE))
+                  .anyMatch(sample -> sample.toString().matches(".*bloat.*awkward.*")));
     }
-    assertThat(new PostgresActivity(unit.agent().accounts()).tables(unit.instance(), EngineActivity.Literals.SHOWN, PostgresUnit.PATIENCE)).isNotEmpty();
+    assertThat(
+            new PostgresActivity(unit.agent().accounts())
+                .tables(unit.instance(), EngineActivity.Literals.SHOWN, PostgresUnit.PATIENCE))
+        .isNotEmpty();
   }
 
   /** The statement runs only during a restore. */
@@ -197,24 +231,46 @@ assertThat(plainDump("setting_copy")).containsExactlyElementsOf(plainDump("setti
           CREATE TABLE public.items (name text CHECK (public.note()));
           INSERT INTO public.items VALUES ('one');
           ALTER DATABASE %1$s SET role = awkward_owner
-          """.formatted(database, statement));
+          """
+              .formatted(database, statement));
     }
   }
 
   private static void copy(String database) {
-    var dump = new DatabaseDump.Parameters(ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "AES256", database);
-    String location = unit.run("logical-backup", dump, bench.context(unit)).values().getOrDefault("backup", "");
-    unit.run("restore-database", new DumpRestore.Parameters(location, bench.endpoint(unit), null, database + "_copy", null), bench.context(unit));
+    var dump =
+        new DatabaseDump.Parameters(
+            ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "AES256", database);
+    String location =
+        unit.run("logical-backup", dump, bench.context(unit)).values().getOrDefault("backup", "");
+    unit.run(
+        "restore-database",
+        new DumpRestore.Parameters(location, bench.endpoint(unit), null, database + "_copy", null),
+        bench.context(unit));
   }
 
   private static List<String> plainDump(String database) throws IOException {
     Path file = unit.instance().layout().run().resolve("plain.sql");
-    String login = PostgresLogin.administrator(unit.instance(), unit.agent().accounts()).withDatabase(database).conninfo(unit.layout().passfile());
-    PostgresPrograms.of(unit.instance()).run(unit.box(), "pg_dump", List.of("--create", "--role=postgres", "--file=" + file, login), "", PostgresUnit.PATIENCE);
-    return Files.readAllLines(file).stream().filter(line -> !line.matches("\\\\(un)?restrict .*")).map(line -> line.replace("_copy", "")).toList();
+    String login =
+        PostgresLogin.administrator(unit.instance(), unit.agent().accounts())
+            .withDatabase(database)
+            .conninfo(unit.layout().passfile());
+    PostgresPrograms.of(unit.instance())
+        .run(
+            unit.box(),
+            "pg_dump",
+            List.of("--create", "--role=postgres", "--file=" + file, login),
+            "",
+            PostgresUnit.PATIENCE);
+    return Files.readAllLines(file).stream()
+        .filter(line -> !line.matches("\\\\(un)?restrict .*"))
+        .map(line -> line.replace("_copy", ""))
+        .toList();
   }
 
   private static void assertNothingIsLeft() {
-    assertThat(unit.value("SELECT rolname FROM pg_roles WHERE rolname ~ 'upm_load' UNION SELECT datname FROM pg_database WHERE datname ~ '^upm_'")).isEmpty();
+    assertThat(
+            unit.value(
+                "SELECT rolname FROM pg_roles WHERE rolname ~ 'upm_load' UNION SELECT datname FROM pg_database WHERE datname ~ '^upm_'"))
+        .isEmpty();
   }
 }

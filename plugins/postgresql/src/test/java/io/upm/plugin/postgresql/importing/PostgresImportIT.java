@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.importing;
 
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -259,7 +259,7 @@ class PostgresImportIT {
   @Test
   void importsTheAwkwardDatabaseExactly() throws Exception {
     PostgresAwkwardDatabase.run("create", source);
-PostgresAwkwardDatabase.run("constants", source);
+    PostgresAwkwardDatabase.run("constants", source);
     source.sql("GRANT awkward_owner TO admin", "GRANT pg_signal_backend TO awkward_lead");
     String omissions = run("check", "awkward").get("omissions");
     run("start", "awkward");
@@ -272,44 +272,63 @@ PostgresAwkwardDatabase.run("constants", source);
     assertThat(PostgresAwkwardDatabase.run("fingerprint", target))
         .containsExactlyElementsOf(original);
     assertThat(omissions).contains("awkward_lead in pg_signal_backend");
-PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(target);
-}
+    PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(target);
+  }
 
-/** PostgreSQL 15 applies changes as the subscription's owner. */
-@Test
-void runsNoOwnersCodeAsTheSuperuserOfEitherServerInTheOldestVersion() throws Exception {
-try (var from = new PostgresUnit(source.box().image()); var to = new PostgresUnit(source.box().image())) {
-from.parameters().put("wal_level", "logical");
-Stream.of(from, to).parallel().forEach(PostgresUnit::start);
-PostgresAwkwardDatabase.run("create", from);
-PostgresAwkwardDatabase.run("constants", from);
-var parameters = new ImportParameters("awkward", from.box().address(), from.box().port(), "postgres", "awkward", null, "disable", null, null);
-Function<String, Map<String, String>> step = name -> to.run("import-" + name, parameters, context(to, PostgresUnit.ADMIN_PASSWORD)).values();
+  /** PostgreSQL 15 applies changes as the subscription's owner. */
+  @Test
+  void runsNoOwnersCodeAsTheSuperuserOfEitherServerInTheOldestVersion() throws Exception {
+    try (var from = new PostgresUnit(source.box().image());
+        var to = new PostgresUnit(source.box().image())) {
+      from.parameters().put("wal_level", "logical");
+      Stream.of(from, to).parallel().forEach(PostgresUnit::start);
+      PostgresAwkwardDatabase.run("create", from);
+      PostgresAwkwardDatabase.run("constants", from);
+      var parameters =
+          new ImportParameters(
+              "awkward",
+              from.box().address(),
+              from.box().port(),
+              "postgres",
+              "awkward",
+              null,
+              "disable",
+              null,
+              null);
+      Function<String, Map<String, String>> step =
+          name ->
+              to.run("import-" + name, parameters, context(to, PostgresUnit.ADMIN_PASSWORD))
+                  .values();
 
-assertThat(step.apply("start")).isNotEmpty();
-PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(from);
-await().atMost(PostgresUnit.PATIENCE).untilAsserted(() -> assertThat(step.apply("status")).as(to::log).containsEntry("state", "following"));
-PostgresAwkwardDatabase.run("change", from);
-List<String> original = PostgresAwkwardDatabase.run("fingerprint", from);
-assertThat(step.apply("cutover")).containsEntry("state", "complete");
+      assertThat(step.apply("start")).isNotEmpty();
+      PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(from);
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(step.apply("status")).as(to::log).containsEntry("state", "following"));
+      PostgresAwkwardDatabase.run("change", from);
+      List<String> original = PostgresAwkwardDatabase.run("fingerprint", from);
+      assertThat(step.apply("cutover")).containsEntry("state", "complete");
 
-assertThat(PostgresAwkwardDatabase.run("fingerprint", to)).containsExactlyElementsOf(original);
-assertThat(to.value("SELECT rolname FROM pg_roles WHERE rolname ~ '^upm:'")).isEmpty();
-Stream.of(from, to).forEach(PostgresAwkwardDatabase::assertNoCodeRanAsSuperuser);
-}
-}
+      assertThat(PostgresAwkwardDatabase.run("fingerprint", to))
+          .containsExactlyElementsOf(original);
+      assertThat(to.value("SELECT rolname FROM pg_roles WHERE rolname ~ '^upm:'")).isEmpty();
+      Stream.of(from, to).forEach(PostgresAwkwardDatabase::assertNoCodeRanAsSuperuser);
+    }
+  }
 
-@Test
-void namesTheGrantThatATablesOwnerLacks() throws Exception {
-createShop("strict");
-source.sql("REVOKE TEMPORARY ON DATABASE strict FROM PUBLIC, owner");
-assertThat(run("check", "strict").get("blockers")).contains("GRANT TEMPORARY ON DATABASE strict TO owner");
+  @Test
+  void namesTheGrantThatATablesOwnerLacks() throws Exception {
+    createShop("strict");
+    source.sql("REVOKE TEMPORARY ON DATABASE strict FROM PUBLIC, owner");
+    assertThat(run("check", "strict").get("blockers"))
+        .contains("GRANT TEMPORARY ON DATABASE strict TO owner");
 
-source.sql("GRANT TEMPORARY ON DATABASE strict TO owner");
-run("start", "strict");
-awaitFollowing(target, "strict");
-assertThat(run("cutover", "strict")).containsEntry("state", "complete");
-}
+    source.sql("GRANT TEMPORARY ON DATABASE strict TO owner");
+    run("start", "strict");
+    awaitFollowing(target, "strict");
+    assertThat(run("cutover", "strict")).containsEntry("state", "complete");
+  }
 
   @Test
   void importsADatabaseWhoseEventTriggersLogAllDdl() throws Exception {

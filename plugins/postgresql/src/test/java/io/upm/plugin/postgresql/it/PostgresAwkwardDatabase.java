@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
@@ -17,11 +18,12 @@ public final class PostgresAwkwardDatabase {
   private PostgresAwkwardDatabase() {}
 
   /** The log also shows the calls whose failure UPM has ignored. */
-public static void assertNoCodeRanAsSuperuser(PostgresUnit unit) {
-assertThat(unit.box().log().lines()).noneMatch(line -> line.contains("ran as superuser postgres"));
-}
+  public static void assertNoCodeRanAsSuperuser(PostgresUnit unit) {
+    assertThat(unit.box().log().lines())
+        .noneMatch(line -> line.contains("ran as superuser postgres"));
+  }
 
-/** Returns the lines that the script prints. */
+  /** Returns the lines that the script prints. */
   public static List<String> run(String script, PostgresUnit unit) throws IOException {
     PostgresLogin login =
         PostgresLogin.administrator(

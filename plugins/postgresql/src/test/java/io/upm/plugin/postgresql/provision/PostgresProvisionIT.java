@@ -122,21 +122,28 @@ class PostgresProvisionIT {
   }
 
   @Test
-void grantsAndDropsAreAudited() throws SQLException {
-database("books", null, null, null);
-unit.sql("ALTER DATABASE books SET pgaudit.log = 'role'");
-try (PostgresSession books = unit.session("books")) {
-books.run("CREATE FUNCTION public.audit() RETURNS event_trigger LANGUAGE plpgsql AS $$BEGIN RAISE LOG '% with pgaudit.log %', tg_tag, current_setting('pgaudit.log'); END$$;"
-+ " CREATE EVENT TRIGGER audit ON ddl_command_end EXECUTE FUNCTION public.audit()");
-}
+  void grantsAndDropsAreAudited() throws SQLException {
+    database("books", null, null, null);
+    unit.sql("ALTER DATABASE books SET pgaudit.log = 'role'");
+    try (PostgresSession books = unit.session("books")) {
+      books.run(
+          "CREATE FUNCTION public.audit() RETURNS event_trigger LANGUAGE plpgsql AS $$BEGIN RAISE LOG '% with pgaudit.log %', tg_tag, current_setting('pgaudit.log'); END$$;"
+              + " CREATE EVENT TRIGGER audit ON ddl_command_end EXECUTE FUNCTION public.audit()");
+    }
 
-user("auditor", new Grant("books", List.of(SELECT)));
-dropUser("auditor");
+    user("auditor", new Grant("books", List.of(SELECT)));
+    dropUser("auditor");
 
-assertThat(unit.box().log()).contains("GRANT with pgaudit.log role", "GRANT \"upm:SELECT:books\" TO \"auditor\"", "DROP ROLE \"auditor\"").doesNotContain("SCRAM-SHA-256$");
-}
+    assertThat(unit.box().log())
+        .contains(
+            "GRANT with pgaudit.log role",
+            "GRANT \"upm:SELECT:books\" TO \"auditor\"",
+            "DROP ROLE \"auditor\"")
+        .doesNotContain("SCRAM-SHA-256$");
+  }
 
-@Test void anOwnerRestoresItsOwnDump() throws SQLException {
+  @Test
+  void anOwnerRestoresItsOwnDump() throws SQLException {
     database("live", "author", null, "pg_trgm");
     database("copy", "author", null, "pg_trgm, pg_buffercache");
     user("author");

@@ -154,8 +154,9 @@ class PostgresUpgradeIT {
     move(old, upgraded);
     leadToCopy(old, upgraded);
 
-    assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start())).containsExactlyElementsOf(original);
-PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(old);
+    assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start()))
+        .containsExactlyElementsOf(original);
+    PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(old);
   }
 
   @Test
