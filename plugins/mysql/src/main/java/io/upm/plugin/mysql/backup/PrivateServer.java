@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.engine.PrivateServerOptions;
@@ -24,6 +25,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * A temporary server on a data directory that is not in use yet. It is reachable only through its
@@ -143,13 +145,12 @@ public final class PrivateServer implements AutoCloseable {
 
   /** Returns a client process that reads statements from its standard input. */
   public ProcessSpec client() {
+    return client(List.of());
+  }
+
+  private ProcessSpec client(List<String> options) {
     return program(
-        "mysql",
-        List.of(
-            "--binary-mode",
-            "--comments",
-            "--default-character-set=utf8mb4",
-            "--max-allowed-packet=1G"));
+        "mysql", Stream.concat(MysqlPrograms.CLIENT_OPTIONS.stream(), options.stream()).toList());
   }
 
   /**
@@ -213,7 +214,7 @@ public final class PrivateServer implements AutoCloseable {
   private String run(String statements, String failureMessage, Duration timeout) {
     Result done =
         processes.run(
-            program("mysql", List.of("--batch", "--raw", "--skip-column-names")),
+            client(List.of("--batch", "--raw", "--skip-column-names")),
             statements.getBytes(StandardCharsets.UTF_8),
             timeout);
     if (!done.succeeded()) {

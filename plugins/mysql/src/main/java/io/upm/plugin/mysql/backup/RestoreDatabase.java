@@ -9,6 +9,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -193,18 +195,14 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     // next attempt replaces what a killed agent left.
     Path options = run.resolve("restore-database.cnf");
     OwnerOnly.write(options, ClientOptions.of(context));
-    List<String> client =
+    var client = new ArrayList<>(List.of("mysql", "--defaults-file=" + options));
+    client.addAll(MysqlPrograms.CLIENT_OPTIONS);
+    client.addAll(
         List.of(
-            "mysql",
-            "--defaults-file=" + options,
-            "--binary-mode",
-            "--comments",
-            "--default-character-set=utf8mb4",
-            "--max-allowed-packet=1G",
             // A replica would refuse a table that its own strict mode forbids.
             "--init-command=SET innodb_strict_mode = "
                 + (context.instance().peers().size() > 1 ? "DEFAULT" : "OFF"),
-            "--database=" + target);
+            "--database=" + target));
     try (SessionDefaults defaults = SessionDefaults.forLoad(context)) {
       source.get(
           LogicalBackup.DATA,

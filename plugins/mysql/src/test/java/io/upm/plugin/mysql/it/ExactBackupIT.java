@@ -58,6 +58,7 @@ class ExactBackupIT {
               .values()
               .get("recoverableUntil");
 
+      assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isZero();
       unit.stop();
       new MysqlRestore(InstantSource.system())
           .run(new MysqlRestore.Parameters(full, null, null, "true", until), context);

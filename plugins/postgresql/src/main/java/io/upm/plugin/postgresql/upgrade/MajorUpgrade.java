@@ -7,6 +7,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;
@@ -225,7 +226,7 @@ final class MajorUpgrade {
       tools.runSingleUser(
           server,
           database,
-          List.of(CollationVersions.executeEach(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
+          List.of(PostgresSession.executeEach(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
     }
   }
 

@@ -156,6 +156,7 @@ class PostgresUpgradeIT {
 
     assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start()))
         .containsExactlyElementsOf(original);
+    PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(old);
   }
 
   @Test
