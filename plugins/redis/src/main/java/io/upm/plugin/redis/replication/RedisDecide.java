@@ -3,9 +3,6 @@ package io.upm.plugin.redis.replication;
 import io.upm.plugin.kit.Questions;
 import io.upm.plugin.redis.replication.RedisSituation.Facts;
 import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
-import io.upm.plugin.redis.replication.sentinel.ExternalSentinels;
-import io.upm.plugin.redis.replication.sentinel.ManagedSentinels;
-import io.upm.plugin.redis.replication.sentinel.StandaloneSentinels;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;
@@ -27,19 +24,8 @@ public final class RedisDecide {
     this.situation = situation;
   }
 
+  /** Decides for a topology without Sentinels, whose failovers UPM performs. */
   static Decision decide(RedisSituation situation) {
-    return new StandaloneSentinels(situation)
-        .releaseRemovedSentinels()
-        .orElseGet(() -> byFailoverMode(situation));
-  }
-
-  private static Decision byFailoverMode(RedisSituation situation) {
-    if (situation.hasManagedSentinels()) {
-      return ManagedSentinels.decide(situation);
-    }
-    if (!situation.spec().sentinel().isEmpty()) {
-      return ExternalSentinels.decide(situation);
-    }
     var decide = new RedisDecide(situation);
     return decide
         .awaitDistinctServers()

@@ -68,7 +68,7 @@ public final class RedisReplication
 
   @Override
   public Decision decide(RedisReplicationSpec spec, RedisObservation observed, Memory memory) {
-    return RedisDecide.decide(new RedisSituation(spec, observed, memory));
+    return RedisFailoverModes.decide(new RedisSituation(spec, observed, memory));
   }
 
   @Override

@@ -281,7 +281,8 @@ public final class RedisModel {
   }
 
   Decision turn() {
-    Decision decision = RedisDecide.decide(new RedisSituation(spec, eyes.apply(observe()), memory));
+    Decision decision =
+        RedisFailoverModes.decide(new RedisSituation(spec, eyes.apply(observe()), memory));
     switch (decision) {
       case Decision.Perform perform -> {
         journal.add(perform.step().kind() + " " + perform.step().node());
