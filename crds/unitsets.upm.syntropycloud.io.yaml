@@ -3023,6 +3023,9 @@ spec:
                   replicatedMode:
                     description: The value of mode once the set has several ready units.
                     type: string
+                  requireTls:
+                    description: Whether the variable SSL_MODE turns require_tls on while that parameter is omitted.
+                    type: boolean
                   secret:
                     description: Secret with the generated passwords while spec.secret is omitted.
                     type: string

@@ -2,8 +2,10 @@ package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +38,15 @@ public record DefaultsStatus(
         @Nullable String serviceAccountName,
     @JsonPropertyDescription(
             "The sizes that volumes have grown to, by name. They apply while the spec has a smaller one.")
-        Map<String, String> volumeSizes) {
+        Map<String, String> volumeSizes,
+    @JsonPropertyDescription(
+            "Whether the variable SSL_MODE turns require_tls on while that parameter is omitted.")
+        @Nullable Boolean requireTls) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
       new DefaultsStatus(
-          null, null, null, null, null, null, null, null, null, null, null, Map.of());
+          null, null, null, null, null, null, null, null, null, null, null, Map.of(), null);
 
   public DefaultsStatus {
     volumeSizes = Lists.copy(volumeSizes);
@@ -60,7 +65,8 @@ public record DefaultsStatus(
         tls,
         certificateSecret,
         name,
-        volumeSizes);
+        volumeSizes,
+        requireTls);
   }
 
   /** Returns the spec with these values in the fields that it omits. */
@@ -107,6 +113,11 @@ public record DefaultsStatus(
     }
     if (spec.serviceAccountName() == null) {
       effective.serviceAccountName(serviceAccountName);
+    }
+    if (Boolean.TRUE.equals(requireTls) && SslMode.requiresTls(spec)) {
+      var parameters = new LinkedHashMap<>(spec.parameters());
+      parameters.put(SslMode.PARAMETER, BooleanNode.TRUE);
+      effective.parameters(parameters);
     }
     if (!volumeSizes.isEmpty()) {
       effective.storages(effective.build().storages().stream().map(this::grown).toList());

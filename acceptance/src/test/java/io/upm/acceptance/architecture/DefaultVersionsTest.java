@@ -110,6 +110,31 @@ class DefaultVersionsTest {
     assertThat(proxyOf(database, Optional.of(older)).getSpec().version()).isEqualTo("1.24.1");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "REQUIRED | {} | 0 | true",
+        "verify-full | {} | 0 | true",
+        "PREFERRED | {} | 0 | false",
+        "REQUIRED | {require_tls: false} | 0 | false",
+        "REQUIRED | {} | 1 | false"
+      })
+  void sslModeRequiresTlsOnlyInANewSet(
+      String mode, String parameters, int existingUnits, boolean required) {
+    UnitSet set =
+        withDefaults(
+            """
+            metadata: {name: db, namespace: demo}
+            spec: {type: postgresql, version: "17.12", units: 1, env: [{name: SSL_MODE, value: %s}], parameters: %s}
+            status: {units: %d}
+            """
+                .formatted(mode, parameters, existingUnits));
+    var endpoint = new ClientEndpoint(set, plugins.find("postgresql").orElseThrow(), Map.of());
+
+    assertThat(endpoint.profile("app", "").orElseThrow().requiresTls()).isEqualTo(required);
+  }
+
   private static UnitSet proxyOf(UnitSet database, Optional<UnitSet> live) {
     return ((SetValidation.Verdict.Valid) ProxyPlan.plan(database, plugins, live)).plan().set();
   }

@@ -3,6 +3,7 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
+import io.upm.api.SslMode;
 import io.upm.api.TlsSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
@@ -115,9 +116,17 @@ public final class SetDefaulting {
                 storage + ".storageClassName",
                 "spec.storageClassName");
     return problems.stream()
+        .map(one -> Boolean.TRUE.equals(defaults.requireTls()) ? nameSslMode(one) : one)
         .map(one ->
             new Problem(fields.getOrDefault(one.field(), one.field()), one.value(), one.allowed()))
         .toList();
+  }
+
+  private static Problem nameSslMode(Problem problem) {
+    return problem.field().equals("spec.parameters." + SslMode.PARAMETER)
+        ? new Problem(
+            problem.field() + " (the default with SSL_MODE)", problem.value(), problem.allowed())
+        : problem;
   }
 
   private boolean isNew() {
@@ -138,7 +147,19 @@ public final class SetDefaulting {
             : null;
     if (!isShortManifest()) {
       return new DefaultsStatus(
-          null, null, null, null, null, null, null, null, tls, null, null, Map.of());
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          tls,
+          null,
+          null,
+          Map.of(),
+          requireTls(spec.version()));
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
     Optional<DefaultsStatus> retained = ofRetainedVolume.get();
@@ -166,7 +187,20 @@ public final class SetDefaulting {
         tls,
         /* certificateSecret= */ null,
         /* serviceAccountName= */ null,
-        retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()));
+        retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()),
+        requireTls(spec.version().isEmpty() ? version : spec.version()));
+  }
+
+  /** Only a new set gets this, because an existing one may have clients without TLS. */
+  private @Nullable Boolean requireTls(@Nullable String version) {
+    boolean applies =
+        SslMode.requiresTls(spec)
+            && !isProxyOrTestRestore()
+            && Optional.ofNullable(version)
+                .flatMap(text -> engine.supportedVersion(spec.toBuilder().version(text).build()))
+                .filter(parsed -> engine.parameters(parsed).lists(SslMode.PARAMETER))
+                .isPresent();
+    return applies ? Boolean.TRUE : null;
   }
 
   private Optional<String> defaultVersionOfEdition() {
@@ -192,7 +226,8 @@ public final class SetDefaulting {
         recorded.tls(),
         issuesCertificate(recorded) ? Names.serverCertificateSecret(name()) : null,
         recorded.serviceAccountName(),
-        GrownSizes.of(spec, recorded.volumeSizes(), units));
+        GrownSizes.of(spec, recorded.volumeSizes(), units),
+        recorded.requireTls());
   }
 
   /** Follows a completed upgrade, so that removing spec.version again is no downgrade. */

@@ -1,6 +1,8 @@
 package io.upm.runtime.validation;
 
+import io.upm.api.SslMode;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +46,17 @@ public final class IgnoredSettings {
   }
 
   private static Optional<String> tlsWarning(UnitSet set) {
-    return Stream.of("SSL_MODE", "SSL_CA", "SSL_CERT", "SSL_KEY")
-        .filter(_ -> !set.getSpec().parameters().containsKey("require_tls"))
-        .filter(name -> set.getSpec().variable(name).isPresent())
+    UnitSetSpec spec = set.getSpec();
+    if (spec.variable(SslMode.VARIABLE).isPresent()
+        && !spec.parameters().containsKey(SslMode.PARAMETER)) {
+      return Optional.of(
+          "The variable SSL_MODE doesn't prevent logins without TLS here, because UPM follows it only if a database is created with the value REQUIRED: set the parameter require_tls to true");
+    }
+    return Stream.of("SSL_CA", "SSL_CERT", "SSL_KEY")
+        .filter(name -> spec.variable(name).isPresent())
         .findFirst()
         .map(
-            "UPM ignores the variable %s, so it doesn't prevent logins without TLS: name the certificate in spec.certificateSecret, and set the parameter require_tls to true"
+            "UPM ignores the variable %s: name the certificate in spec.certificateSecret"
                 ::formatted);
   }
 

@@ -74,7 +74,8 @@ class PagesIT {
 
     assertThat(result.out()).hasLineCount(7);
     assertThat(result.err())
-        .contains("SSL_MODE", "spec.backup.store", "spec.podMonitor", "maintenance-window");
+        .contains("SSL_CA", "spec.backup.store", "spec.podMonitor", "maintenance-window")
+        .doesNotContain("SSL_MODE");
   }
 
   @Test
