@@ -256,8 +256,39 @@ class ElasticsearchVersionsIT {
         .isEqualTo("Succeeded");
     second.send("GET /shop-1/_doc/1");
     awaitRefused(set, first);
+    onlyTheAdministratorGrantsControl(set, second, openSearch);
     cluster.delete("DatabaseUser", "shop");
     awaitRefused(set, second);
+  }
+
+  private static void onlyTheAdministratorGrantsControl(
+      ElasticsearchSet set, ElasticsearchSession.Login user, boolean openSearch) {
+    String role = "options: {roles: %s}".formatted(openSearch ? "all_access" : "superuser");
+    String grant =
+        "grants: [{database: 'cluster:', privileges: [%s]}]"
+            .formatted(openSearch ? "cluster_all" : "manage");
+    assertThat(List.of(applyUser(set, "role", role), applyUser(set, "grant", grant)))
+        .allMatch(message -> message.contains("as the administrator first"));
+    assertThatThrownBy(() -> user.send("POST /_cluster/reroute {}")).hasMessageContaining("403");
+
+    set.send(
+        openSearch
+            ? "PATCH /_plugins/_security/api/internalusers/shop [{'op': 'add', 'path': '/opendistro_security_roles', 'value': ['all_access']}]"
+            : "PUT /_security/user/shop {'roles': ['superuser']}");
+    assertThat(applyUser(set, "allowed", grant)).contains("is as declared");
+    user.send("POST /_cluster/reroute {}");
+  }
+
+  private static String applyUser(ElasticsearchSet set, String call, String parameters) {
+    var ended =
+        new Calls(set.cluster(), ElasticsearchSet.ENGINE)
+            .run(
+                call,
+                "search-0",
+                "apply-user",
+                "shop",
+                "name: shop, passwordKey: second, " + parameters);
+    return String.valueOf(Cluster.at(ended, "status", "message"));
   }
 
   private static void securityIndexExpandsToAllNodes(ElasticsearchSet set, String index) {

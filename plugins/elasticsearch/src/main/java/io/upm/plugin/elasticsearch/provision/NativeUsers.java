@@ -20,6 +20,7 @@ import java.util.Optional;
  * the file realm of every node, so both work until the old one is discarded.
  */
 public record NativeUsers(RestApi api, SharedSecrets shared) {
+  private static final String USERS = "/_security/user/";
   private static final String ROLES = "/_security/role/";
   public static final String AUTHENTICATE = "/_security/_authenticate";
 
@@ -28,7 +29,7 @@ public record NativeUsers(RestApi api, SharedSecrets shared) {
   }
 
   public static String path(String user) {
-    return "/_security/user/" + RestApi.encodeSegment(user);
+    return USERS + RestApi.encodeSegment(user);
   }
 
   /**
@@ -37,6 +38,8 @@ public record NativeUsers(RestApi api, SharedSecrets shared) {
    */
   public boolean apply(ElasticsearchUser user, Password password) {
     user.requireRolesExist(api, ROLES);
+    ClusterControl.ofElasticsearch(role -> ClusterControl.read(api, ROLES, role))
+        .refuseGain(user, ClusterControl.read(api, USERS, user.name()).texts("roles"));
     api.put(
         ROLES + RestApi.encodeSegment(ElasticsearchUser.ownRole(user.name())),
         Map.of(

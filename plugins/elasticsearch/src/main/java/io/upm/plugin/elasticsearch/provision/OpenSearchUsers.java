@@ -4,6 +4,7 @@ import io.upm.plugin.elasticsearch.client.PasswordHashes;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
 import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -71,7 +72,10 @@ public record OpenSearchUsers(RestApi api) {
 
   public void apply(ElasticsearchUser user, Password password) {
     user.requireRolesExist(api, ROLES);
-    Set<String> groups = api.get(API + "actiongroups").fields().keySet();
+    JsonValue actionGroups = api.get(API + "actiongroups");
+    ClusterControl.ofOpenSearch(actionGroups, role -> ClusterControl.read(api, ROLES, role))
+        .refuseGain(user, ClusterControl.read(api, USERS, user.name()).texts(ROLES_FIELD));
+    Set<String> groups = actionGroups.fields().keySet();
     for (String privilege :
         user.grants().stream().flatMap(grant -> grant.normalizedPrivileges().stream()).toList()) {
       if (!privilege.contains(":") && !groups.contains(privilege)) {

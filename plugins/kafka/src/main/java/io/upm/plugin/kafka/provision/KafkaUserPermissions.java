@@ -2,8 +2,11 @@ package io.upm.plugin.kafka.provision;
 
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -30,6 +33,13 @@ import org.jspecify.annotations.Nullable;
 /** The ACLs and quotas of one user. */
 record KafkaUserPermissions(KafkaConnection wire, String user) {
   /**
+   * On the cluster, these let a user change ACLs, the superuser's password, the quorum's voters,
+   * the partitions' replicas or the brokers' settings.
+   */
+  private static final Set<AclOperation> ADMINISTRATIVE =
+      Set.of(AclOperation.ALL, AclOperation.ALTER, AclOperation.ALTER_CONFIGS);
+
+  /**
    * Adds missing ACLs before it removes others. Deny rules and host-specific ACLs were created
    * manually, and are kept.
    */
@@ -53,6 +63,7 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
         wire.send(
             new DescribeAclsRequest.Builder(filter("*", AclPermissionType.ALLOW)).build().data());
     List<AclBinding> existing = DescribeAclsResponse.aclBindings(response.resources());
+    desired.stream().filter(acl -> !existing.contains(acl)).forEach(this::refuseAdministrative);
     var missing =
         desired.stream()
             .filter(acl -> !existing.contains(acl))
@@ -63,6 +74,21 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
     }
     revoke(
         existing.stream().filter(acl -> !desired.contains(acl)).map(AclBinding::toFilter).toList());
+  }
+
+  /** A user keeps such an ACL if the superuser or UPM 0.3.0 has created it. */
+  private void refuseAdministrative(AclBinding acl) {
+    AclOperation operation = acl.entry().operation();
+    if (acl.pattern().resourceType() == ResourceType.CLUSTER
+        && ADMINISTRATIVE.contains(operation)) {
+      throw PluginException.user(
+          new Problem(
+                  "spec.grants.privileges",
+                  operation.name(),
+                  "CREATE, DESCRIBE, DESCRIBE_CONFIGS or IDEMPOTENT_WRITE on the cluster, because this one controls replication. If User:%s needs it, create that ACL as the superuser first"
+                      .formatted(user))
+              .sentence());
+    }
   }
 
   void revokeAll() {

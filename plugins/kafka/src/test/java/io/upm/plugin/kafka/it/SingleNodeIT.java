@@ -385,6 +385,31 @@ class SingleNodeIT {
         .isEqualTo(PluginException.Kind.USER);
   }
 
+  @Test
+  void onlyTheSuperuserGrantsControlOfTheCluster() throws Exception {
+    for (Operation operation : List.of(Operation.ALL, Operation.ALTER, Operation.ALTER_CONFIGS)) {
+      assertThatThrownBy(() -> grantOnCluster(operation))
+          .hasMessageContainingAll(operation.name(), "create that ACL as the superuser");
+    }
+    var acl =
+        new AclBinding(
+            new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+            new AccessControlEntry("User:tool", "*", AclOperation.ALTER, AclPermissionType.ALLOW));
+    assertThat(admin.describeAcls(acl.toFilter()).values().get()).isEmpty();
+
+    admin.createAcls(List.of(acl)).all().get();
+    eventually(() -> assertThat(admin.describeAcls(acl.toFilter()).values().get()).hasSize(1));
+    grantOnCluster(Operation.ALTER);
+
+    assertThat(admin.deleteAcls(List.of(acl.toFilter())).all().get()).containsExactly(acl);
+  }
+
+  private void grantOnCluster(Operation operation) {
+    var grant = new TopicGrant("cluster:", List.of(operation));
+    unit.run(
+        new ApplyKafkaUser(), new DeclaredClient("tool", "secret", List.of(grant), null, null));
+  }
+
   private void user(String password, ClientQuotas quotas, TopicGrant... grants) {
     unit.run(
         new ApplyKafkaUser(), new DeclaredClient("shop", password, List.of(grants), quotas, null));

@@ -68,11 +68,16 @@ record NativeSettings(SortedMap<String, String> values) {
   /** Returns a warning for each name that UPM can't check. */
   List<String> warnings() {
     return OpenParameters.unlisted(ZookeeperConfig.PARAMETERS, values).keySet().stream()
-        .map(
-            ("spec.parameters.%s is passed on unchecked. ZooKeeper silently ignores a name that it"
-                    + " doesn't know, so compare its spelling and case with the manual")
-                ::formatted)
+        .map(this::warning)
         .toList();
+  }
+
+  private String warning(String name) {
+    return name.equals("skipACL") && "yes".equals(values.get(name))
+        ? "spec.parameters.skipACL lets every client change the ensemble's members. Remove it, and log in as the superuser where ACLs must not apply"
+        : ("spec.parameters.%s is passed on unchecked. ZooKeeper silently ignores a name that it"
+                + " doesn't know, so compare its spelling and case with the manual")
+            .formatted(name);
   }
 
   /** Returns the lines for {@code zoo.cfg}. */

@@ -100,4 +100,12 @@ class ZookeeperConfigTest {
         .asString()
         .contains("learner.asyncSending");
   }
+
+  @Test
+  void warnsThatSkippingAclsOpensTheMembership() {
+    assertThat(new ZookeeperConfig().warnings(input("data", Map.of("skipACL", "yes")), 0))
+        .singleElement()
+        .asString()
+        .contains("change the ensemble's members");
+  }
 }

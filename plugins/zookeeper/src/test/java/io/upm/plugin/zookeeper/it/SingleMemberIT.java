@@ -62,6 +62,20 @@ class SingleMemberIT {
   }
 
   @Test
+  void aClientCannotTakeOverTheMembership() throws Exception {
+    String config = ZooDefs.CONFIG_NODE;
+    try (var client = new ZnodeClient(unit)) {
+      var session = client.session();
+      assertThatThrownBy(() -> session.setData(config, new byte[0], -1))
+          .isInstanceOf(KeeperException.NoAuthException.class);
+      assertThatThrownBy(() -> session.setACL(config, ZooDefs.Ids.OPEN_ACL_UNSAFE, -1))
+          .isInstanceOf(KeeperException.NoAuthException.class);
+      assertThatThrownBy(() -> session.delete(config, -1))
+          .isInstanceOf(KeeperException.BadArgumentsException.class);
+    }
+  }
+
+  @Test
   void keepsZnodesWithATtlWhenTheParameterIsTurnedOff() throws Exception {
     try (var client = new ZnodeClient(unit)) {
       client
