@@ -2,6 +2,7 @@ package io.upm.testkit;
 
 import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeCall;
@@ -66,5 +67,10 @@ public interface ForwardingNodes extends Nodes {
   @Override
   default void reportWritable(String node) {
     own().reportWritable(node);
+  }
+
+  @Override
+  default Node followedNode(Endpoint endpoint) {
+    return own().followedNode(endpoint);
   }
 }

@@ -11,6 +11,7 @@ import io.upm.runtime.kube.ForeignObjectException;
 import io.upm.runtime.kube.SecretData;
 import io.upm.runtime.pki.CaRotation;
 import io.upm.runtime.pki.ServerCa;
+import io.upm.spi.topology.NodeTls;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class ServerCertificates {
   /**
    * With this file beside the certificate, replicas and the runtime verify it. Older sets lack it.
    */
-  private static final String VERIFY_PEERS = "verify-peers";
+  private static final String VERIFY_PEERS = NodeTls.VERIFY_PEERS;
 
   private final KubernetesClient client;
   private final GeneratedSecrets secrets;
@@ -105,15 +106,24 @@ public final class ServerCertificates {
     Secret live =
         secrets
             .findGenerated(set, name)
-            .orElseGet(
-                () -> secrets.create(GeneratedSecrets.build(set, name, CONTENT, newRoot(isNew))));
+            .orElseGet(() ->
+                secrets.create(
+                    GeneratedSecrets.build(set, name, CONTENT, newRoot(isNew || isVerified(set)))));
     secrets.extend(live, Map.of(), List.of(Owners.reference(set)));
     return live;
   }
 
-  private Map<String, String> newRoot(boolean isOfNewSet) {
+  /** The replacement of a deleted CA must not turn verification off. */
+  private boolean isVerified(UnitSet set) {
+    return secrets
+        .findGenerated(set, Names.serverCertificateSecret(set.getMetadata().getName()))
+        .filter(server -> SecretData.values(server).containsKey(VERIFY_PEERS))
+        .isPresent();
+  }
+
+  private Map<String, String> newRoot(boolean verifiesPeers) {
     var values = new TreeMap<>(ServerCa.newRoot(clock.instant()));
-    if (isOfNewSet) {
+    if (verifiesPeers) {
       values.put(VERIFY_PEERS, "true");
     }
     return values;

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 
 /**
  * Informer caches of the Units, Pods, Services, EndpointSlices and GrpcCalls that the topology
- * reconcilers read. For Units and Pods, only names, labels and whether the Pod has started are
- * kept.
+ * reconcilers read. For Units and Pods, only names, labels, the certificate's Secret and whether
+ * the Pod has started are kept.
  */
 final class ClusterCaches implements AutoCloseable {
   /** Callbacks for changes of cached objects. */
@@ -109,6 +109,12 @@ final class ClusterCaches implements AutoCloseable {
     return pod != null && pod.getStatus() != null;
   }
 
+  Optional<CertificateMount> certificate(String namespace, String name) {
+    String key = Cache.namespaceKeyFunc(namespace, name);
+    return Optional.ofNullable(units.getIndexer().getByKey(key))
+        .flatMap(unit -> CertificateMount.of(unit, pods.getIndexer().getByKey(key)));
+  }
+
   /** Whether a Unit belongs to the legacy unit-operator. */
   boolean isLegacyUnit(String namespace, String name) {
     return unitHasLabel(namespace, name, LEGACY_LABEL);
@@ -175,6 +181,7 @@ final class ClusterCaches implements AutoCloseable {
             .withNamespace(unit.getMetadata().getNamespace())
             .withUid(unit.getMetadata().getUid())
             .withResourceVersion(unit.getMetadata().getResourceVersion())
+            .withAnnotations(CertificateMount.cachedAnnotations(unit.getSpec()))
             .withLabels(LegacyOperator.manages(unit) ? Map.of(LEGACY_LABEL, "") : Map.of())
             .addToLabels(
                 unit.getSpec() != null && !unit.getSpec().running()
@@ -192,6 +199,7 @@ final class ClusterCaches implements AutoCloseable {
         .withUid(pod.getMetadata().getUid())
         .withResourceVersion(pod.getMetadata().getResourceVersion())
         .withLabels(pod.getMetadata().getLabels())
+        .withAnnotations(CertificateMount.cachedAnnotations(pod.getSpec()))
         .endMetadata()
         .withStatus(hasStarted(pod) ? new PodStatus() : null)
         .build();

@@ -6,6 +6,7 @@ import io.upm.runtime.topology.routing.TimedTask;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeCall;
@@ -56,6 +57,7 @@ final class ObservedNodes implements Nodes {
   private boolean followsImmediately;
   private Optional<SessionCache> sessionCache = Optional.empty();
   private Map<String, Reading<FollowedTopology>> reports = Map.of();
+  private final Map<Endpoint, Node> followedNodes = new HashMap<>();
   private Function<Set<String>, Map<String, List<Password>>> declared = _ -> Map.of();
   private volatile Set<String> unreachable = Set.of();
   private volatile BooleanSupplier agentUpdate = () -> false;
@@ -160,9 +162,19 @@ final class ObservedNodes implements Nodes {
   }
 
   /** Sets the reports of the topologies that this one follows, by name. */
-  ObservedNodes withFollowedReports(Map<String, Reading<FollowedTopology>> followed) {
+  ObservedNodes withFollowedReports(
+      Map<String, Reading<FollowedTopology>> followed, Function<Endpoint, Node> buildNode) {
     reports = Map.copyOf(followed);
+    followed.values().stream()
+        .flatMap(report -> report.value().stream())
+        .flatMap(topology -> topology.endpoints().stream())
+        .forEach(endpoint -> followedNodes.put(endpoint, buildNode.apply(endpoint)));
     return this;
+  }
+
+  @Override
+  public Node followedNode(Endpoint endpoint) {
+    return followedNodes.getOrDefault(endpoint, Nodes.super.followedNode(endpoint));
   }
 
   @Override

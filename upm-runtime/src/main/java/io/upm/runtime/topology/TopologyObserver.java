@@ -45,6 +45,7 @@ final class TopologyObserver {
   private final CredentialHistory credentialHistory = new CredentialHistory();
 
   private final UnresponsiveNodes unresponsive;
+  private final KnownCas knownCas;
   private final StandbyObserver standby;
   private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
   private SessionCache sessions = new SessionCache();
@@ -97,6 +98,7 @@ final class TopologyObserver {
     this.standby = new StandbyObserver(dependencies);
     this.dependencies = dependencies;
     this.pluginCalls = pluginCalls;
+    this.knownCas = new KnownCas(dependencies.client(), dependencies.clock());
     this.unresponsive = new UnresponsiveNodes(dependencies.clock());
   }
 
@@ -348,7 +350,7 @@ final class TopologyObserver {
             engines)
         .withSessionCache(sessions)
         .withDeclaredPasswords(new DeclaredPasswords(dependencies.client(), namespace))
-        .withFollowedReports(followed);
+        .withFollowedReports(followed, endpoint -> buildNode(namespace, endpoint));
   }
 
   private Function<String, Credential> withOutdated(
@@ -378,9 +380,16 @@ final class TopologyObserver {
     boolean managed = dependencies.caches().hasUnit(namespace, endpoint.name());
     Optional<AgentView.Report> agentUpdate =
         managed ? agentReport(namespace, endpoint.name()) : Optional.empty();
-    return new Node(endpoint, managed, agentUpdate.map(AgentView.Report::health))
-        .withProcess(ObservedEngines.phase(agentUpdate))
-        .withWithdrawn(managed && !dependencies.caches().hasRunningPod(namespace, endpoint.name()));
+    Node node =
+        new Node(endpoint, managed, agentUpdate.map(AgentView.Report::health))
+            .withProcess(ObservedEngines.phase(agentUpdate))
+            .withWithdrawn(
+                managed && !dependencies.caches().hasRunningPod(namespace, endpoint.name()));
+    return dependencies
+        .caches()
+        .certificate(namespace, endpoint.name())
+        .map(mount -> knownCas.addTo(node, namespace, mount))
+        .orElse(node);
   }
 
   private Optional<AgentView.Report> agentReport(String namespace, String unit) {

@@ -170,7 +170,9 @@ final class ObservedNodesTest {
   @Test
   void onlyReportsOfTopologiesThatItFollowsAreRead() {
     var shop = new FollowedTopology("Toy", List.of(), new TopologyReport(List.of(), true, "ok"), 1);
-    nodes.withFollowedReports(Map.of("shop", Reading.of(shop, NOW)));
+    nodes.withFollowedReports(
+        Map.of("shop", Reading.of(shop, NOW)),
+        endpoint -> new Node(endpoint, true, Optional.empty()));
 
     assertThat(nodes.report("shop").value()).contains(shop);
     assertThat(nodes.report("bank").why()).isEqualTo("this topology doesn't follow bank");

@@ -18,6 +18,8 @@ import java.util.Optional;
  *     accepts no writes
  * @param withdrawn whether it has a Unit but no running Pod, so that Services don't route to it.
  *     The process of a force-deleted Pod may still run, so this doesn't prove that either
+ * @param tls how to verify its server; empty if its set doesn't request that. Runtimes before SPI
+ *     0.1.4 lack it
  */
 public record Node(
     Endpoint endpoint,
@@ -25,7 +27,8 @@ public record Node(
     Optional<Health> health,
     Optional<Attendant> attendant,
     ProcessPhase process,
-    boolean withdrawn) {
+    boolean withdrawn,
+    Optional<NodeTls> tls) {
   /** The lifecycle phase of an engine's process. */
   public enum ProcessPhase {
     /** It is being initialized or started, and has not been ready yet. */
@@ -43,6 +46,18 @@ public record Node(
     Objects.requireNonNull(health, "health");
     Objects.requireNonNull(attendant, "attendant");
     Objects.requireNonNull(process, "process");
+    Objects.requireNonNull(tls, "tls");
+  }
+
+  /** Creates a node without a known CA. */
+  public Node(
+      Endpoint endpoint,
+      boolean managed,
+      Optional<Health> health,
+      Optional<Attendant> attendant,
+      ProcessPhase process,
+      boolean withdrawn) {
+    this(endpoint, managed, health, attendant, process, withdrawn, Optional.empty());
   }
 
   /** Creates a node that isn't withdrawn. */
@@ -80,12 +95,17 @@ public record Node(
 
   /** Returns a copy whose process is in that phase. */
   public Node withProcess(ProcessPhase phase) {
-    return new Node(endpoint, managed, health, attendant, phase, withdrawn);
+    return new Node(endpoint, managed, health, attendant, phase, withdrawn, tls);
   }
 
   /** Returns a copy that is {@linkplain #withdrawn withdrawn} or not. */
   public Node withWithdrawn(boolean value) {
-    return new Node(endpoint, managed, health, attendant, process, value);
+    return new Node(endpoint, managed, health, attendant, process, value, tls);
+  }
+
+  /** Returns a copy whose server has to be verified in this way. */
+  public Node withTls(NodeTls value) {
+    return new Node(endpoint, managed, health, attendant, process, withdrawn, Optional.of(value));
   }
 
   /**

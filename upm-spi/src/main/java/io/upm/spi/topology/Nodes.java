@@ -64,6 +64,14 @@ public interface Nodes {
   }
 
   /**
+   * Returns the node at an endpoint of a {@linkplain #report followed topology}. Runtimes before
+   * SPI 0.1.4 lack this method.
+   */
+  default Node followedNode(Endpoint endpoint) {
+    return new Node(endpoint, false, Optional.empty());
+  }
+
+  /**
    * Caches a session with a node for the observations and steps that follow immediately, so that
    * they don't have to log in while clients wait. The runtime closes it when the reconciliation
    * pauses.

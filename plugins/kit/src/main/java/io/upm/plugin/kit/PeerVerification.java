@@ -1,8 +1,10 @@
 package io.upm.plugin.kit;
 
 import io.upm.plugin.kit.client.ReportedCas;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.topology.NodeTls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  * Reports how a server can be verified, as health facts. They reach the runtime over mutual TLS.
  * Only a unit whose certificate volume has the file {@code verify-peers} reports them.
  *
- * <p>Invariant: a server is verified only while its agent reports that it can pass. So a
- * certificate that is missing, replaced or not loaded yet doesn't make it unreachable.
+ * <p>Invariant: the volume alone decides whether a server is verified. A missing report, or a
+ * certificate that isn't loaded, never turns that off.
  */
 public final class PeerVerification {
   /** The fact with the CAs that the unit trusts: DER in base64, separated by commas. */
-  public static final String CAS = "tls.cas";
+  public static final String CAS = NodeTls.CAS_FACT;
 
   /** The fact with the path of these CAs in the unit's container. */
   public static final String CA_FILE = "tls.caFile";
 
   /** The fact with the one of these CAs that issued the certificate that the server has loaded. */
-  public static final String ISSUER = "tls.issuer";
+  public static final String ISSUER = NodeTls.ISSUER_FACT;
 
   /** The fact that is present while that certificate or its CA is outside its validity period. */
   public static final String EXPIRED = "tls.expired";
@@ -49,9 +51,31 @@ public final class PeerVerification {
     return requestingFiles(instance).isPresent();
   }
 
+  /** Returns the file with which the unit verifies the others of its set, if it has to. */
+  public static Optional<String> caFile(Instance instance) {
+    return requestingFiles(instance).map(files -> files.chain().getParent() + CA_FILE_SUFFIX);
+  }
+
+  /**
+   * Returns the CAs in {@link #caFile}, or {@link ReportedCas#NONE} if there is no such file.
+   *
+   * @throws PluginException if the file can't be read
+   */
+  public static ReportedCas peerCas(Instance instance) {
+    Optional<String> file = caFile(instance);
+    try {
+      return file.isEmpty() ? ReportedCas.NONE : new ReportedCas(read(Path.of(file.get())));
+    } catch (IOException | CertificateException e) {
+      throw PluginException.retryable(
+          "Other units can't be verified, because %s has no readable CA."
+              .formatted(file.orElseThrow()),
+          e);
+    }
+  }
+
   private static Optional<CertificateFiles> requestingFiles(Instance instance) {
     return CertificateFiles.of(instance)
-        .filter(files -> Files.exists(files.chain().resolveSibling("verify-peers")));
+        .filter(files -> Files.exists(files.chain().resolveSibling(NodeTls.VERIFY_PEERS)));
   }
 
   /**

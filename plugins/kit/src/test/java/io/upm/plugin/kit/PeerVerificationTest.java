@@ -8,6 +8,7 @@ import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,23 +48,26 @@ class PeerVerificationTest {
 
     assertThat(ReportedCas.of(source).certificates()).hasSize(2);
     assertThat(trust.caFile("b", "a")).contains(folder + "/./ca.crt");
-    assertThat(trust.caFile("c", "a")).isEmpty();
+    assertThat(trust.caFile("c", "b")).as("they belong to different sets").isEmpty();
+    assertThat(List.of("b", "c"))
+        .filteredOn(
+            name -> trust.needsChange(name, "a", /* verifies= */ false, /* connected= */ true))
+        .containsExactly("b");
   }
 
   @Test
-  void onlyTheRuntimeVerifiesAnExpiredCertificate() throws IOException {
+  void anExpiredCertificateNeitherEndsVerificationNorDisturbsAReplica() throws IOException {
     Instant later = VALID.plus(Duration.ofDays(365));
     Node source = node("a", mount("issuer"), READY, later);
 
     assertThat(ReportedCas.of(source).isPresent()).isTrue();
-    assertThat(
-            new ReplicationTrust(List.of(source, node("b", mount("issuer"), READY, later)))
-                .caFile("b", "a"))
-        .isEmpty();
+    var trust = new ReplicationTrust(List.of(source, node("b", mount("issuer"), READY, later)));
+    assertThat(trust.needsChange("b", "a", /* verifies= */ true, /* connected= */ false)).isFalse();
+    assertThat(trust.needsChange("b", "a", /* verifies= */ false, /* connected= */ true)).isFalse();
   }
 
   @Test
-  void aServerThatWouldFailIsNotVerified() throws IOException {
+  void aServerThatMayFailIsStillVerified() throws IOException {
     assertThat(
             List.of(
                 node("starting", mount("issuer"), Health.notReady("starting"), VALID),
@@ -71,13 +76,26 @@ class PeerVerificationTest {
                     mount("issuer"),
                     READY.withFact("certificate", "not loaded"),
                     VALID),
-                node("mismatched", mount("other"), READY, VALID),
-                node("empty", mount(), READY, VALID)))
-        .noneMatch(node -> ReportedCas.of(node).isPresent());
+                node("mismatched", mount("other"), READY, VALID)))
+        .allMatch(node -> ReportedCas.of(node).isPresent());
   }
 
   @Test
-  void aMissingReportChangesOnlyADisconnectedReplica() {
+  void theLastKnownCaAppliesWithoutReports() throws IOException {
+    ReportedCas cas = ReportedCas.of(node("a", mount("issuer"), READY, VALID));
+    var known = new NodeTls("db", cas.encode(), "/tls", /* required= */ false);
+    List<Node> nodes =
+        Stream.of("a", "b")
+            .map(name ->
+                new Node(new Endpoint(name, name, 1), true, Optional.empty()).withTls(known))
+            .toList();
+
+    assertThat(ReportedCas.of(nodes.getFirst())).isEqualTo(cas);
+    assertThat(new ReplicationTrust(nodes).caFile("b", "a")).contains("/tls/./ca.crt");
+  }
+
+  @Test
+  void aRemovedCertificateChangesOnlyADisconnectedReplica() {
     ReplicationTrust trust = ReplicationTrust.NONE;
 
     assertThat(trust.needsChange("b", "a", /* verifies= */ true, /* connected= */ true)).isFalse();

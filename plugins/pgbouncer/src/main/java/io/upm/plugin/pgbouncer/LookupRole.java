@@ -1,8 +1,11 @@
 package io.upm.plugin.pgbouncer;
 
 import io.upm.plugin.kit.client.FirstPassword;
+import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.LoginSockets;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.client.VerifiedSockets;
 import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
@@ -117,10 +120,12 @@ COMMIT
             passwords.open(
                 superuser,
                 limit,
-                (password, left) -> login(primary, superuser.user(), password, left)));
+                (password, left) ->
+                    login(
+                        KnownTls.followedNode(nodes, primary), superuser.user(), password, left)));
   }
 
-  private static SqlSession login(Endpoint server, String user, Password password, Duration timeout)
+  private static SqlSession login(Node node, String user, Password password, Duration timeout)
       throws SQLException {
     var properties = new Properties();
     properties.putAll(
@@ -141,6 +146,8 @@ COMMIT
             LoginSockets.class.getName(),
             LoginSockets.DEADLINE,
             Long.toString(System.nanoTime() + timeout.toNanos())));
+    VerifiedSockets.configure(properties, ReportedCas.of(node));
+    Endpoint server = node.endpoint();
     String host = server.host().contains(":") ? "[" + server.host() + "]" : server.host();
     Connection connection =
         unregisteredDriver()

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.config.PlainSettings;
+import io.upm.plugin.kit.proxy.BackendCaFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -110,11 +111,17 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
     }
     String missing = control.files(instance).effectiveState().missing();
     return LastGoodCertificate.advise(
-        instance, new Health(true, missing.isEmpty(), "", missing, facts, Map.of()));
+        instance,
+        new BackendCaFile(instance)
+            .addFact(new Health(true, missing.isEmpty(), "", missing, facts, Map.of())));
   }
 
   @Override
   public Map<String, String> control(Instance instance, Map<String, String> request) {
+    // The next request or probe reloads the poolers.
+    if (BackendCaFile.handles(request)) {
+      return new BackendCaFile(instance).handle(request);
+    }
     try {
       return control.handle(instance, request);
     } catch (IOException e) {

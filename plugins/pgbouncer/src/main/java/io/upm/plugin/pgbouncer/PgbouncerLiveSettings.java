@@ -99,6 +99,7 @@ record PgbouncerLiveSettings(PoolerControl control) implements LiveParameters {
   @Override
   public List<String> drift(Instance instance, Path configuration) {
     Map<String, String> wanted = read(configuration);
+    wanted.putAll(control.files(instance).serverVerification(wanted));
     var drift = new ArrayList<String>();
     for (Pooler pooler : Pooler.values()) {
       Map<String, String> actual =

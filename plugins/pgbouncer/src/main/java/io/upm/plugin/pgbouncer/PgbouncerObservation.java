@@ -1,5 +1,6 @@
 package io.upm.plugin.pgbouncer;
 
+import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * One observation of a PgbouncerSync, and what follows from it. Routing comes first, because
  * clients may be waiting for it. Pure.
  *
+ * @param withOutdatedCa the proxies that lack the database's current CAs
  * @param lookup what the primary said about the lookup role; empty if it wasn't asked, or didn't
  *     answer
  * @param problem why the lookup role can't be checked, if the user has to act
@@ -25,6 +27,7 @@ record PgbouncerObservation(
     String topology,
     Reading<FollowedTopology> database,
     Map<String, Reading<PoolerState>> poolers,
+    List<String> withOutdatedCa,
     Optional<Lookup> lookup,
     Optional<String> problem) {
   static final String INSTALL_LOOKUP = "install-lookup-role";
@@ -41,6 +44,9 @@ record PgbouncerObservation(
           Objects.requireNonNull(poolers.get(misrouted.getFirst())).value().orElseThrow();
       return RoutingChange.decide(database.value().get(), first.routing().writes())
           .step(database.value().get(), misrouted);
+    }
+    if (!withOutdatedCa.isEmpty()) {
+      return BackendTrust.step(withOutdatedCa);
     }
     List<String> withoutRole = ProxySteps.select(poolers, this::lacksLookupRole);
     return withoutRole.isEmpty()

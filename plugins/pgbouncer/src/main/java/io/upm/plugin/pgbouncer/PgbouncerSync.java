@@ -1,6 +1,7 @@
 package io.upm.plugin.pgbouncer;
 
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -93,8 +94,10 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
             node -> PoolerState.from(nodes.control(node, Map.of())),
             (roles, pooler) ->
                 !pooler.routing().following(topology, roles).equals(pooler.routing()));
+    List<String> withOutdatedCa = BackendTrust.findOutdated(nodes, database);
     var routing =
-        new PgbouncerObservation(topology, database, poolers, Optional.empty(), Optional.empty());
+        new PgbouncerObservation(
+            topology, database, poolers, withOutdatedCa, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
         database
             .value()
@@ -111,6 +114,7 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
           topology,
           database,
           poolers,
+          withOutdatedCa,
           Optional.of(new PgbouncerObservation.Lookup(role, role.isInstalled(session))),
           Optional.empty());
     } catch (SQLException | PluginException e) {
@@ -124,6 +128,7 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
               topology,
               database,
               poolers,
+              withOutdatedCa,
               Optional.empty(),
               Optional.of(
                   "The role %s can't be checked on %s: %s"
@@ -143,6 +148,10 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
   @Override
   public void act(Step step, PgbouncerSyncSpec spec, Nodes nodes) {
     FollowedTopology database = nodes.report(spec.postgresReplication()).value().orElseThrow();
+    if (step.kind().equals(BackendTrust.STEP)) {
+      BackendTrust.send(step, nodes, database);
+      return;
+    }
     if (step.kind().equals(PgbouncerObservation.INSTALL_LOOKUP)) {
       installLookupRole(step, role(spec, nodes), database.primary().orElseThrow(), nodes);
       return;

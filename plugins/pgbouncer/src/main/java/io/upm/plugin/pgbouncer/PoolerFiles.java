@@ -5,6 +5,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.config.PlainSettings;
+import io.upm.plugin.kit.proxy.BackendCaFile;
 import io.upm.plugin.kit.proxy.WriteRouting;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
@@ -21,6 +22,8 @@ import java.util.stream.Collectors;
 record PoolerFiles(Instance instance, Accounts accounts) {
   private static final String LOOKUP_QUERY = "SELECT * FROM upm_pgbouncer.lookup($1)";
 
+  private static final String SERVER_TLS_MODE = "server_tls_sslmode";
+  private static final String SERVER_CA = "server_tls_ca_file";
   private static final String WRITE_FAILURE = "PgBouncer's configuration can't be written";
 
   Path directory() {
@@ -96,6 +99,9 @@ record PoolerFiles(Instance instance, Accounts accounts) {
                 "admin_users",
                 admin()));
     owned.put("peer_id", Integer.toString(instance.identity().ordinal() + 1));
+    Map<String, String> configured =
+        Files.exists(settings()) ? PlainSettings.read(settings()) : Map.of();
+    owned.putAll(serverVerification(configured));
     String logins = login(admin(), adminPassword());
     String target = state.routing().target(pooler);
     if (state.missing().isEmpty()) {
@@ -127,7 +133,25 @@ record PoolerFiles(Instance instance, Accounts accounts) {
     write(users, logins);
     // Held clients wait for this file, and each start writes it again.
     FileWork.run(WRITE_FAILURE, () -> OwnerOnly.updateUnflushed(ini(pooler), ini));
-    return Objects.hash(ini, logins, certificate.flatMap(CertificateFiles::written));
+    // A change of the mode is applied with SET, which overrides the verification until a reload.
+    return Objects.hash(
+        ini,
+        logins,
+        certificate.flatMap(CertificateFiles::written),
+        configured.get(SERVER_TLS_MODE));
+  }
+
+  /**
+   * Returns the settings that verify PostgreSQL, unless the user has chosen a CA or declined TLS.
+   */
+  Map<String, String> serverVerification(Map<String, String> configured) {
+    return new BackendCaFile(instance)
+        .path()
+        .filter(_ ->
+            configured.getOrDefault(SERVER_TLS_MODE, "prefer").matches("prefer|require")
+                && !configured.containsKey(SERVER_CA))
+        .map(file -> Map.of(SERVER_TLS_MODE, "verify-ca", SERVER_CA, file.toString()))
+        .orElse(Map.of());
   }
 
   /**

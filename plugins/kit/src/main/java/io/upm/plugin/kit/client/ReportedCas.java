@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.client;
 
-import io.upm.plugin.kit.PeerVerification;
 import io.upm.spi.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
@@ -11,13 +10,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The CAs with which the runtime verifies a server, as its agent reports them. Only the signature
- * is checked: each set has its own CA, and an expired certificate must not block a failover.
+ * The CAs with which UPM verifies a server. Only the signature is checked: each set has its own CA,
+ * and an expired certificate must not block a failover.
  *
  * @param certificates the CAs, which may have the same subject
  */
@@ -33,12 +33,19 @@ public record ReportedCas(List<X509Certificate> certificates) implements X509Tru
     certificates = List.copyOf(certificates);
   }
 
-  /** Returns {@link #NONE} unless the node's agent reports that its server can be verified. */
+  /**
+   * Returns the CAs that the node's agent reports, and those that the runtime last knew. That is
+   * {@link #NONE} only if its set doesn't request verification.
+   */
   public static ReportedCas of(Node node) {
-    return node.fact(PeerVerification.ISSUER)
-        .flatMap(_ -> node.fact(PeerVerification.CAS))
-        .map(ReportedCas::decode)
-        .orElse(NONE);
+    return ofAll(List.of(node));
+  }
+
+  /** Returns the CAs of all these nodes, in a stable order. */
+  public static ReportedCas ofAll(List<Node> nodes) {
+    var all = new TreeSet<String>();
+    nodes.forEach(node -> all.addAll(KnownTls.cas(node)));
+    return all.isEmpty() ? NONE : decode(String.join(",", all));
   }
 
   /** Reads the result of {@link #encode}. */

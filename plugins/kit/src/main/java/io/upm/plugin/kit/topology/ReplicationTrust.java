@@ -1,7 +1,10 @@
 package io.upm.plugin.kit.topology;
 
 import io.upm.plugin.kit.PeerVerification;
+import io.upm.plugin.kit.client.KnownTls;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -9,9 +12,9 @@ import java.util.regex.Pattern;
 /**
  * Decides whether a replica verifies its source, from the facts of {@link PeerVerification}.
  *
- * <p>Verification is enabled when both agents report that it will succeed. It is disabled only when
- * such a report is missing and the replica is disconnected. So a working connection is not
- * disturbed, and no certificate stops replication permanently.
+ * <p>It does if both request verification, and share a Secret or a CA. That doesn't depend on their
+ * agents being reachable. A working connection is not changed until both agents report that
+ * verification will succeed.
  *
  * @param nodes the nodes with their agents' reports
  */
@@ -23,17 +26,37 @@ public record ReplicationTrust(List<Node> nodes) {
   private static final Pattern PLAIN_PATH = Pattern.compile("[\\w/.-]+");
 
   public ReplicationTrust {
-    nodes = nodes.stream().filter(node -> node.fact(PeerVerification.CAS).isPresent()).toList();
+    nodes = nodes.stream().filter(node -> !KnownTls.cas(node).isEmpty()).toList();
   }
 
-  /** Returns the file with which the replica can verify the source, or empty if it can't. */
+  /** Returns the file with which the replica has to verify the source, if it has to. */
   public Optional<String> caFile(String replica, String source) {
-    List<String> trusted = List.of(fact(replica, PeerVerification.CAS).orElse("").split(",", -1));
-    return fact(source, PeerVerification.ISSUER)
-        .filter(
-            issuer -> trusted.contains(issuer) && fact(source, PeerVerification.EXPIRED).isEmpty())
-        .flatMap(_ -> fact(replica, PeerVerification.CA_FILE))
+    return find(replica)
+        .filter(node -> find(source).filter(other -> shareTrust(node, other)).isPresent())
+        .flatMap(ReplicationTrust::mountedCaFile)
         .filter(PLAIN_PATH.asMatchPredicate());
+  }
+
+  /** The units of a set have no CA in common while a replaced one reaches them. */
+  private static boolean shareTrust(Node replica, Node source) {
+    Optional<NodeTls> own = KnownTls.of(replica);
+    Optional<NodeTls> other = KnownTls.of(source);
+    return (own.isPresent() && other.isPresent() && own.get().secret().equals(other.get().secret()))
+        || !Collections.disjoint(KnownTls.cas(replica), KnownTls.cas(source));
+  }
+
+  private static Optional<String> mountedCaFile(Node node) {
+    Optional<String> reported = node.fact(PeerVerification.CA_FILE);
+    Optional<NodeTls> known = KnownTls.of(node);
+    return reported.isPresent() || known.isEmpty()
+        ? reported
+        : Optional.of(known.get().directory() + PeerVerification.CA_FILE_SUFFIX);
+  }
+
+  private boolean willSucceed(String replica, String source) {
+    List<String> trusted = List.of(fact(replica, PeerVerification.CAS).orElse("").split(",", -1));
+    return fact(source, PeerVerification.ISSUER).filter(trusted::contains).isPresent()
+        && fact(source, PeerVerification.EXPIRED).isEmpty();
   }
 
   /**
@@ -43,13 +66,16 @@ public record ReplicationTrust(List<Node> nodes) {
    * @param connected whether it is connected to its source
    */
   public boolean needsChange(String replica, String source, boolean verifies, boolean connected) {
-    return caFile(replica, source).isPresent() ? !verifies : verifies && !connected;
+    return caFile(replica, source).isPresent()
+        ? !verifies && (!connected || willSucceed(replica, source))
+        : verifies && !connected;
   }
 
   private Optional<String> fact(String server, String name) {
-    return nodes.stream()
-        .filter(node -> node.name().equals(server))
-        .findFirst()
-        .flatMap(node -> node.fact(name));
+    return find(server).flatMap(node -> node.fact(name));
+  }
+
+  private Optional<Node> find(String server) {
+    return nodes.stream().filter(node -> node.name().equals(server)).findFirst();
   }
 }

@@ -76,8 +76,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
               .filter(user -> accounts.stream().anyMatch(one -> one.user().equals(user)))
               .toList();
       return refused.isEmpty()
-          ? new ReplicaLogin(session)
-              .updatePassword(desired, instance.user(MysqlEngine.REPLICATION))
+          ? new ReplicaLogin(session).updatePassword(desired, instance)
           : Optional.of(
               "the new password of \"%s\" has not been replicated to this server yet"
                   .formatted(String.join("\", \"", refused)));
@@ -95,9 +94,8 @@ public final class MysqlLivePasswords implements LiveAccounts {
                   account -> account.hasSecondary() && previous.password(account.key()).isPresent())
               .toList();
       if (!session.isWritable()) {
-        String user = instance.user(MysqlEngine.REPLICATION);
         return new ReplicaLogin(session)
-            .updatePassword(current, user)
+            .updatePassword(current, instance)
             .or(() ->
                 withTwoPasswords.isEmpty()
                     ? Optional.empty()

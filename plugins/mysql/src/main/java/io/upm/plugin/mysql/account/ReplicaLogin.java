@@ -1,9 +1,13 @@
 package io.upm.plugin.mysql.account;
 
+import io.upm.plugin.kit.PeerVerification;
+import io.upm.plugin.kit.client.ReportedCas;
+import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +18,7 @@ import java.util.Optional;
  */
 final class ReplicaLogin {
   private static final String CHANNEL =
-      "SELECT host, port, user_name, user_password FROM mysql.slave_master_info"
+      "SELECT host, port, user_name, user_password, ssl_ca FROM mysql.slave_master_info"
           + " WHERE channel_name = ''";
 
   private static final String RECEIVER = "SHOW REPLICA STATUS FOR CHANNEL ''";
@@ -30,7 +34,8 @@ final class ReplicaLogin {
    *
    * @return what the change is waiting for; empty if it is done or the server doesn't replicate
    */
-  Optional<String> updatePassword(Accounts accounts, String user) throws SQLException {
+  Optional<String> updatePassword(Accounts accounts, Instance instance) throws SQLException {
+    String user = instance.user(MysqlEngine.REPLICATION);
     Optional<Password> desired = accounts.password(user);
     Optional<Map<String, String>> channel = session.row(CHANNEL);
     if (desired.isEmpty()
@@ -41,7 +46,11 @@ final class ReplicaLogin {
     }
     String host = channel.get().getOrDefault("host", "");
     int port = Integer.parseInt(channel.get().getOrDefault("port", "0"));
-    if (!MysqlLivePasswords.acceptsLogin(new MysqlLogin(host, port, user, desired.get()))) {
+    ReportedCas cas =
+        channel.get().getOrDefault("ssl_ca", "").endsWith(PeerVerification.CA_FILE_SUFFIX)
+            ? PeerVerification.peerCas(instance)
+            : ReportedCas.NONE;
+    if (!MysqlLivePasswords.acceptsLogin(new MysqlLogin(host, port, user, desired.get(), cas))) {
       return Optional.of(
           "the source %s does not accept the new password of \"%s\" yet".formatted(host, user));
     }

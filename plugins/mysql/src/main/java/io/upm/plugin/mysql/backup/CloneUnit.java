@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.kit.volume.DirectoryProgress;
@@ -225,7 +226,8 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
               "the clone",
               () ->
                   server.execute(
-                      donor.statements(newData), "unit %s can't be cloned".formatted(donor.unit())),
+                      donor.statements(newData, PeerVerification.caFile(instance)),
+                      "unit %s can't be cloned".formatted(donor.unit())),
               copied -> context.progress(new Progress(Math.min(copied, bytes), bytes, "copying")));
       server.stop("");
     }

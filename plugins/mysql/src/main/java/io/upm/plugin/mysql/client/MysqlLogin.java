@@ -1,6 +1,8 @@
 package io.upm.plugin.mysql.client;
 
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.client.FirstPassword;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -17,11 +19,17 @@ import java.sql.SQLException;
  * @param port the port of the classic protocol
  * @param user the user name
  * @param password the password
+ * @param cas the CAs with which the server is verified
  */
-public record MysqlLogin(String host, int port, String user, Password password) {
+public record MysqlLogin(String host, int port, String user, Password password, ReportedCas cas) {
   /** Tries the current and then the previous passwords. */
   public static final FirstPassword<SQLException> PASSWORD_FALLBACK =
       new FirstPassword<>(SQLException.class, MysqlFailure::isAccessDenied);
+
+  /** Creates a login that accepts any certificate. */
+  public MysqlLogin(String host, int port, String user, Password password) {
+    this(host, port, user, password, ReportedCas.NONE);
+  }
 
   /** Returns an account's login to the local server. */
   public static MysqlLogin local(Instance instance, Account account, Accounts accounts) {
@@ -52,7 +60,11 @@ public record MysqlLogin(String host, int port, String user, Password password) 
   public static MysqlLogin at(Peer peer, Account account, Instance instance, Accounts accounts) {
     String user = instance.user(account);
     return new MysqlLogin(
-        peer.host(), MysqlEngine.port(instance, MysqlEngine.MYSQL), user, password(user, accounts));
+        peer.host(),
+        MysqlEngine.port(instance, MysqlEngine.MYSQL),
+        user,
+        password(user, accounts),
+        PeerVerification.peerCas(instance));
   }
 
   private static Password password(String user, Accounts accounts) {

@@ -48,12 +48,6 @@ public final class MysqlSession extends SqlSession {
    * @throws SQLException if the server is unreachable, refuses the login, or times out
    */
   public static MysqlSession open(MysqlLogin login, Duration timeout) throws SQLException {
-    return open(login, ReportedCas.NONE, timeout);
-  }
-
-  /** Like {@link #open(MysqlLogin, Duration)}, and verifies the server with these CAs. */
-  public static MysqlSession open(MysqlLogin login, ReportedCas cas, Duration timeout)
-      throws SQLException {
     long deadline = System.nanoTime() + timeout.toNanos();
     int millis = Math.toIntExact(timeout.toMillis());
     var source = new MysqlDataSource();
@@ -72,7 +66,7 @@ public final class MysqlSession extends SqlSession {
     source.setTcpKeepAlive(true);
     source.setConnectionAttributes("none");
     source.setLogger("com.mysql.cj.log.Slf4JLogger");
-    var session = new MysqlSession(connect(source, cas, deadline), deadline);
+    var session = new MysqlSession(connect(source, login.cas(), deadline), deadline);
     try {
       session.run(SESSION_SETTINGS);
       return session;

@@ -32,7 +32,11 @@ public final class SuperuserAccounts {
       }
       return MysqlSession.open(
           new MysqlLogin(
-              administrator.host(), administrator.port(), READER, administrator.password()),
+              administrator.host(),
+              administrator.port(),
+              READER,
+              administrator.password(),
+              administrator.cas()),
           timeout);
     }
   }

@@ -14,6 +14,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -94,15 +95,17 @@ public record CloneDonor(
    * standard input.
    *
    * @param target the directory for the clone
+   * @param caFile the file with which the donor is verified
    */
-  public String statements(Path target) {
+  public String statements(Path target, Optional<String> caFile) {
     return """
     SET NAMES utf8mb4, SESSION sql_mode = '';
-    SET GLOBAL clone_valid_donor_list = %s;
+    SET GLOBAL clone_valid_donor_list = %s, GLOBAL clone_ssl_ca = %s;
     CLONE INSTANCE FROM %s@%s:%d IDENTIFIED BY %s DATA DIRECTORY = %s REQUIRE SSL;
     """
         .formatted(
             literal(login.host() + ":" + login.port()),
+            caFile.map(CloneDonor::literal).orElse("DEFAULT"),
             literal(login.user()),
             literal(login.host()),
             login.port(),

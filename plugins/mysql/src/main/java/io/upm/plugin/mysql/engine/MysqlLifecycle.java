@@ -163,6 +163,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
     var command = new ArrayList<>(List.of("mysqld", "--defaults-file=" + layout.options()));
     command.addAll(StartupTimeZone.options(instance));
+    command.addAll(ServerCertificate.startOptions(instance));
     if (Files.exists(layout.options())) {
       command.addAll(VariableChanges.minimumConnections(OptionFile.in(instance.layout().config())));
     }

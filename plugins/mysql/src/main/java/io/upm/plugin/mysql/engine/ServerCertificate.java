@@ -4,6 +4,7 @@ import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PeerVerification;
+import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -11,10 +12,13 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,7 +49,31 @@ final class ServerCertificate {
     this.renewal = new CertificateRenewal(context.clock(), RETRY_DELAY, this::load);
   }
 
-  /** A server that has just started has only its self-signed certificate. */
+  /**
+   * Returns the options for a server that others verify. It must not wait for a probe to load its
+   * certificate, because nobody could connect while the agent can't log in.
+   */
+  static List<String> startOptions(Instance instance) {
+    return CertificateFiles.of(instance)
+        .filter(files -> PeerVerification.isRequested(instance) && isUsable(files))
+        .map(files ->
+            List.of(
+                "--ssl-cert=" + files.chain(),
+                "--ssl-key=" + files.key(),
+                "--ssl-ca=" + files.authority().orElseThrow()))
+        .orElse(List.of());
+  }
+
+  private static boolean isUsable(CertificateFiles files) {
+    try {
+      return files.authority().isPresent()
+          && PemStore.isUsablePair(Files.readString(files.chain()), Files.readString(files.key()));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** A server that has just started may have only its self-signed certificate. */
   void forget() {
     renewal.forget();
   }

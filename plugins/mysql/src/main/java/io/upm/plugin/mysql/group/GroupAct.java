@@ -1,6 +1,8 @@
 package io.upm.plugin.mysql.group;
 
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.topology.GuardedStep;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -198,6 +200,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     session.run("SET GLOBAL group_replication_group_seeds = ?", step.argument(GroupSteps.SEEDS));
     session.run("SET GLOBAL group_replication_recovery_use_ssl = ?", flag(GroupSteps.TLS) ? 1 : 0);
     session.run("SET GLOBAL group_replication_recovery_get_public_key = ON");
+    configureDonorVerification(session);
     session.within(JOIN_TIMEOUT);
     try {
       startGroupReplication(session, login);
@@ -205,6 +208,22 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
       if (!MysqlFailure.isTimeout(e)) {
         throw e;
       }
+    }
+  }
+
+  /** The group may choose any member as the donor of binary logs or of a clone. */
+  private void configureDonorVerification(MysqlSession session) throws SQLException {
+    var trust = new ReplicationTrust(nodes.all());
+    List<Optional<String>> files =
+        nodes.all().stream().map(donor -> trust.caFile(step.node(), donor.name())).toList();
+    if (files.stream().allMatch(Optional::isPresent)) {
+      session.run("SET GLOBAL group_replication_recovery_use_ssl = ON");
+      session.run(
+          "SET GLOBAL group_replication_recovery_ssl_ca = ?", files.getFirst().orElseThrow());
+    } else if (session
+        .global("group_replication_recovery_ssl_ca")
+        .endsWith(PeerVerification.CA_FILE_SUFFIX)) {
+      session.run("SET GLOBAL group_replication_recovery_ssl_ca = ''");
     }
   }
 

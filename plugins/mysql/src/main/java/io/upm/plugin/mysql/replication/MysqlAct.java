@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.replication;
 
+import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.mysql.client.Channel;
@@ -134,14 +135,18 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     if (login.isEmpty()) {
       return;
     }
+    boolean hasCa =
+        nodes.find(step.node()).filter(node -> !KnownTls.cas(node).isEmpty()).isPresent();
     tryEach(
         replicas,
         REPOINT_TIMEOUT,
         session -> {
           MysqlServerState replica = ServerReader.read(session);
-          if (source.gtids().executed().contains(replica.received())) {
-            MysqlChanges.changeSource(
-                session, replica, step, login.get(), caFile(replica, step.node()));
+          Optional<String> caFile = caFile(replica, step.node());
+          // Without its agent's report, this replica's name is unknown here. A later step has it.
+          boolean wouldSkipVerification = caFile.isEmpty() && hasCa;
+          if (!wouldSkipVerification && source.gtids().executed().contains(replica.received())) {
+            MysqlChanges.changeSource(session, replica, step, login.get(), caFile);
           }
         });
   }

@@ -100,8 +100,7 @@ public final class MysqlLogins {
       throws SQLException {
     Endpoint endpoint = node.endpoint();
     return MysqlSession.open(
-        new MysqlLogin(endpoint.host(), endpoint.port(), user, password),
-        ReportedCas.of(node),
+        new MysqlLogin(endpoint.host(), endpoint.port(), user, password, ReportedCas.of(node)),
         timeout);
   }
 }

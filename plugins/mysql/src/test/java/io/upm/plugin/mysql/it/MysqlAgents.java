@@ -10,6 +10,7 @@ import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
 import io.upm.spi.topology.Nodes;
 import io.upm.testkit.engine.LiveNodes;
 import java.time.InstantSource;
@@ -30,7 +31,8 @@ record MysqlAgents(List<MysqlUnit> units) {
         well.stream()
             .map(node ->
                 unit(node.name())
-                    .map(unit -> new Node(node.endpoint(), true, Optional.of(health(unit))))
+                    .map(unit ->
+                        withTls(new Node(node.endpoint(), true, Optional.of(health(unit))), unit))
                     .orElse(node))
             .toList(),
         credentials,
@@ -82,5 +84,13 @@ record MysqlAgents(List<MysqlUnit> units) {
                 given.get("holds")),
             CloneUnitIT.context(donor, unit, unit.instance().version()));
     unit.start();
+  }
+
+  /** The runtime knows that the units of a set share their certificate's Secret. */
+  private static Node withTls(Node node, MysqlUnit unit) {
+    String directory = unit.instance().layout().volumeOrData("certificate").toString();
+    return node.fact(NodeTls.CAS_FACT)
+        .map(cas -> node.withTls(new NodeTls("db", cas, directory, /* required= */ false)))
+        .orElse(node);
   }
 }

@@ -7,14 +7,19 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.clone.CloneDonor;
 import io.upm.plugin.mysql.replication.MysqlLogins;
 import io.upm.spi.Password;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Node;
 import io.upm.testkit.engine.LiveNodes;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Replicas and the runtime verify real servers, and no change of a certificate stops the set. */
+/** Replicas and the runtime verify real servers, and so do clones. */
 class MysqlVerificationIT {
   private static final String PASSWORD = "replication secret";
 
@@ -34,7 +39,7 @@ class MysqlVerificationIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void verifiesWheneverItCanSucceed(String image) throws Exception {
+  void verifiesUntilTheCertificateIsRemoved(String image) throws Exception {
     try (MysqlUnit source = start(image, 0);
         MysqlUnit replica = start(image, 1)) {
       List<MysqlUnit> units = List.of(source, replica);
@@ -50,10 +55,12 @@ class MysqlVerificationIT {
       assertThat(status(replica, "source_ssl_ca_file")).endsWith("ca.crt");
 
       refusesAForeignCertificate(source, replica);
-      loop.settle();
+      loop.until(
+          decision -> decision instanceof Decision.WaitFor || decision instanceof Decision.Nothing);
       assertThat(status(replica, "source_ssl_ca_file"))
           .as("the agents report different CAs")
-          .isEmpty();
+          .endsWith("ca.crt");
+      refusesAForeignDonor(source, replica);
 
       Path bundle = files(replica).resolve("ca.crt");
       Files.writeString(
@@ -61,6 +68,13 @@ class MysqlVerificationIT {
       loop.settle();
       assertThat(status(replica, "source_ssl_ca_file")).as("it trusts both CAs").endsWith("ca.crt");
       source.run("CREATE DATABASE verified");
+      replica.stop();
+      new CloneUnit(InstantSource.system())
+          .run(
+              new CloneUnit.Parameters(source.endpoint().name(), "true", null, null),
+              CloneUnitIT.context(source, replica, replica.instance().version()));
+      replica.start();
+      loop.settle();
 
       replica.stop();
       for (String file : List.of("verify-peers", "ca.crt", "tls.crt", "tls.key")) {
@@ -85,6 +99,22 @@ class MysqlVerificationIT {
     replica.run("STOP REPLICA IO_THREAD");
     replica.run("START REPLICA IO_THREAD");
     await().untilAsserted(() -> assertThat(status(replica, "last_io_errno")).isEqualTo("2026"));
+  }
+
+  /** The agent's check and the clone itself are separate connections. */
+  private static void refusesAForeignDonor(MysqlUnit source, MysqlUnit replica) {
+    Instance instance = replica.instance();
+    CloneDonor donor =
+        CloneDonor.find(
+            source.endpoint().name(), CloneUnitIT.context(source, replica, instance.version()));
+    assertThatThrownBy(donor::bytes).hasMessageContaining(ReportedCas.REFUSED);
+    List<String> statements =
+        donor
+            .statements(instance.layout().data().resolve("copy"), PeerVerification.caFile(instance))
+            .lines()
+            .toList();
+    assertThatThrownBy(() -> statements.forEach(replica::run))
+        .hasStackTraceContaining("certificate verify failed");
   }
 
   private static void awaitLoaded(MysqlUnit unit) {

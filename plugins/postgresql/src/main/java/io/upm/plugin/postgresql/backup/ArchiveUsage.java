@@ -63,7 +63,7 @@ record ArchiveUsage(Place set, ObjectStore store, ActionContext context, Instant
 
   private boolean mayHaveGeneration(Peer peer, String generation) {
     PostgresLogin own = PostgresLogin.administrator(context.instance(), context.accounts());
-    var login = new PostgresLogin(peer.host(), own.port(), own.user(), own.password());
+    var login = own.atPeer(peer, context.instance());
     try (PostgresSession session = PostgresSession.open(login, PEER_TIMEOUT)) {
       Map<String, String> row = session.row(IDENTITY).orElseThrow();
       return generation.equals(

@@ -1,11 +1,13 @@
 package io.upm.plugin.postgresql.client;
 
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
 
 /** Where and as whom to log in. */
@@ -48,6 +50,12 @@ public record PostgresLogin(
   /** Returns the same login for another database. */
   public PostgresLogin withDatabase(String other) {
     return new PostgresLogin(host, port, user, password, other, cas);
+  }
+
+  /** Returns the same login at another unit of the instance's set. */
+  public PostgresLogin atPeer(Peer peer, Instance instance) {
+    return new PostgresLogin(
+        peer.host(), port, user, password, database, PeerVerification.peerCas(instance));
   }
 
   /** Returns the same login, whose sessions verify the server with these CAs. */

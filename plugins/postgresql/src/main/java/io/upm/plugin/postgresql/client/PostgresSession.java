@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.client;
 
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.client.VerifiedSockets;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.net.URLEncoder;
@@ -127,7 +128,7 @@ public final class PostgresSession extends SqlSession {
     properties.setProperty("logServerErrorDetail", "false");
     properties.setProperty("socketFactory", LoginSockets.class.getName());
     properties.setProperty(LoginSockets.DEADLINE, Long.toString(deadline));
-    VerifiedPostgresSockets.configure(properties, login.cas());
+    VerifiedSockets.configure(properties, login.cas());
     String host = login.host().contains(":") ? "[" + login.host() + "]" : login.host();
     String database = URLEncoder.encode(login.database(), StandardCharsets.UTF_8);
     Connection connection =

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.client;
 
 import io.upm.plugin.kit.PeerVerification;
+import io.upm.spi.instance.Instance;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,6 +16,11 @@ public final class VerifiedConninfo {
   /** Returns the options to append. libpq rereads the file for each connection. */
   public static String options(Optional<String> caFile) {
     return caFile.map(file -> PREFIX + file).orElse("");
+  }
+
+  /** Returns the options with which a program of this unit verifies what the login verifies. */
+  public static String options(PostgresLogin peer, Instance instance) {
+    return options(PeerVerification.caFile(instance).filter(_ -> peer.cas().isPresent()));
   }
 
   public static boolean isIn(String text) {

@@ -71,11 +71,8 @@ record PostgresInitSql(Instance instance, AgentContext context, String script) {
   private boolean hasData(Peer peer) {
     String user = instance.user(PostgresEngine.REPLICATION);
     var login =
-        new PostgresLogin(
-            peer.host(),
-            PostgresEngine.port(instance),
-            user,
-            PostgresLogin.password(context.accounts(), user));
+        PostgresLogin.local(instance, user, PostgresLogin.password(context.accounts(), user))
+            .atPeer(peer, instance);
     try (PostgresSession session = PostgresSession.open(login, PEER_TIMEOUT)) {
       return session.value(HAS_DATA).equals("t");
     } catch (SQLException e) {

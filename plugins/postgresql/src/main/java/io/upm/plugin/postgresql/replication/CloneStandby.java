@@ -3,7 +3,9 @@ package io.upm.plugin.postgresql.replication;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -16,6 +18,7 @@ import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.VerifiedConninfo;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.metric.ReplicationWarnings;
 import io.upm.spi.PluginException;
@@ -346,11 +349,18 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
                                 + others.stream().map(Peer::unit).collect(Collectors.joining(", ")))
                         .sentence()));
     PostgresLogin own = PostgresLogin.administrator(instance, context.accounts());
+    // Another set has another CA.
+    boolean isPeer =
+        others.stream()
+            .anyMatch(peer ->
+                peer.host().equals(host)
+                    || (isDonorInSameSet(parameters) && peer.unit().equals(parameters.donor())));
     return new PostgresLogin(
-        host,
-        parameters.port() == null ? own.port() : Integer.parseInt(parameters.port()),
-        own.user(),
-        own.password());
+            host,
+            parameters.port() == null ? own.port() : Integer.parseInt(parameters.port()),
+            own.user(),
+            own.password())
+        .verifiedWith(isPeer ? PeerVerification.peerCas(instance) : ReportedCas.NONE);
   }
 
   /** Returns the connection string for streaming the donor's WAL. */
@@ -359,7 +369,8 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
     return new PostgresLogin(
                 donor.host(), donor.port(), user, PostgresLogin.password(context.accounts(), user))
             .conninfo(PostgresLayout.of(context.instance()).passfile())
-        + Rewind.CONNECTION_TIMEOUTS;
+        + Rewind.CONNECTION_TIMEOUTS
+        + VerifiedConninfo.options(donor, context.instance());
   }
 
   private static ActionResult runBaseBackup(

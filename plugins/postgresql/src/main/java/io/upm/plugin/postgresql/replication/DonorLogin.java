@@ -41,7 +41,9 @@ final class DonorLogin {
         .forEach((user, password) -> {
           Password current = PostgresLogin.password(context.accounts(), user);
           if (!current.reveal().equals(password.reveal())
-              && rejectsPassword(new PostgresLogin(donor.host(), donor.port(), user, current))) {
+              && rejectsPassword(
+                  new PostgresLogin(donor.host(), donor.port(), user, current)
+                      .verifiedWith(donor.cas()))) {
             accepted.put(user, password);
           }
         });

@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.VerifiedConninfo;
 import io.upm.plugin.postgresql.engine.ServerStart;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.PluginException;
@@ -144,7 +145,10 @@ record Rewind(
             "pg_rewind",
             List.of(
                 "--target-pgdata=" + layout.data(),
-                "--source-server=" + primary.conninfo(layout.passfile()) + CONNECTION_TIMEOUTS,
+                "--source-server="
+                    + primary.conninfo(layout.passfile())
+                    + CONNECTION_TIMEOUTS
+                    + VerifiedConninfo.options(primary, context.instance()),
                 "--config-file=" + layout.configuration()),
             "",
             CloneStandby.COPY_TIMEOUT);

@@ -239,7 +239,7 @@ public final class DataCompatibility {
     PostgresLogin own = PostgresLogin.administrator(instance, context.accounts());
     return instance.peers().stream()
         .filter(peer -> peer.ordinal() != instance.identity().ordinal())
-        .map(peer -> new PostgresLogin(peer.host(), own.port(), own.user(), own.password()))
+        .map(peer -> own.atPeer(peer, instance))
         .flatMap(login -> {
           try (PostgresSession session = PostgresSession.openOnceAdmitted(login, PEER_TIMEOUT)) {
             return query.run(login, session).stream();

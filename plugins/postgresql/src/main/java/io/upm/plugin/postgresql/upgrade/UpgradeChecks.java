@@ -164,8 +164,7 @@ final class UpgradeChecks {
         instance.peers().stream()
             .filter(peer -> PostgresEngine.isReplicated(instance.mode()))
             .filter(peer -> peer.ordinal() != instance.identity().ordinal())
-            .filter(peer ->
-                !isStandby(new PostgresLogin(peer.host(), own.port(), own.user(), own.password())))
+            .filter(peer -> !isStandby(own.atPeer(peer, instance)))
             .map(Peer::unit)
             .toList());
     return found;

@@ -14,6 +14,7 @@ import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.SetView;
 import io.upm.testkit.ForwardingNodes;
@@ -103,7 +104,11 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
       return new Node(unit.endpoint(), false, Optional.empty());
     }
     Health health = unit.lifecycle().awaits(unit.instance()).orElseGet(unit::probe);
-    return new Node(unit.endpoint(), true, Optional.of(health));
+    var node = new Node(unit.endpoint(), true, Optional.of(health));
+    return node.fact(NodeTls.CAS_FACT)
+        .map(cas -> new NodeTls("db", cas, unit.certificate().toString(), /* required= */ false))
+        .map(node::withTls)
+        .orElse(node);
   }
 
   @Override

@@ -9,7 +9,13 @@ import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
@@ -22,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Standbys and the runtime verify real servers, and no change of a certificate stops the set. */
+/** Standbys and the runtime verify real servers, and so do clones. */
 class PostgresVerificationIT {
   @TempDir private Path folder;
 
@@ -32,7 +38,7 @@ class PostgresVerificationIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void verifiesWheneverItCanSucceed(String image) throws Exception {
+  void verifiesUntilTheCertificateIsRemoved(String image) throws Exception {
     List<PostgresUnit> units =
         Stream.of(0, 1).map(at -> new PostgresUnit(image, PostgresEngine.SYNC, at, 0)).toList();
     try (var loop = new PostgresLoop(units)) {
@@ -48,8 +54,10 @@ class PostgresVerificationIT {
       loop.until(_ -> verifies(standby));
 
       refusesAForeignCertificate(primary, standby);
-      loop.settle();
-      assertThat(verifies(standby)).as("the agents report different CAs").isFalse();
+      loop.until(
+          decision -> decision instanceof Decision.WaitFor || decision instanceof Decision.Nothing);
+      assertThat(verifies(standby)).as("the agents report different CAs").isTrue();
+      assertThatThrownBy(() -> reclone(standby, primary)).matches(ReportedCas::isRefusal);
 
       Path bundle = standby.certificate().resolve("ca.crt");
       Files.writeString(
@@ -58,6 +66,10 @@ class PostgresVerificationIT {
       loop.until(_ -> verifies(standby));
       loop.settle();
       primary.sql("CREATE TABLE acknowledged (id int)");
+      reclone(standby, primary);
+      standby.start();
+      assertThat(verifies(standby)).as("a clone verifies from its start").isTrue();
+      loop.settle();
 
       standby.stop();
       for (String file : List.of("verify-peers", "ca.crt", "tls.crt", "tls.key")) {
@@ -92,6 +104,19 @@ class PostgresVerificationIT {
     await()
         .atMost(PostgresUnit.PATIENCE)
         .until(() -> standby.log().contains("certificate verify failed"));
+  }
+
+  private static void reclone(PostgresUnit standby, PostgresUnit primary) {
+    Endpoint donor = primary.endpoint();
+    Instance own = standby.instance();
+    standby.become(
+        own.version(),
+        own.settings(),
+        List.of(new Peer(donor.name(), primary.instance().identity().ordinal(), donor.host())));
+    standby.run(
+        ActionDescriptor.CLONE,
+        new CloneStandby.Parameters(
+            donor.name(), "true", null, String.valueOf(donor.port()), null, null));
   }
 
   private static boolean verifies(PostgresUnit standby) {

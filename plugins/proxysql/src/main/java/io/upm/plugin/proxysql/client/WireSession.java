@@ -11,6 +11,7 @@ import com.mysql.cj.protocol.a.ResultsetFactory;
 import com.mysql.cj.result.Field;
 import com.mysql.cj.result.Row;
 import com.mysql.cj.telemetry.NoopTelemetryHandler;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.spi.Password;
 import io.upm.spi.topology.Endpoint;
 import java.io.IOException;
@@ -51,6 +52,13 @@ public final class WireSession implements AutoCloseable {
   public static WireSession open(
       Peer peer, Endpoint server, String user, Password password, Duration timeout)
       throws SQLException {
+    return open(peer, server, ReportedCas.NONE, user, password, timeout);
+  }
+
+  /** Logs in. If there are CAs, it requires TLS and a certificate from one of them. */
+  public static WireSession open(
+      Peer peer, Endpoint server, ReportedCas cas, String user, Password password, Duration timeout)
+      throws SQLException {
     String millis = Long.toString(Math.max(1, timeout.toMillis()));
     var properties = new Properties();
     properties.putAll(
@@ -79,6 +87,7 @@ public final class WireSession implements AutoCloseable {
       // ProxySQL accepts this for hashed passwords without TLS, whatever its default plugin is.
       properties.setProperty("defaultAuthenticationPlugin", "mysql_native_password");
     }
+    VerifiedWireSockets.configure(properties, cas);
     var settings = new DefaultPropertySet();
     settings.initializeProperties(properties);
     var host = new HostInfo(() -> "", server.host(), server.port(), user, "");

@@ -105,6 +105,7 @@ record ProxysqlFiles(Instance instance) {
   Path writeStartConfiguration(Accounts accounts) {
     Map<String, String> variables = ProxysqlConfig.read(instance.layout().config());
     variables.putAll(credentials(accounts));
+    variables.putAll(ProxysqlBackendCa.changes(instance, variables));
     variables.put("mysql-monitor_password", agentPassword().reveal());
     variables.put("mysql-monitor_enabled", "false");
     variables.put("mysql-have_ssl", "true");

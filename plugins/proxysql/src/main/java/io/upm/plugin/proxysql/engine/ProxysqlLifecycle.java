@@ -3,6 +3,7 @@ package io.upm.plugin.proxysql.engine;
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.config.UnlistedSettings;
+import io.upm.plugin.kit.proxy.BackendCaFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -85,7 +86,9 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
   @Override
   public Health probe(Instance instance) {
     try {
-      Health health = local.use(instance, admin -> probe.probe(instance, admin));
+      Health health =
+          new BackendCaFile(instance)
+              .addFact(local.use(instance, admin -> probe.probe(instance, admin)));
       return LastGoodCertificate.advise(
           instance,
           renewal
@@ -95,6 +98,18 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
     } catch (PluginException e) {
       return Health.down(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Applies the CAs at once, because a new proxy gets its users in the next step. */
+  @Override
+  public Map<String, String> control(Instance instance, Map<String, String> request) {
+    Map<String, String> response = new BackendCaFile(instance).handle(request);
+    return local.use(
+        instance,
+        admin -> {
+          ProxysqlBackendCa.load(instance, admin);
+          return response;
+        });
   }
 
   private Optional<String> reloadCertificate(Instance instance) {

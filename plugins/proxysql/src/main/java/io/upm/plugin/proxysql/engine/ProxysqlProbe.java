@@ -46,6 +46,7 @@ final class ProxysqlProbe {
   Health probe(Instance instance, WireSession admin) throws SQLException {
     var files = new ProxysqlFiles(instance);
     loadVariables(files, admin);
+    ProxysqlBackendCa.load(instance, admin);
     endExpiredHold(admin);
     String missing = "";
     if (admin.run("SELECT 1 FROM stats_mysql_connection_pool LIMIT 1").isEmpty()) {

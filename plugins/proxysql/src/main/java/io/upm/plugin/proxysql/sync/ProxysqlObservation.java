@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.spi.topology.Decision;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * One observation of a ProxysqlSync, and what follows from it. Routing comes first, because clients
  * may be waiting for it. Pure.
  *
+ * @param withOutdatedCa the proxies that lack the database's current CAs
  * @param accounts the primary's accounts; empty if it wasn't asked or didn't answer, and then no
  *     user is removed
  * @param problem why the accounts can't be read, if the user has to act
@@ -30,6 +32,7 @@ record ProxysqlObservation(
     ProxysqlSyncSpec spec,
     Reading<FollowedTopology> database,
     Map<String, Reading<Proxy>> proxies,
+    List<String> withOutdatedCa,
     Optional<List<MysqlAccount>> accounts,
     Optional<String> problem) {
   static final String SYNC_USERS = "sync-users";
@@ -50,6 +53,9 @@ record ProxysqlObservation(
               Objects.requireNonNull(proxies.get(misrouted.getFirst())).value().orElseThrow())
           .change()
           .step(roles, misrouted);
+    }
+    if (!withOutdatedCa.isEmpty()) {
+      return BackendTrust.step(withOutdatedCa);
     }
     List<String> unversioned =
         select(proxy ->

@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -94,8 +95,10 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                             new ProxysqlObservation.Proxy(
                                 ServerTable.read(node, admin), UserTable.read(admin))),
             (roles, proxy) -> !new ServerPlan(spec, roles, proxy.servers()).statements().isEmpty());
+    List<String> withOutdatedCa = BackendTrust.findOutdated(nodes, database);
     var routing =
-        new ProxysqlObservation(spec, database, proxies, Optional.empty(), Optional.empty());
+        new ProxysqlObservation(
+            spec, database, proxies, withOutdatedCa, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
         database
             .value()
@@ -109,6 +112,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
           spec,
           database,
           proxies,
+          withOutdatedCa,
           Optional.of(
               sessions.onMysql(primary.get(), mysql -> MysqlAccount.read(mysql, spec.rule()))),
           Optional.empty());
@@ -120,6 +124,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
               spec,
               database,
               proxies,
+              withOutdatedCa,
               Optional.empty(),
               Optional.of(
                   "The users on %s can't be read, so the proxies keep theirs: %s"
@@ -135,6 +140,10 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
   @Override
   public void act(Step step, ProxysqlSyncSpec spec, Nodes nodes) {
     FollowedTopology database = nodes.report(spec.mysqlReplication()).value().orElseThrow();
+    if (step.kind().equals(BackendTrust.STEP)) {
+      BackendTrust.send(step, nodes, database);
+      return;
+    }
     var sessions = new SyncSessions(nodes, STATEMENT_TIMEOUT);
     ProxySteps.run(
         step,

@@ -1,7 +1,9 @@
 package io.upm.plugin.proxysql.sync;
 
 import io.upm.plugin.kit.client.FirstPassword;
+import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.NetworkFailure;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.proxysql.client.WireSession;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
@@ -92,10 +94,14 @@ record SyncSessions(Nodes nodes, Duration timeout) {
 
   private WireSession login(Node node, WireSession.Peer peer, String user, Credential credential)
       throws SQLException {
+    ReportedCas cas =
+        peer == WireSession.Peer.MYSQL
+            ? ReportedCas.of(KnownTls.followedNode(nodes, node.endpoint()))
+            : ReportedCas.NONE;
     return new FirstPassword<>(SQLException.class, WireSession::isAccessDenied)
         .open(
             credential,
             timeout,
-            (password, left) -> WireSession.open(peer, node.endpoint(), user, password, left));
+            (password, left) -> WireSession.open(peer, node.endpoint(), cas, user, password, left));
   }
 }
