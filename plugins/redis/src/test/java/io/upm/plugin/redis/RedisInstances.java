@@ -6,6 +6,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
 import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,6 +18,7 @@ public final class RedisInstances {
   private Path root = Path.of("/");
   private Map<String, String> settings = Map.of();
   private int port = 6379;
+  private Map<String, Integer> otherPorts = Map.of();
   private String portName = "redis";
   private int tlsPort = RedisEngine.TLS.number();
   private int ordinal;
@@ -66,6 +68,17 @@ public final class RedisInstances {
     return this;
   }
 
+  public RedisInstances sentinelPort(int value) {
+    otherPorts = Map.of("sentinel", value);
+    return this;
+  }
+
+  private Map<String, Integer> withOtherPorts(Map<String, Integer> ports) {
+    var all = new HashMap<>(ports);
+    all.putAll(otherPorts);
+    return all;
+  }
+
   public RedisInstances tlsPort(int value) {
     tlsPort = value;
     return this;
@@ -90,13 +103,14 @@ public final class RedisInstances {
             Map.of("data", data, "certificate", root.resolve("CERT_MOUNT"))),
         settings,
         // Several instances may share an address.
-        Map.of(
-            portName,
-            port,
-            RedisEngine.TLS.name(),
-            tlsPort,
-            "redis-bus",
-            port < 50_000 ? port + 10_000 : port - 10_000),
+        withOtherPorts(
+            Map.of(
+                portName,
+                port,
+                RedisEngine.TLS.name(),
+                tlsPort,
+                "redis-bus",
+                port < 50_000 ? port + 10_000 : port - 10_000)),
         List.of(new Peer("db-" + ordinal, ordinal, host)));
   }
 }

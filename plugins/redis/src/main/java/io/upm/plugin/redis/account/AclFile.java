@@ -14,11 +14,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /** The ACL file that a server loads at its start: one line per user, with password hashes. */
 public final class AclFile {
   static final String WRITE_FAILED = "the ACL file can't be written";
+
+  /** Held while users change, so that no change writes back what another one has replaced. */
+  public static final Lock CHANGES = new ReentrantLock();
 
   private static final int WORDS = 3;
 

@@ -13,7 +13,6 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +22,15 @@ import java.util.Optional;
 public final class ManagedUsers {
   private static final String ALL_PERMISSIONS = "~* &* +@all";
 
+  /** These are in {@code @connection}. A paused Sentinel would not vote for a failover. */
+  static final String NO_CLIENT_CONTROL =
+      "-client|kill -client|pause -client|unpause -client|unblock";
+
   /** The commands and channels that clients need to discover the source through a Sentinel. */
   static final String SENTINEL_DISCOVERY =
-      "resetkeys &* -@all +@connection -client|kill +command +role +subscribe +psubscribe"
+      "resetkeys &* -@all +@connection "
+          + NO_CLIENT_CONTROL
+          + " +command +role +subscribe +psubscribe"
           + " +unsubscribe +punsubscribe +sentinel|get-master-addr-by-name +sentinel|master"
           + " +sentinel|masters +sentinel|myid +sentinel|replicas +sentinel|sentinels"
           + " +sentinel|slaves";
@@ -81,7 +86,7 @@ public final class ManagedUsers {
   }
 
   private void write(RedisDataLayout layout) throws IOException {
-    Map<String, String> managed = lines(PERMISSIONS);
+    Map<String, String> managed = serverLines();
     var lines = new ArrayList<>(managed.values());
     lines.addAll(unmanagedLines(managed));
     OwnerOnly.write(layout.users(), lines);
@@ -98,11 +103,11 @@ public final class ManagedUsers {
    * server.
    */
   public List<String> ofSentinel() throws IOException {
-    Map<String, String> managed = lines(SENTINEL_PERMISSIONS);
+    Map<String, String> managed = sentinelLines();
     var lines = new ArrayList<>(managed.values());
     // Filter by the server's managed users, so that the replication user isn't copied as an
     // ordinary user.
-    for (String line : unmanagedLines(lines(PERMISSIONS))) {
+    for (String line : unmanagedLines(serverLines())) {
       List<String> digests = AclFile.digests(line);
       if (line.split(" ")[2].equals("on") && !digests.isEmpty()) {
         lines.add(
@@ -117,6 +122,7 @@ public final class ManagedUsers {
   private List<String> unmanagedLines(Map<String, String> managed) throws IOException {
     return AclFile.of(instance).lines().stream()
         .filter(line -> !managed.containsKey(AclFile.user(line)))
+        .map(HelloChannel::denyInLine)
         .toList();
   }
 
@@ -142,8 +148,8 @@ public final class ManagedUsers {
   /** Each user's arguments for {@code ACL SETUSER}, on the server or on its Sentinel. */
   Map<String, List<String>> rules(boolean sentinel) {
     var rules = new LinkedHashMap<String, List<String>>();
-    lines(sentinel ? SENTINEL_PERMISSIONS : PERMISSIONS)
-        .forEach((user, line) -> rules.put(user, Arrays.stream(line.split(" ")).skip(2).toList()));
+    (sentinel ? sentinelLines() : serverLines())
+        .forEach((user, line) -> rules.put(user, HelloChannel.arguments(line)));
     return rules;
   }
 
@@ -158,6 +164,10 @@ public final class ManagedUsers {
       String user = instance.user(account);
       accounts.password(user).ifPresent(password -> passwords.put(user, password));
     }
+    accounts
+        .password(instance.user(RedisEngine.ADMIN))
+        .map(SentinelAccount::password)
+        .ifPresent(derived -> passwords.put(SentinelAccount.USER, derived));
     return passwords;
   }
 
@@ -165,12 +175,25 @@ public final class ManagedUsers {
     return accounts.password(instance.user(RedisEngine.APPLICATION)).isPresent();
   }
 
-  private Map<String, String> lines(Map<Account, String> permissions) {
+  private Map<String, String> serverLines() {
+    Map<String, String> lines = lines(PERMISSIONS, SentinelAccount.ON_SERVER);
+    lines.replaceAll((_, line) -> HelloChannel.denyInLine(line));
+    return lines;
+  }
+
+  private Map<String, String> sentinelLines() {
+    return lines(SENTINEL_PERMISSIONS, SentinelAccount.ON_SENTINEL);
+  }
+
+  private Map<String, String> lines(Map<Account, String> permissions, String ofSentinelAccount) {
     Password administrator = RedisLogin.requirePassword(instance.user(RedisEngine.ADMIN), accounts);
     var lines = new LinkedHashMap<String, String>();
     lines.put(
         DEFAULT_USER,
         hasApplication() ? "user default off" : line(DEFAULT_USER, administrator, ALL_PERMISSIONS));
+    lines.put(
+        SentinelAccount.USER,
+        line(SentinelAccount.USER, SentinelAccount.password(administrator), ofSentinelAccount));
     // Two accounts may share a user, and then the more privileged one wins.
     for (Account account : accountsWithPassword().reversed()) {
       String user = name(account);

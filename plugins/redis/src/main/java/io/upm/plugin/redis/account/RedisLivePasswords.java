@@ -33,6 +33,7 @@ public final class RedisLivePasswords implements LiveAccounts {
   public Optional<String> change(Instance instance, Accounts desired, Accounts previous) {
     var users = new ManagedUsers(instance, desired);
     RedisLogin.requirePassword(instance.user(RedisEngine.ADMIN), desired);
+    AclFile.CHANGES.lock();
     try (RedisSession session = open(instance, desired, RedisEngine.port(instance))) {
       applyUsers(session, users.rules(false));
       RedisLogin replica = users.replicaLogin();
@@ -45,6 +46,8 @@ public final class RedisLivePasswords implements LiveAccounts {
           : Optional.empty();
     } catch (RedisFailure e) {
       throw e.toRetryable("server");
+    } finally {
+      AclFile.CHANGES.unlock();
     }
   }
 
@@ -55,7 +58,7 @@ public final class RedisLivePasswords implements LiveAccounts {
       // A user that is to be disabled can still log in until the next start, as with a previous
       // password.
       if (!rule.getValue().equals(ManagedUsers.OFF)) {
-        var command = new ArrayList<>(List.of("ACL", "SETUSER", rule.getKey()));
+        var command = new ArrayList<>(List.of("ACL", "SETUSER", rule.getKey(), "clearselectors"));
         command.addAll(rule.getValue());
         session.call(command.toArray(String[]::new));
       }
@@ -87,26 +90,38 @@ public final class RedisLivePasswords implements LiveAccounts {
   }
 
   /**
-   * A Sentinel logs in to all servers and other Sentinels as the administrator, and reconnects when
-   * its password changes. A source that doesn't accept the new password yet would seem down.
+   * A Sentinel logs in to all servers and other Sentinels, and reconnects when its password
+   * changes. A source that doesn't accept the new password yet would seem down.
    */
   private Optional<String> changeAtSentinel(Instance instance, Accounts desired)
       throws RedisFailure {
-    RedisLogin login = RedisLogin.administrator(instance, desired);
+    RedisLogin administrator = RedisLogin.administrator(instance, desired);
     try (RedisSession session = open(instance, desired, RedisEngine.sentinelPort(instance))) {
       applyUsers(session, new ManagedUsers(instance, desired).rules(true));
+      RedisLogin login =
+          SentinelAccount.isUsedBy(session)
+              ? SentinelAccount.insteadOf(administrator)
+              : administrator;
       var masters = session.records("SENTINEL", "MASTERS");
       for (var master : masters) {
-        Optional<String> rejecting = findRejectingPeer(session, master, login);
+        Optional<String> rejecting =
+            findRejectingPeer(session, master, login.verifyingPeers(instance));
         if (rejecting.isPresent()) {
           return rejecting.map(
               "%s accepts the new password, which the Sentinel logs in with"::formatted);
         }
       }
-      session.call("SENTINEL", "CONFIG", "SET", "sentinel-pass", login.password().reveal());
+      SentinelAccount.setPeerLogin(session, login.user(), login.password());
       for (var master : masters) {
         String name = master.getOrDefault("name", "");
-        session.call("SENTINEL", "SET", name, "auth-pass", login.password().reveal());
+        session.call(
+            "SENTINEL",
+            "SET",
+            name,
+            "auth-user",
+            login.user(),
+            "auth-pass",
+            login.password().reveal());
       }
     }
     return Optional.empty();
@@ -165,6 +180,7 @@ public final class RedisLivePasswords implements LiveAccounts {
   private void removePreviousPasswords(Instance instance, Accounts previous, int port)
       throws RedisFailure {
     Map<String, Password> currentPasswords = new ManagedUsers(instance, current).passwords();
+    AclFile.CHANGES.lock();
     try (RedisSession session = open(instance, current, port)) {
       for (var old : new ManagedUsers(instance, previous).passwords().entrySet()) {
         if (Optional.ofNullable(currentPasswords.get(old.getKey()))
@@ -173,6 +189,8 @@ public final class RedisLivePasswords implements LiveAccounts {
           removePassword(session, old.getKey(), old.getValue());
         }
       }
+    } finally {
+      AclFile.CHANGES.unlock();
     }
   }
 

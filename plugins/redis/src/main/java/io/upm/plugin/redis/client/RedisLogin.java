@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.client;
 
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.spi.Password;
@@ -42,6 +43,12 @@ public record RedisLogin(String host, int port, String user, Password password, 
     return local(instance, user, requirePassword(user, accounts));
   }
 
+  /** Returns the same login, whose TLS connections verify the other units of the set. */
+  public RedisLogin verifyingPeers(Instance instance) {
+    return new RedisLogin(
+        host, port, user, password, tls.verifiedWith(PeerVerification.peerCas(instance)));
+  }
+
   /** Returns the same login for another port of the host. */
   public RedisLogin withPort(int other) {
     return at(host, other);
@@ -61,7 +68,7 @@ public record RedisLogin(String host, int port, String user, Password password, 
         otherPort,
         user,
         password,
-        tls.required() ? TlsAccess.requiredAt(otherPort) : TlsAccess.NONE);
+        tls.required() ? TlsAccess.requiredAt(otherPort).verifiedWith(tls.cas()) : TlsAccess.NONE);
   }
 
   /**

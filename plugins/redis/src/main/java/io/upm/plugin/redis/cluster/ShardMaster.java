@@ -30,7 +30,9 @@ public record ShardMaster(String host, String id, String slots) {
     int claimed = 0;
     for (Peer peer : instance.peers()) {
       for (ClusterPeer self :
-          readNodes(peer, login).stream().filter(ClusterPeer::isMyself).toList()) {
+          readNodes(peer, login.verifyingPeers(instance)).stream()
+              .filter(ClusterPeer::isMyself)
+              .toList()) {
         if (!self.migrating().isEmpty() || !self.importing().isEmpty()) {
           throw PluginException.retryable(
               "Unit %s is migrating slots. Take the backup when that has ended."
@@ -58,7 +60,7 @@ public record ShardMaster(String host, String id, String slots) {
   public static boolean isSuperseded(String id, Instance instance, RedisLogin login) {
     return instance.peers().stream()
         .map(peer ->
-            readNodes(peer, login).stream()
+            readNodes(peer, login.verifyingPeers(instance)).stream()
                 .filter(node -> node.connected() && !node.id().equals(id))
                 .mapToInt(node -> node.slots().count())
                 .sum())

@@ -172,7 +172,8 @@ public final class FailoverBeforeStart {
   }
 
   private RedisSession session(Replica replica) throws RedisFailure {
-    return RedisSession.open(localLogin.at(replica.host(), replica.port()), REPLY_TIMEOUT);
+    return RedisSession.open(
+        localLogin.verifyingPeers(instance).at(replica.host(), replica.port()), REPLY_TIMEOUT);
   }
 
   /**

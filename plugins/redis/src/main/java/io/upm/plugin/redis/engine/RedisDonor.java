@@ -50,7 +50,7 @@ record RedisDonor(String unit, EngineVersion version, boolean source, String run
     var donors = new ArrayList<RedisDonor>();
     for (Peer peer : instance.peers()) {
       if (!peer.unit().equals(instance.identity().unit())) {
-        RedisLogin login = localLogin.at(peer.host(), localLogin.port());
+        RedisLogin login = localLogin.verifyingPeers(instance).at(peer.host(), localLogin.port());
         try (RedisSession session = RedisSession.open(login, REPLY_TIMEOUT)) {
           if (!cluster || isInShard(session, shard)) {
             from(peer.unit(), session.info()).ifPresent(donors::add);

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.account.AclUpgrade;
 import io.upm.plugin.redis.account.AdministratorLoginCheck;
 import io.upm.plugin.redis.account.ManagedUsers;
 import io.upm.plugin.redis.account.RedisLivePasswords;
@@ -41,6 +42,7 @@ import java.util.Optional;
 /** Initializes, starts, stops and probes a Redis server. */
 public final class RedisLifecycle implements EngineLifecycle {
   private final Accounts accounts;
+  private final AclUpgrade aclUpgrade;
   private final RedisPersistence persistence;
   private final DatabaseCountGuard databases;
   private final NewerFormatFiles newerFormatFiles;
@@ -62,6 +64,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     this.probe = new RedisProbe(accounts, persistence);
     this.settings = new LiveSettings(accounts);
     this.passwords = new RedisLivePasswords(accounts);
+    this.aclUpgrade = new AclUpgrade(accounts);
     this.metrics = new RedisMetrics(accounts);
     this.roleChanges = new RoleChangeWatcher(accounts);
     this.tls = new RedisTls(accounts);
@@ -111,6 +114,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public ProcessSpec start(Instance instance) {
     FileWork.run("the server's files can't be read", () -> prepareData(instance));
     new ManagedUsers(instance, accounts).write();
+    aclUpgrade.onServerStart();
     UnlistedSettings.forget(instance);
     RedisDataLayout layout = RedisDataLayout.of(instance);
     FileWork.run("the start file can't be written", () -> writeStartFile(instance, layout));
@@ -155,6 +159,10 @@ public final class RedisLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<ProcessSpec> companion(Instance instance) {
+    // The agent also calls this while a Sentinel runs, but then its directory exists.
+    if (Files.notExists(RedisDataLayout.of(instance).sentinel())) {
+      aclUpgrade.onSentinelStart();
+    }
     return RedisEngine.hasSentinels(instance.mode())
         ? Optional.of(new SentinelProcess(instance, accounts).start())
         : Optional.empty();
@@ -176,7 +184,9 @@ public final class RedisLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     Health health =
-        loginCheck.addTo(probe.run(instance), new AdministratorLoginCheck(instance, accounts)::run);
+        loginCheck.addTo(
+            aclUpgrade.onServerProbe(instance, probe.run(instance)),
+            new AdministratorLoginCheck(instance, accounts)::run);
     return tls.addFacts(instance, health.ready() ? tls.refresh(instance, health) : health);
   }
 

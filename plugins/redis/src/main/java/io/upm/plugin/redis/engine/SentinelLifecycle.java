@@ -5,6 +5,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.account.AclUpgrade;
 import io.upm.plugin.redis.account.RedisLivePasswords;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
@@ -35,12 +36,14 @@ public final class SentinelLifecycle implements EngineLifecycle {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Accounts accounts;
+  private final AclUpgrade aclUpgrade;
   private final RedisKeptSession session;
   private final SentinelMetrics metrics;
 
   public SentinelLifecycle(Accounts accounts) {
     this.accounts = accounts;
     this.session = new RedisKeptSession(accounts, RedisEngine::sentinelPort);
+    this.aclUpgrade = new AclUpgrade(accounts);
     this.metrics = new SentinelMetrics(accounts);
   }
 
@@ -59,6 +62,7 @@ public final class SentinelLifecycle implements EngineLifecycle {
 
   @Override
   public ProcessSpec start(Instance instance) {
+    aclUpgrade.onSentinelStart();
     return new SentinelProcess(instance, accounts).startStandalone();
   }
 
@@ -78,6 +82,10 @@ public final class SentinelLifecycle implements EngineLifecycle {
    */
   @Override
   public Health probe(Instance instance) {
+    return aclUpgrade.onSentinelProbe(instance, readHealth(instance));
+  }
+
+  private Health readHealth(Instance instance) {
     try {
       RedisInfo info = session.info(instance, TIMEOUT);
       return SentinelMetrics.monitoredMasters(info)

@@ -6,6 +6,7 @@ import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AclFile;
 import io.upm.plugin.redis.account.ManagedUsers;
+import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
 import io.upm.plugin.redis.config.RequiredTls;
@@ -115,7 +116,13 @@ final class SentinelProcess {
   }
 
   private List<String> lines(List<String> savedLines) {
-    RedisLogin login = RedisLogin.administrator(instance, accounts);
+    RedisLogin administrator = RedisLogin.administrator(instance, accounts);
+    // The topology chooses the user, because only it knows whether all units have the account.
+    boolean hasOwnAccount =
+        savedLines.stream()
+            .anyMatch(line ->
+                line.startsWith("sentinel sentinel-user ") && line.contains(SentinelAccount.USER));
+    RedisLogin login = hasOwnAccount ? SentinelAccount.insteadOf(administrator) : administrator;
     String password = ConfWord.of(login.password().reveal());
     String user = ConfWord.of(login.user());
     var lines =

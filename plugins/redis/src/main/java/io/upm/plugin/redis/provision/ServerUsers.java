@@ -2,6 +2,7 @@ package io.upm.plugin.redis.provision;
 
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AclFile;
+import io.upm.plugin.redis.account.HelloChannel;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
@@ -39,6 +40,7 @@ final class ServerUsers {
   ActionResult apply(ApplyAclUser.Parameters parameters, Password password) {
     String user = parameters.name();
     String currentDigest = AclFile.digest(password);
+    AclFile.CHANGES.lock();
     try (RedisSession session = open(RedisEngine.port(instance))) {
       Optional<String> before = line(session, user);
       Set<String> digests = new LinkedHashSet<>(List.of(currentDigest));
@@ -46,7 +48,7 @@ final class ServerUsers {
         before.ifPresent(line -> digests.addAll(AclFile.digests(line)));
       }
       // ACL SETUSER is atomic, and doesn't disturb connections that are logged in.
-      setUser(session, user, digests, parameters.rules());
+      setUser(session, user, digests, HelloChannel.deny(parameters.rules()));
       String after = line(session, user).orElseThrow(() -> removedConcurrently(user));
       AclFile.of(instance).put(user, after);
       if (RedisEngine.hasSentinels(instance.mode())) {
@@ -64,10 +66,13 @@ final class ServerUsers {
       return new ActionResult("user %s %s".formatted(user, outcome), values);
     } catch (RedisFailure e) {
       throw failure(e);
+    } finally {
+      AclFile.CHANGES.unlock();
     }
   }
 
   ActionResult drop(String user) {
+    AclFile.CHANGES.lock();
     try (RedisSession session = open(RedisEngine.port(instance))) {
       session.call("ACL", "DELUSER", user);
       AclFile.of(instance).remove(user);
@@ -77,6 +82,8 @@ final class ServerUsers {
       return new ActionResult("there is no user " + user, Map.of());
     } catch (RedisFailure e) {
       throw failure(e);
+    } finally {
+      AclFile.CHANGES.unlock();
     }
   }
 

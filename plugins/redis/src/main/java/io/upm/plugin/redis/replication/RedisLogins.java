@@ -1,6 +1,7 @@
 package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.client.FirstPassword;
+import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.redis.RedisEngine;
@@ -27,7 +28,7 @@ public final class RedisLogins {
   public static RedisSession session(Node server, Credential credential, Duration timeout)
       throws RedisFailure {
     TlsAccess tls =
-        reportedTlsPort(server)
+        requiredTlsPort(server)
             .map(TlsAccess::requiredAt)
             .orElse(
                 server.managed() ? TlsAccess.possibleAt(RedisEngine.TLS.number()) : TlsAccess.NONE);
@@ -41,7 +42,7 @@ public final class RedisLogins {
    */
   public static RedisSession sessionAt(
       Node node, Endpoint address, Credential credential, Duration timeout) throws RedisFailure {
-    boolean required = reportedTlsPort(node).isPresent();
+    boolean required = requiredTlsPort(node).isPresent();
     boolean unreported =
         node.managed()
             && node.attendant().isEmpty()
@@ -55,8 +56,14 @@ public final class RedisLogins {
         timeout);
   }
 
-  private static Optional<Integer> reportedTlsPort(Node node) {
-    return node.fact(RedisHealthFacts.REQUIRED_TLS_PORT).map(Integer::valueOf);
+  private static Optional<Integer> requiredTlsPort(Node node) {
+    return node.fact(RedisHealthFacts.REQUIRED_TLS_PORT)
+        .map(Integer::valueOf)
+        // Without a report, whoever answers on the plain port would get the password.
+        .or(() ->
+            Optional.of(RedisEngine.TLS.number())
+                .filter(_ ->
+                    node.fact(RedisHealthFacts.RUN_ID).isEmpty() && KnownTls.isRequired(node)));
   }
 
   /** Logs in with the current password, and falls back to previous ones. */

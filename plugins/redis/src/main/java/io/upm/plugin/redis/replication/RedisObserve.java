@@ -8,6 +8,7 @@ import io.upm.plugin.redis.engine.RedisHealthFacts;
 import io.upm.plugin.redis.replication.RedisServerState.Volume;
 import io.upm.plugin.redis.replication.sentinel.SentinelState;
 import io.upm.plugin.redis.replication.sentinel.SentinelTarget;
+import io.upm.plugin.redis.replication.sentinel.SentinelUser;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -173,7 +174,7 @@ public final class RedisObserve {
   private Reading<SentinelState> readSentinel(Node node, SentinelTarget watch) {
     return reading(
         () -> RedisLogins.sessionAt(node, watch.at(), credential, SENTINEL_REPLY_TIMEOUT),
-        session -> SentinelState.read(session, watch),
+        session -> SentinelState.read(session, watch, SentinelUser.desiredFor(nodes.all())),
         _ -> {});
   }
 

@@ -43,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +68,7 @@ final class RedisUnit implements AutoCloseable {
 
   private final EnginePlugin plugin;
   private boolean agent = true;
+  private Set<String> hiddenFacts = Set.of();
 
   private RedisUnit(EngineBox box, Instance instance, EnginePlugin plugin) {
     this.plugin = plugin;
@@ -120,7 +122,7 @@ final class RedisUnit implements AutoCloseable {
     return new Node(
         new Endpoint(endpoint().name(), box.address(), RedisEngine.sentinelPort(instance)),
         true,
-        Optional.empty(),
+        Optional.of(probe()),
         Optional.of(new Attendant("db", SentinelEngine.NAME, instance.settings(), parameters)));
   }
 
@@ -239,7 +241,21 @@ final class RedisUnit implements AutoCloseable {
   }
 
   Health probe() {
-    return lifecycle.probe(instance);
+    Health health = lifecycle.probe(instance);
+    var facts = new HashMap<>(health.facts());
+    facts.keySet().removeAll(hiddenFacts);
+    return new Health(
+        health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
+  }
+
+  /** Omits facts from later probes, as an older plugin does. */
+  void hideFacts(String... names) {
+    hiddenFacts = Set.of(names);
+  }
+
+  /** Returns the lifecycle of a plugin that is loaded while the processes run. */
+  EngineLifecycle newLifecycle() {
+    return plugin.lifecycle(new Context());
   }
 
   void stop() {

@@ -19,6 +19,7 @@ import io.upm.spi.config.ParameterChange;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,6 +171,17 @@ final class RequiredTlsIT {
     var credential = new Credential("admin", Password.of("never sent"));
     assertThatThrownBy(() -> RedisLogins.session(reported, credential, TIMEOUT))
         .hasMessage(ReportedCas.REFUSED);
+    Node unreported =
+        new Node(source.endpoint(), true, Optional.empty())
+            .withTls(
+                new NodeTls("db", ReportedCas.of(reported).encode(), "/", /* required= */ true));
+    try (RedisUnit plainPort = RedisUnit.running(image, RedisEngine.STANDALONE, 2)) {
+      assertThatThrownBy(
+              () -> RedisLogins.sessionAt(unreported, plainPort.endpoint(), credential, TIMEOUT))
+          .as("a process without TLS gets no password")
+          .isInstanceOfSatisfying(
+              RedisFailure.class, e -> assertThat(e.kind()).isEqualTo(RedisFailure.Kind.SILENT));
+    }
     source.call("CLIENT", "KILL", "TYPE", "replica");
     await()
         .during(Duration.ofSeconds(3))

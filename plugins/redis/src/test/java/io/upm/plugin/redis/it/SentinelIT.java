@@ -84,6 +84,8 @@ final class SentinelIT {
         System.out.println(image + " with Sentinels of their own: " + writer);
       }
       changePassword(units, sentinels);
+      assertThat(sentinels.getLast().sentinel("SENTINEL", "CONFIG", "GET", "sentinel-user"))
+          .contains("upm+sentinel");
       loop.attend(List.of(), Map.of());
       loop.settle();
       assertThat(sentinels).allMatch(one -> one.probe().reason().contains("monitors no source"));

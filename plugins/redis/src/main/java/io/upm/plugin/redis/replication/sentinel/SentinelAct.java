@@ -1,6 +1,7 @@
 package io.upm.plugin.redis.replication.sentinel;
 
 import io.upm.plugin.kit.topology.NamesFact;
+import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.replication.RedisLogins;
@@ -8,7 +9,9 @@ import io.upm.plugin.redis.replication.RedisObserve;
 import io.upm.plugin.redis.replication.RedisReplicationSpec;
 import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Step;
 import java.util.ArrayList;
@@ -94,14 +97,32 @@ public final class SentinelAct {
   private void configureMonitoring(RedisSession session, SentinelTarget target)
       throws RedisFailure {
     String quorum = step.argument(RedisSteps.QUORUM);
+    SentinelUser user = SentinelUser.desiredFor(nodes.all());
+    Credential login = user.loginFor(session);
+    boolean changesUser = !user.isUsedBy(session);
+    if (changesUser && !credential.former().isEmpty()) {
+      requireAcceptedByServers(login);
+    }
     if (!isMonitoring(session, target)) {
       String host = step.argument(RedisSteps.HOST);
       session.call(
           "SENTINEL", "MONITOR", target.name(), host, step.argument(RedisSteps.PORT), quorum);
     }
     var command = new ArrayList<>(List.of("SENTINEL", "SET", target.name(), "quorum", quorum));
-    command.addAll(List.of("auth-user", session.user(), "auth-pass", session.password().reveal()));
+    command.addAll(List.of("auth-user", login.user(), "auth-pass", login.password().reveal()));
     target.options().forEach((name, value) -> command.addAll(List.of(name, value)));
     session.call(command.toArray(String[]::new));
+    if (changesUser) {
+      SentinelAccount.setPeerLogin(session, login.user(), login.password());
+    }
+  }
+
+  /** During a password rotation, a Sentinel may have the new password before the servers do. */
+  private void requireAcceptedByServers(Credential login) throws RedisFailure {
+    for (Node node : nodes.all()) {
+      if (node.attendant().isEmpty() && node.health().filter(Health::alive).isPresent()) {
+        RedisLogins.session(node, login, RedisObserve.REPLY_TIMEOUT).close();
+      }
+    }
   }
 }

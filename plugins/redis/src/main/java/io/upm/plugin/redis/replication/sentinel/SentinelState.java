@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param source the source that it monitors; empty if there is none
  * @param epoch the configuration epoch; all Sentinels converge on the highest
  * @param quorum how many Sentinels must agree that the source is down
- * @param hasOptions whether it has the desired options
+ * @param hasOptions whether it has the desired options and user
  * @param otherSentinels how many other Sentinels it knows
  * @param replicas how many replicas it knows
  * @param failingOver whether it is performing a failover, which lasts until all replicas are
@@ -40,7 +40,7 @@ public record SentinelState(
   private static final SentinelState IDLE =
       new SentinelState(Optional.empty(), 0, 0, false, 0, 0, false, Set.of(), List.of());
 
-  public static SentinelState read(RedisSession session, SentinelTarget target)
+  public static SentinelState read(RedisSession session, SentinelTarget target, SentinelUser user)
       throws RedisFailure {
     Map<String, String> master;
     try {
@@ -59,7 +59,7 @@ public record SentinelState(
         source.entrySet().stream().findFirst().map(SentinelState::address),
         number(master, "config-epoch"),
         (int) number(master, "quorum"),
-        master.entrySet().containsAll(target.options().entrySet()),
+        master.entrySet().containsAll(target.options().entrySet()) && user.isUsedBy(session),
         (int) number(master, "num-other-sentinels"),
         (int) number(master, "num-slaves"),
         master.getOrDefault("flags", "").contains("failover_in_progress"),
