@@ -40,15 +40,10 @@ class MysqlVerificationIT {
   @ParameterizedTest
   @MethodSource("images")
   void verifiesUntilTheCertificateIsRemoved(String image) throws Exception {
-    try (MysqlUnit source = start(image, 0);
-        MysqlUnit replica = start(image, 1)) {
+    try (MysqlUnit source = start(image, MysqlEngine.SEMI_SYNC, 0);
+        MysqlUnit replica = start(image, MysqlEngine.SEMI_SYNC, 1)) {
       List<MysqlUnit> units = List.of(source, replica);
-      TestCertificate own = TestCertificate.makeWithCa(folder);
-      for (MysqlUnit unit : units) {
-        own.write(files(unit));
-        Files.writeString(files(unit).resolve("verify-peers"), "");
-        awaitLoaded(unit);
-      }
+      requestVerification(units);
       var loop = new MysqlLoop(MysqlLoop.spec(MysqlEngine.SEMI_SYNC, units), PASSWORD);
       loop.use(new MysqlAgents(units));
       loop.settle();
@@ -83,6 +78,36 @@ class MysqlVerificationIT {
       replica.start();
       loop.settle();
       source.run("CREATE DATABASE unverified");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aJoiningMemberVerifiesItsDonor(String image) throws Exception {
+    try (MysqlUnit first = start(image, MysqlEngine.GROUP_REPLICATION, 0);
+        MysqlUnit second = start(image, MysqlEngine.GROUP_REPLICATION, 1);
+        MysqlUnit third = start(image, MysqlEngine.GROUP_REPLICATION, 2)) {
+      List<MysqlUnit> units = List.of(first, second, third);
+      requestVerification(units);
+      var loop = new GroupLoop(units, PASSWORD);
+      loop.use(new MysqlAgents(units));
+      loop.settle();
+
+      assertThat(
+              third
+                  .rows(
+                      "SELECT ssl_ca_file FROM performance_schema.replication_connection_configuration")
+                  .toString())
+          .contains(PeerVerification.CA_FILE_SUFFIX);
+    }
+  }
+
+  private void requestVerification(List<MysqlUnit> units) throws Exception {
+    TestCertificate own = TestCertificate.makeWithCa(folder);
+    for (MysqlUnit unit : units) {
+      own.write(files(unit));
+      Files.writeString(files(unit).resolve("verify-peers"), "");
+      awaitLoaded(unit);
     }
   }
 
@@ -123,9 +148,9 @@ class MysqlVerificationIT {
         .until(() -> unit.probe().facts().containsKey(PeerVerification.ISSUER));
   }
 
-  private static MysqlUnit start(String image, int ordinal) {
+  private static MysqlUnit start(String image, String mode, int ordinal) {
     return MysqlUnit.running(
-        MysqlUnit.Plan.of(image, MysqlEngine.SEMI_SYNC, ordinal)
+        MysqlUnit.Plan.of(image, mode, ordinal)
             .withAccounts(Map.of(), Map.of("root", "root secret", "replication", PASSWORD)));
   }
 

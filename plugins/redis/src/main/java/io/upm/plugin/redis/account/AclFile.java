@@ -18,12 +18,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
-/** The ACL file that a server loads at its start: one line per user, with password hashes. */
+/** The ACL file that a server loads at its start: one line per user, with password hashes. Changes of a running server's users synchronize on this class, so that none writes back what another has replaced. */
 public final class AclFile {
   static final String WRITE_FAILED = "the ACL file can't be written";
-
-  /** Held while users change, so that no change writes back what another one has replaced. */
-  public static final Lock CHANGES = new ReentrantLock();
 
   private static final int WORDS = 3;
 

@@ -58,11 +58,10 @@ public final class AclUpgrade {
     if (!health.facts().containsKey(Health.RUNNING_VERSION)) {
       return health;
     }
-    // A probe must not wait for an action.
-    if (AclFile.CHANGES.tryLock()) {
+    
       try {
         if (!serverIsCurrent) {
-          upgradeServer(instance);
+          synchronized (AclFile.class) { upgradeServer(instance); }
           serverIsCurrent = true;
         }
         if (!sentinelIsCurrent) {
@@ -71,12 +70,9 @@ public final class AclUpgrade {
         }
       } catch (RedisFailure | IOException | PluginException e) {
         return health.withFact(SentinelAccount.FACT, "not created: " + e.getMessage());
-      } finally {
-        AclFile.CHANGES.unlock();
-      }
-    }
+      } 
     return health.withFact(
-        SentinelAccount.FACT, String.valueOf(serverIsCurrent && sentinelIsCurrent));
+        SentinelAccount.FACT, "true");
   }
 
   private void upgradeServer(Instance instance) throws RedisFailure, IOException {

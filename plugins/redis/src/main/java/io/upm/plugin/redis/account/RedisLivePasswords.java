@@ -33,7 +33,7 @@ public final class RedisLivePasswords implements LiveAccounts {
   public Optional<String> change(Instance instance, Accounts desired, Accounts previous) {
     var users = new ManagedUsers(instance, desired);
     RedisLogin.requirePassword(instance.user(RedisEngine.ADMIN), desired);
-    AclFile.CHANGES.lock();
+    synchronized (AclFile.class) {
     try (RedisSession session = open(instance, desired, RedisEngine.port(instance))) {
       applyUsers(session, users.rules(false));
       RedisLogin replica = users.replicaLogin();
@@ -46,9 +46,7 @@ public final class RedisLivePasswords implements LiveAccounts {
           : Optional.empty();
     } catch (RedisFailure e) {
       throw e.toRetryable("server");
-    } finally {
-      AclFile.CHANGES.unlock();
-    }
+    } }
   }
 
   /** Includes the permissions, because a new user would have none. */
@@ -180,7 +178,7 @@ public final class RedisLivePasswords implements LiveAccounts {
   private void removePreviousPasswords(Instance instance, Accounts previous, int port)
       throws RedisFailure {
     Map<String, Password> currentPasswords = new ManagedUsers(instance, current).passwords();
-    AclFile.CHANGES.lock();
+    synchronized (AclFile.class) {
     try (RedisSession session = open(instance, current, port)) {
       for (var old : new ManagedUsers(instance, previous).passwords().entrySet()) {
         if (Optional.ofNullable(currentPasswords.get(old.getKey()))
@@ -189,9 +187,7 @@ public final class RedisLivePasswords implements LiveAccounts {
           removePassword(session, old.getKey(), old.getValue());
         }
       }
-    } finally {
-      AclFile.CHANGES.unlock();
-    }
+    } }
   }
 
   private static void removePassword(RedisSession session, String user, Password old)

@@ -40,7 +40,7 @@ final class ServerUsers {
   ActionResult apply(ApplyAclUser.Parameters parameters, Password password) {
     String user = parameters.name();
     String currentDigest = AclFile.digest(password);
-    AclFile.CHANGES.lock();
+    synchronized (AclFile.class) {
     try (RedisSession session = open(RedisEngine.port(instance))) {
       Optional<String> before = line(session, user);
       Set<String> digests = new LinkedHashSet<>(List.of(currentDigest));
@@ -66,13 +66,11 @@ final class ServerUsers {
       return new ActionResult("user %s %s".formatted(user, outcome), values);
     } catch (RedisFailure e) {
       throw failure(e);
-    } finally {
-      AclFile.CHANGES.unlock();
-    }
+    } }
   }
 
   ActionResult drop(String user) {
-    AclFile.CHANGES.lock();
+    synchronized (AclFile.class) {
     try (RedisSession session = open(RedisEngine.port(instance))) {
       session.call("ACL", "DELUSER", user);
       AclFile.of(instance).remove(user);
@@ -82,9 +80,7 @@ final class ServerUsers {
       return new ActionResult("there is no user " + user, Map.of());
     } catch (RedisFailure e) {
       throw failure(e);
-    } finally {
-      AclFile.CHANGES.unlock();
-    }
+    } }
   }
 
   private static void setUser(
