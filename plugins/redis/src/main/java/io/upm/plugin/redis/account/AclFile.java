@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
-/** The ACL file that a server loads at its start: one line per user, with password hashes. Changes of a running server's users synchronize on this class, so that none writes back what another has replaced. */
+/**
+ * The ACL file that a server loads at its start: one line per user, with password hashes. Changes
+ * of a running server's users synchronize on this class, so that none writes back what another has
+ * replaced.
+ */
 public final class AclFile {
   static final String WRITE_FAILED = "the ACL file can't be written";
 

@@ -58,21 +58,22 @@ public final class AclUpgrade {
     if (!health.facts().containsKey(Health.RUNNING_VERSION)) {
       return health;
     }
-    
-      try {
-        if (!serverIsCurrent) {
-          synchronized (AclFile.class) { upgradeServer(instance); }
-          serverIsCurrent = true;
+
+    try {
+      if (!serverIsCurrent) {
+        synchronized (AclFile.class) {
+          upgradeServer(instance);
         }
-        if (!sentinelIsCurrent) {
-          upgradeSentinel(instance);
-          sentinelIsCurrent = true;
-        }
-      } catch (RedisFailure | IOException | PluginException e) {
-        return health.withFact(SentinelAccount.FACT, "not created: " + e.getMessage());
-      } 
-    return health.withFact(
-        SentinelAccount.FACT, "true");
+        serverIsCurrent = true;
+      }
+      if (!sentinelIsCurrent) {
+        upgradeSentinel(instance);
+        sentinelIsCurrent = true;
+      }
+    } catch (RedisFailure | IOException | PluginException e) {
+      return health.withFact(SentinelAccount.FACT, "not created: " + e.getMessage());
+    }
+    return health.withFact(SentinelAccount.FACT, "true");
   }
 
   private void upgradeServer(Instance instance) throws RedisFailure, IOException {

@@ -34,19 +34,20 @@ public final class RedisLivePasswords implements LiveAccounts {
     var users = new ManagedUsers(instance, desired);
     RedisLogin.requirePassword(instance.user(RedisEngine.ADMIN), desired);
     synchronized (AclFile.class) {
-    try (RedisSession session = open(instance, desired, RedisEngine.port(instance))) {
-      applyUsers(session, users.rules(false));
-      RedisLogin replica = users.replicaLogin();
-      session.call("CONFIG", "SET", "masteruser", replica.user());
-      session.call("CONFIG", "SET", "masterauth", replica.password().reveal());
-      // Otherwise ACL LOAD would restore the passwords from the start.
-      users.write();
-      return RedisEngine.hasSentinels(instance.mode())
-          ? changeAtLocalSentinel(instance, desired)
-          : Optional.empty();
-    } catch (RedisFailure e) {
-      throw e.toRetryable("server");
-    } }
+      try (RedisSession session = open(instance, desired, RedisEngine.port(instance))) {
+        applyUsers(session, users.rules(false));
+        RedisLogin replica = users.replicaLogin();
+        session.call("CONFIG", "SET", "masteruser", replica.user());
+        session.call("CONFIG", "SET", "masterauth", replica.password().reveal());
+        // Otherwise ACL LOAD would restore the passwords from the start.
+        users.write();
+        return RedisEngine.hasSentinels(instance.mode())
+            ? changeAtLocalSentinel(instance, desired)
+            : Optional.empty();
+      } catch (RedisFailure e) {
+        throw e.toRetryable("server");
+      }
+    }
   }
 
   /** Includes the permissions, because a new user would have none. */
@@ -179,15 +180,16 @@ public final class RedisLivePasswords implements LiveAccounts {
       throws RedisFailure {
     Map<String, Password> currentPasswords = new ManagedUsers(instance, current).passwords();
     synchronized (AclFile.class) {
-    try (RedisSession session = open(instance, current, port)) {
-      for (var old : new ManagedUsers(instance, previous).passwords().entrySet()) {
-        if (Optional.ofNullable(currentPasswords.get(old.getKey()))
-            .filter(old.getValue()::equals)
-            .isEmpty()) {
-          removePassword(session, old.getKey(), old.getValue());
+      try (RedisSession session = open(instance, current, port)) {
+        for (var old : new ManagedUsers(instance, previous).passwords().entrySet()) {
+          if (Optional.ofNullable(currentPasswords.get(old.getKey()))
+              .filter(old.getValue()::equals)
+              .isEmpty()) {
+            removePassword(session, old.getKey(), old.getValue());
+          }
         }
       }
-    } }
+    }
   }
 
   private static void removePassword(RedisSession session, String user, Password old)

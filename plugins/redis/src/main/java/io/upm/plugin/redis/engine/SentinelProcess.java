@@ -80,7 +80,8 @@ final class SentinelProcess {
 
   private static boolean isAbout(String name, String line) {
     String[] words = line.split(" ", 4);
-    return words.length > 2 && (words[2].equals(name) || words[1].equals("current-epoch"));
+    return words.length > 2
+        && (words[2].equals(name) || words[1].matches("current-epoch|sentinel-user"));
   }
 
   /** A stable Sentinel id of 40 hexadecimal digits. */

@@ -41,46 +41,48 @@ final class ServerUsers {
     String user = parameters.name();
     String currentDigest = AclFile.digest(password);
     synchronized (AclFile.class) {
-    try (RedisSession session = open(RedisEngine.port(instance))) {
-      Optional<String> before = line(session, user);
-      Set<String> digests = new LinkedHashSet<>(List.of(currentDigest));
-      if (!parameters.discardsPrevious()) {
-        before.ifPresent(line -> digests.addAll(AclFile.digests(line)));
+      try (RedisSession session = open(RedisEngine.port(instance))) {
+        Optional<String> before = line(session, user);
+        Set<String> digests = new LinkedHashSet<>(List.of(currentDigest));
+        if (!parameters.discardsPrevious()) {
+          before.ifPresent(line -> digests.addAll(AclFile.digests(line)));
+        }
+        // ACL SETUSER is atomic, and doesn't disturb connections that are logged in.
+        setUser(session, user, digests, HelloChannel.deny(parameters.rules()));
+        String after = line(session, user).orElseThrow(() -> removedConcurrently(user));
+        AclFile.of(instance).put(user, after);
+        if (RedisEngine.hasSentinels(instance.mode())) {
+          atSentinel(sentinel -> setUser(sentinel, user, digests, AclFile.sentinelRules()));
+        }
+        Map<String, String> values = new HashMap<>();
+        values.put("rules", AclFile.rules(after));
+        if (digests.size() > 1) {
+          values.put(ProvisionDescriptor.FORMER_KEPT, "true");
+        }
+        String outcome =
+            before.isEmpty()
+                ? "was created"
+                : before.get().equals(after) ? "is unchanged" : "was updated";
+        return new ActionResult("user %s %s".formatted(user, outcome), values);
+      } catch (RedisFailure e) {
+        throw failure(e);
       }
-      // ACL SETUSER is atomic, and doesn't disturb connections that are logged in.
-      setUser(session, user, digests, HelloChannel.deny(parameters.rules()));
-      String after = line(session, user).orElseThrow(() -> removedConcurrently(user));
-      AclFile.of(instance).put(user, after);
-      if (RedisEngine.hasSentinels(instance.mode())) {
-        atSentinel(sentinel -> setUser(sentinel, user, digests, AclFile.sentinelRules()));
-      }
-      Map<String, String> values = new HashMap<>();
-      values.put("rules", AclFile.rules(after));
-      if (digests.size() > 1) {
-        values.put(ProvisionDescriptor.FORMER_KEPT, "true");
-      }
-      String outcome =
-          before.isEmpty()
-              ? "was created"
-              : before.get().equals(after) ? "is unchanged" : "was updated";
-      return new ActionResult("user %s %s".formatted(user, outcome), values);
-    } catch (RedisFailure e) {
-      throw failure(e);
-    } }
+    }
   }
 
   ActionResult drop(String user) {
     synchronized (AclFile.class) {
-    try (RedisSession session = open(RedisEngine.port(instance))) {
-      session.call("ACL", "DELUSER", user);
-      AclFile.of(instance).remove(user);
-      if (RedisEngine.hasSentinels(instance.mode())) {
-        atSentinel(sentinel -> sentinel.call("ACL", "DELUSER", user));
+      try (RedisSession session = open(RedisEngine.port(instance))) {
+        session.call("ACL", "DELUSER", user);
+        AclFile.of(instance).remove(user);
+        if (RedisEngine.hasSentinels(instance.mode())) {
+          atSentinel(sentinel -> sentinel.call("ACL", "DELUSER", user));
+        }
+        return new ActionResult("there is no user " + user, Map.of());
+      } catch (RedisFailure e) {
+        throw failure(e);
       }
-      return new ActionResult("there is no user " + user, Map.of());
-    } catch (RedisFailure e) {
-      throw failure(e);
-    } }
+    }
   }
 
   private static void setUser(
