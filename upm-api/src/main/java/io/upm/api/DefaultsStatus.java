@@ -2,8 +2,10 @@ package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +45,16 @@ public record DefaultsStatus(
         @Nullable Boolean sharedService,
     @JsonPropertyDescription(
             "Name of the data volume that is an emptyDir, because the engine keeps no data.")
-        @Nullable String emptyDir) {
+        @Nullable String emptyDir,
+    @JsonPropertyDescription(
+            "Whether the variable SSL_MODE turns require_tls on while that parameter is omitted.")
+        @Nullable Boolean requireTls) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
       new DefaultsStatus(
-          null, null, null, null, null, null, null, null, null, null, null, Map.of(), null, null);
+          null, null, null, null, null, null, null, null, null, null, null, Map.of(), null, null,
+          null);
 
   public DefaultsStatus {
     volumeSizes = Lists.copy(volumeSizes);
@@ -69,7 +75,8 @@ public record DefaultsStatus(
         name,
         volumeSizes,
         sharedService,
-        emptyDir);
+        emptyDir,
+        requireTls);
   }
 
   /** Whether the set was created for an engine without accounts, topology or data. */
@@ -129,6 +136,11 @@ public record DefaultsStatus(
     }
     if (spec.serviceAccountName() == null) {
       effective.serviceAccountName(serviceAccountName);
+    }
+    if (Boolean.TRUE.equals(requireTls) && SslMode.requiresTls(spec)) {
+      var parameters = new LinkedHashMap<>(spec.parameters());
+      parameters.put(SslMode.PARAMETER, BooleanNode.TRUE);
+      effective.parameters(parameters);
     }
     if (!volumeSizes.isEmpty()) {
       effective.storages(effective.build().storages().stream().map(this::grown).toList());

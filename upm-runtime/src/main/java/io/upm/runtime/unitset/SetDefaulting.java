@@ -3,6 +3,7 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
+import io.upm.api.SslMode;
 import io.upm.api.TlsSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
@@ -118,9 +119,17 @@ public final class SetDefaulting {
                 storage + ".storageClassName",
                 "spec.storageClassName");
     return problems.stream()
+        .map(one -> Boolean.TRUE.equals(defaults.requireTls()) ? nameSslMode(one) : one)
         .map(one ->
             new Problem(fields.getOrDefault(one.field(), one.field()), one.value(), one.allowed()))
         .toList();
+  }
+
+  private static Problem nameSslMode(Problem problem) {
+    return problem.field().equals("spec.parameters." + SslMode.PARAMETER)
+        ? new Problem(
+            problem.field() + " (the default with SSL_MODE)", problem.value(), problem.allowed())
+        : problem;
   }
 
   private boolean isNew() {
@@ -156,7 +165,8 @@ public final class SetDefaulting {
           null,
           Map.of(),
           sharedService,
-          null);
+          null,
+          requireTls(spec.version()));
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
     Optional<DefaultsStatus> retained = ofRetainedVolume.get();
@@ -186,7 +196,20 @@ public final class SetDefaulting {
         /* serviceAccountName= */ null,
         retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()),
         sharedService,
-        /* emptyDir= */ null);
+        /* emptyDir= */ null,
+        requireTls(spec.version().isEmpty() ? version : spec.version()));
+  }
+
+  /** Only a new set gets this, because an existing one may have clients without TLS. */
+  private @Nullable Boolean requireTls(@Nullable String version) {
+    boolean applies =
+        SslMode.requiresTls(spec)
+            && !isProxyOrTestRestore()
+            && Optional.ofNullable(version)
+                .flatMap(text -> engine.supportedVersion(spec.toBuilder().version(text).build()))
+                .filter(parsed -> engine.parameters(parsed).lists(SslMode.PARAMETER))
+                .isPresent();
+    return applies ? Boolean.TRUE : null;
   }
 
   private Optional<String> defaultVersionOfEdition() {
@@ -214,7 +237,8 @@ public final class SetDefaulting {
         recorded.serviceAccountName(),
         GrownSizes.of(spec, recorded.volumeSizes(), units),
         recorded.sharedService(),
-        emptyDir(recorded));
+        emptyDir(recorded),
+        recorded.requireTls());
   }
 
   /** A parameter that enables persistence removes the emptyDir, so validation asks for a volume. */

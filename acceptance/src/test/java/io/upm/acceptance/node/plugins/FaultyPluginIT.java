@@ -69,7 +69,8 @@ class FaultyPluginIT {
 
   @AfterAll
   void removeSets() {
-    plugin.remove(); cluster.close();
+    plugin.remove();
+    cluster.close();
   }
 
   @Order(1)

@@ -68,7 +68,7 @@ class PostgresFaultyPluginIT {
     "PostgresReplication, report, noRoutes, RolledBack, routes clients to no unit",
     "PostgresReplication, validate, problem, InvalidatesSets, acceptance-faulty-postgresql/shop",
     "PostgresReplication, specFor, empty, InvalidatesSets, no topology for the mode",
-"PostgresReplication, observe, hanging, RolledBack, observe"
+    "PostgresReplication, observe, hanging, RolledBack, observe"
   })
   void aFaultyVersionIsWithdrawn(
       String className, String method, String fault, String reason, String cause)

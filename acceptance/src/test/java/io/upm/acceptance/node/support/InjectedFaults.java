@@ -1,6 +1,5 @@
 package io.upm.acceptance.node.support;
 
-import java.util.Optional;
 import io.upm.spi.Problem;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.ProcessSpec;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -36,9 +36,11 @@ public final class InjectedFaults {
     return null;
   }
 
-  public static Object empty(Object optional) { return Optional.empty(); }
+  public static Object empty(Object optional) {
+    return Optional.empty();
+  }
 
-/** It ignores interrupts. */
+  /** It ignores interrupts. */
   public static Object hanging(Object result) {
     new Semaphore(0).acquireUninterruptibly();
     return result;

@@ -1,6 +1,5 @@
 package io.upm.acceptance.node.support;
 
-import java.util.Comparator;
 import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import java.lang.reflect.AccessFlag;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -99,7 +99,8 @@ public final class PluginZip {
     MethodModel target =
         model.methods().stream()
             .filter(
-                one -> one.methodName().equalsString(method) && !one.flags().has(AccessFlag.BRIDGE)).max(Comparator.comparing(one -> one.methodTypeSymbol().parameterCount()))
+                one -> one.methodName().equalsString(method) && !one.flags().has(AccessFlag.BRIDGE))
+            .max(Comparator.comparing(one -> one.methodTypeSymbol().parameterCount()))
             .orElseThrow();
     CodeTransform injection =
         (code, element) -> {

@@ -6,6 +6,7 @@ import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AclFile;
 import io.upm.plugin.redis.account.ManagedUsers;
+import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
 import io.upm.plugin.redis.config.RequiredTls;
@@ -79,7 +80,8 @@ final class SentinelProcess {
 
   private static boolean isAbout(String name, String line) {
     String[] words = line.split(" ", 4);
-    return words.length > 2 && (words[2].equals(name) || words[1].equals("current-epoch"));
+    return words.length > 2
+        && (words[2].equals(name) || words[1].matches("current-epoch|sentinel-user"));
   }
 
   /** A stable Sentinel id of 40 hexadecimal digits. */
@@ -115,7 +117,13 @@ final class SentinelProcess {
   }
 
   private List<String> lines(List<String> savedLines) {
-    RedisLogin login = RedisLogin.administrator(instance, accounts);
+    RedisLogin administrator = RedisLogin.administrator(instance, accounts);
+    // The topology chooses the user, because only it knows whether all units have the account.
+    boolean hasOwnAccount =
+        savedLines.stream()
+            .anyMatch(line ->
+                line.startsWith("sentinel sentinel-user ") && line.contains(SentinelAccount.USER));
+    RedisLogin login = hasOwnAccount ? SentinelAccount.insteadOf(administrator) : administrator;
     String password = ConfWord.of(login.password().reveal());
     String user = ConfWord.of(login.user());
     var lines =
