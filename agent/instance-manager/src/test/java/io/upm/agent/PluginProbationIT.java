@@ -69,6 +69,16 @@ class PluginProbationIT {
     }
   }
 
+  @Test
+  void aVersionThatDoesNotLoadIsReported() throws Exception {
+    try (var pod = Pod.ready()) {
+      assertThatThrownBy(() -> pod.runtime().pushAndActivate(pod.plugin("1.1.0", "fails-to-load")))
+          .hasMessageContaining("java/awt/Color");
+
+      awaitFailure(pod, "java/awt/Color");
+    }
+  }
+
   private static InstanceReport awaitFailure(Pod pod, String cause) {
     return pod.runtime()
         .report(

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.cli.support.PluginDownloads;
+import io.upm.cli.support.LocalDownloads;
 import io.upm.runtime.plugin.VerifiedBuild;
 import io.upm.runtime.plugin.source.OciLayout;
 import io.upm.runtime.plugin.source.PluginRejectedException;
@@ -136,7 +136,7 @@ final class Assembler {
     Path plugins = Files.createDirectories(assembly.resolve("plugins"));
     var layout = new OciLayout(assembly.resolve("oci"));
     var downloads =
-        new PluginDownloads(draft.resolve("cache"), assemblyFile.trust(), dockerConfig, clock);
+        new LocalDownloads(draft.resolve("cache"), assemblyFile.trust(), dockerConfig, clock);
     var assembled = new ArrayList<Assembled>();
     for (AssemblyFile.Entry entry : assemblyFile.plugins()) {
       VerifiedBuild verified = fetchAndVerify(downloads, entry);
@@ -181,7 +181,7 @@ final class Assembler {
     }
   }
 
-  private static VerifiedBuild fetchAndVerify(PluginDownloads downloads, AssemblyFile.Entry entry)
+  private static VerifiedBuild fetchAndVerify(LocalDownloads downloads, AssemblyFile.Entry entry)
       throws Failure, InterruptedException {
     try {
       return downloads.fetch(entry.id(), entry.version(), entry.source(), Optional.empty());

@@ -7,7 +7,7 @@ import io.upm.api.PluginPackageStatus;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.DockerConfig;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.PluginDownloads;
+import io.upm.cli.support.LocalDownloads;
 import io.upm.cli.support.PrivateFiles;
 import io.upm.cli.support.UserTerminal;
 import io.upm.cli.text.Printable;
@@ -142,7 +142,7 @@ public final class PulledPlugins {
       }
       print("downloading " + source.text());
       Files.createDirectories(directory, PrivateFiles.withMode(directory, "rwx------"));
-      return new PluginDownloads(directory, trust, credentials.read(), InstantSource.system())
+      return new LocalDownloads(directory, trust, credentials.read(), InstantSource.system())
           .fetch(build.id(), build.version(), source, Optional.of(build.digest()))
           .archive()
           .path();

@@ -49,9 +49,14 @@ public record RolloutUnit(
     return isConnected() && !runningDigest.isEmpty() && !runs(desired);
   }
 
-  /** Going back to the version that has just worked, or leaving one that fails, can't wait. */
+  /**
+   * Going back to the version that has just worked, or leaving one that keeps the unit down, can't
+   * wait.
+   */
   boolean isRollingBack() {
     return probation.fallbackDigest().equals(desired.digest())
-        || (!runningDigest.isEmpty() && probation.failedDigest().equals(runningDigest));
+        || (state == State.UNREADY
+            && !runningDigest.isEmpty()
+            && probation.failedDigest().equals(runningDigest));
   }
 }

@@ -4,7 +4,9 @@ import io.upm.host.plugin.StuckCallException;
 import io.upm.runtime.topology.TopologyOutcome.Plan;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps a plugin version on probation from harming a topology with wrong results. Not thread-safe.
@@ -44,6 +46,12 @@ final class TopologyCrossCheck {
 
   Verdict judge(TopologyOutcome outcome, Fallback fallback, Instant now)
       throws InterruptedException {
+    if (accepted.isEmpty()) {
+      // A new leader has no earlier result, so it starts from the previous version's.
+      accepted =
+          fallback.observe(
+              new TopologyOutcome(Map.of(), Set.of(), outcome.services(), Plan.NOTHING, "unknown"));
+    }
     TopologyOutcome last = accepted.orElse(outcome);
     if (outcome.isWorseThan(last)) {
       Optional<TopologyOutcome> other = fallback.observe(last);

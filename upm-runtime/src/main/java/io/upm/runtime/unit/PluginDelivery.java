@@ -1,5 +1,7 @@
 package io.upm.runtime.unit;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.host.document.InstanceDocument;
 import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
@@ -77,7 +79,10 @@ final class PluginDelivery {
           isAgentUpgradeDue(decision) && wasAgentUpgrading(view)
               ? State.AWAITED
               : State.UNAVAILABLE;
-      case REPORTING -> isAgentUpgradeDue(decision) ? State.AWAITED : engineState(view);
+      case REPORTING ->
+          isAgentUpgradeDue(decision) && shouldAwaitNewAgent(view)
+              ? State.AWAITED
+              : engineState(view);
     };
   }
 
@@ -88,10 +93,6 @@ final class PluginDelivery {
     return view.agent().orElseThrow().ready() ? State.READY : State.UNREADY;
   }
 
-  /**
-   * Agents go first, because the old one may lack the plugin's SPI, or not keep the previous
-   * version.
-   */
   private static boolean isAgentUpgradeDue(UnitDecision decision) {
     return decision
         .agentStep()
@@ -106,5 +107,16 @@ final class PluginDelivery {
         .flatMap(AgentView.Report::tree)
         .filter(tree -> !tree.running().equals(view.agentImage().installationId()))
         .isPresent();
+  }
+
+  /** An agent that keeps no previous version is upgraded first, unless Kubernetes refuses that. */
+  private static boolean shouldAwaitNewAgent(UnitView view) {
+    return view.currentReport()
+            .filter(report -> !report.probation().keepsPreviousVersion())
+            .isPresent()
+        && Optional.ofNullable(view.unit().getStatus())
+            .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.AGENT_CURRENT))
+            .filter(current -> "Refused".equals(current.getReason()))
+            .isEmpty();
   }
 }

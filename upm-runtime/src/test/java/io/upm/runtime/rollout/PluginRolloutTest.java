@@ -135,4 +135,17 @@ class PluginRolloutTest {
 
     assertThat(turns).containsExactly("a-2", "a-1");
   }
+
+  @Test
+  void aReadyUnitWaitsForItsTurnAlthoughItsOldVersionHasAFault() {
+    createSets("a");
+
+    assertThat(
+            report(
+                "a-1",
+                OLD,
+                State.READY,
+                new AgentProbation(true, false, "", OLD.digest(), "metrics failed")))
+        .isFalse();
+  }
 }

@@ -74,4 +74,10 @@ class TopologyCrossCheckTest {
     judge(outcome(Plan.STEP), HEALTHY);
     assertThat(judge(UNROUTED, UNROUTED)).isEqualTo(Verdict.REJECT_VERSION);
   }
+
+  @Test
+  void aNewLeadersFirstResultIsComparedToo() throws InterruptedException {
+    assertThat(new TopologyCrossCheck().judge(UNROUTED, _ -> Optional.of(HEALTHY), now))
+        .isEqualTo(Verdict.DISCARD);
+  }
 }

@@ -16,14 +16,15 @@ import org.slf4j.LoggerFactory;
 /** Logs the faults of the loaded plugins, and remembers which operations had any. Thread-safe. */
 final class PluginFaults {
   /**
-   * The agent's calls limit themselves to a few seconds, except for the {@link #UNLIMITED} ones.
+   * The agent's calls limit themselves to a few seconds, except for the slow and the unlimited ones
+   * below.
    */
   static final Duration HANG_TIMEOUT = Duration.ofSeconds(45);
 
   private static final Logger LOG = LoggerFactory.getLogger(PluginFaults.class);
-  private static final Pattern UNLIMITED =
-      Pattern.compile(
-          "action .*|initialize|isInitialized|start|stop|close|control|apply parameters|name configuration check");
+  private static final Pattern UNLIMITED = Pattern.compile("action .*|initialize|start|stop|close");
+  private static final Set<String> SLOW =
+      Set.of("isInitialized", "control", "apply parameters", "name configuration check");
 
   private final Set<Operation> failed = ConcurrentHashMap.newKeySet();
 
@@ -34,6 +35,11 @@ final class PluginFaults {
     if (failed.add(new Operation(plugin, operation))) {
       LOG.error("plugin {} has a fault in {}", plugin, operation, fault);
     }
+  }
+
+  /** Forgets the faults of the operations that have succeeded since. */
+  void forgetRecovered(LoadedPlugin plugin) {
+    failed.removeIf(one -> one.plugin().equals(plugin.key()) && plugin.faults(one.name()) == 0);
   }
 
   boolean hasFailed(PluginKey plugin, String operation) {
@@ -47,7 +53,10 @@ final class PluginFaults {
   }
 
   static Stream<LoadedPlugin.RunningCall> hungCalls(LoadedPlugin plugin) {
-    return plugin.runningLongerThan(HANG_TIMEOUT).stream()
+    return Stream.concat(
+            plugin.runningLongerThan(HANG_TIMEOUT).stream()
+                .filter(call -> !SLOW.contains(call.operation())),
+            plugin.runningLongerThan(HANG_TIMEOUT.multipliedBy(2)).stream())
         .filter(call -> !UNLIMITED.matcher(call.operation()).matches());
   }
 

@@ -8,10 +8,12 @@ import io.upm.agent.plugin.ProbationFiles.Probation;
 import io.upm.agent.protocol.v1.PluginRef;
 import io.upm.agent.protocol.v1.ProbationReport;
 import io.upm.agent.report.Phase;
+import io.upm.agent.report.Status;
 import io.upm.agent.report.StatusHolder;
 import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginFault;
+import io.upm.host.plugin.PluginLoadException;
 import io.upm.host.plugin.PluginPhase;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -151,6 +153,7 @@ public final class PluginProbation {
 
   private void checkAndSwitch(PluginKey key, EngineTarget current)
       throws IOException, InterruptedException {
+    faults.forgetRecovered(current.plugin().plugin());
     Optional<String> fault = countLoad(key);
     try {
       if (fault.isEmpty()) {
@@ -170,6 +173,13 @@ public final class PluginProbation {
     } catch (TimeoutException e) {
       LOG.error("plugin {} hangs in lifecycle", key, e);
       fault = Optional.of(PluginFaults.describeHang("lifecycle", PluginPrecheck.TIMEOUT));
+    } catch (PluginLoadException e) {
+      // An older agent and a full volume are not the plugin's faults.
+      if (e.isIncompatible() || e.getCause() instanceof IOException) {
+        throw e;
+      }
+      LOG.error("cannot load plugin {}", key, e);
+      fault = Optional.of(String.valueOf(e.getMessage()));
     } catch (PluginException | PluginFault e) {
       fault = Optional.of(PluginFaults.describe("lifecycle", e));
     } finally {
@@ -326,7 +336,9 @@ public final class PluginProbation {
     faults.record(key, operation, fault);
     String reason = PluginFaults.describe(operation, fault);
     if (fallbackOf(key).isPresent()) {
-      if (fallbackOf(key).filter(fallback -> faults.hasFailed(fallback, operation)).isEmpty()) {
+      // A version without a working probe could never be verified.
+      if (operation.equals("probe")
+          || fallbackOf(key).filter(fallback -> faults.hasFailed(fallback, operation)).isEmpty()) {
         // The holder of the lock may be waiting for this very call.
         Thread.ofVirtual().name("plugin-rejection").start(() -> reject(key, reason));
       }
@@ -346,12 +358,15 @@ public final class PluginProbation {
     }
     change(() -> {
       Instant now = clock.instant();
+      Status status = board.latest().value();
       // A hung engine may block the calls of any version.
       slot.active()
-          .filter(plugin -> fallbackOf(plugin.key()).isPresent() && board.latest().value().ready())
+          .filter(plugin ->
+              fallbackOf(plugin.key()).isPresent()
+                  && (status.ready() || status.process().pid() == 0))
           .ifPresent(this::rejectIfHung);
       // An engine that was stopped meanwhile can't verify anything.
-      verifying = verifying.filter(_ -> board.latest().value().process().pid() != 0);
+      verifying = verifying.filter(_ -> status.process().pid() != 0);
       lastingFault = lastingFault.filter(one -> now.isBefore(one.until()));
       rejection
           .filter(one -> now.isAfter(one.until()))

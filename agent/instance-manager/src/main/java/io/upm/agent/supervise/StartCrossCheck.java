@@ -29,10 +29,18 @@ final class StartCrossCheck {
   }
 
   void onStartBlocker(PluginKey active, StartBlocker blocker) {
-    long now = System.nanoTime();
-    blockedSinceNanos = blocker.awaited().map(_ -> blockedSinceNanos.orElse(now));
-    if (blockedSinceNanos.filter(since -> now - since > BLOCKED_TIMEOUT.toNanos()).isPresent()) {
-      tryOtherVersion(active, "it waits until " + blocker.awaited().orElseThrow().reason());
+    if (!blocker.isBlocking()) {
+      // A long wait must not use up the comparison for the start that follows it.
+      compared &= blockedSinceNanos.isEmpty() || suspect.isPresent();
+      blockedSinceNanos = Optional.empty();
+      return;
+    }
+    long since = blockedSinceNanos.orElseGet(System::nanoTime);
+    blockedSinceNanos = Optional.of(since);
+    String failure = "it waits until " + blocker.awaited().orElseThrow().reason();
+    boolean bothWait = suspect.filter(one -> one.failure().equals(failure)).isPresent();
+    if (bothWait || System.nanoTime() - since > BLOCKED_TIMEOUT.toNanos()) {
+      tryOtherVersion(active, failure);
     }
   }
 
@@ -55,6 +63,7 @@ final class StartCrossCheck {
       return false;
     }
     compared = true;
+    blockedSinceNanos = Optional.empty();
     suspect = Optional.of(new Suspect(active, failure));
     probation.suspend(active);
     return true;

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 public final class TestPlugin implements EnginePlugin {
   @Override
   public EngineDescriptor descriptor() {
+    if (TestPlugin.class.getResource("/fails-to-load") != null) {
+      throw new NoClassDefFoundError("java/awt/Color");
+    }
     return EngineDescriptor.of("testengine", "Test engine")
         .series(EngineSeries.of("1", "1.0", "2.0", "testengine:{version}"))
         .port(new Port("client", 7000, true))

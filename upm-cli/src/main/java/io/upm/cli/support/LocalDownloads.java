@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /** Downloads and verifies plugins with the user's credentials. It runs none of their code. */
-public final class PluginDownloads {
+public final class LocalDownloads {
   private final PluginCache cache;
   private final PluginTrust trust;
   private final PluginVerifier verifier;
@@ -26,7 +26,7 @@ public final class PluginDownloads {
   /**
    * @param dockerConfig the result of {@link DockerConfig#read}
    */
-  public PluginDownloads(
+  public LocalDownloads(
       Path directory, PluginTrust trust, String dockerConfig, InstantSource clock) {
     var signatures = new SignatureVerifier(trust.keys());
     this.cache = new PluginCache(directory, clock);
