@@ -61,7 +61,7 @@ record DeclaredOwner(String name, List<String> sourceOwners, String superuser) {
   }
 
   /** With a second owner, views could lose their access to its tables. */
-  private boolean replacesSuperuser() {
+  boolean replacesSuperuser() {
     return sourceOwners.equals(List.of(superuser));
   }
 

@@ -38,7 +38,7 @@ record ImportedRoles(SqlSession source, SqlSession local) {
       FROM pg_auth_members m JOIN pg_roles r ON r.oid = member GROUP BY 1, 2 ORDER BY 1, 2
       """;
 
-  private static final String PRIVILEGED =
+  static final String PRIVILEGED =
       "SELECT a.rolname FROM pg_roles a, pg_roles r WHERE (r.rolsuper OR r.rolreplication OR r.rolname ~ '^pg_.*_server_') AND pg_has_role(a.oid, r.oid, 'MEMBER')";
 
   /** A membership on the source, with its options. */

@@ -70,6 +70,10 @@ final class PostgresImportCheck {
       """
           .formatted(ImportCatalog.RELATIONS, REPLICATED);
 
+  private static final String MISSING_SET_OPTIONS =
+      "SELECT DISTINCT format('GRANT %%s TO %%I WITH SET TRUE', relowner::regrole, current_user) %s AND %s AND NOT pg_has_role(relowner, 'SET') ORDER BY 1"
+          .formatted(ImportCatalog.RELATIONS, WRITABLE);
+
   /** The SQL states for an undefined function or operator, table, and type. */
   private static final List<String> UNDEFINED = List.of("42883", "42P01", "42704");
 
@@ -96,7 +100,8 @@ final class PostgresImportCheck {
     }
     checkServer();
     checkTables();
-    checkOwners();
+    checkOwners(major);
+    SubscriptionOwner.reportLimits(source, local, servers.targetDatabase(), findings);
     checkReplicability();
     checkImage();
     checkTargetDatabase();
@@ -176,13 +181,14 @@ final class PostgresImportCheck {
   }
 
   /** Finds what {@link OwnerQueries} would lack. */
-  private void checkOwners() throws SQLException {
+  private void checkOwners(int sourceMajor) throws SQLException {
     findings.blockFor(
         column(source, OWNERS_MISSING_GRANTS),
         "The import reads each table as its owner, through a temporary function. Run these statements on the source: %s.");
-    if (isTrue(local, SubscriptionOwner.MUST_BE_SUPERUSER)) {
-      findings.omit(
-          "Before PostgreSQL 15.11, the UnitSet runs the tables' checks and triggers as its superuser. Raise spec.version first, unless you trust their owners.");
+    if (sourceMajor >= 16) {
+      findings.blockFor(
+          column(source, MISSING_SET_OPTIONS),
+          "The import's user may not switch to the roles that own the tables. Run these statements on the source: %s.");
     }
   }
 

@@ -17,8 +17,18 @@ import java.util.List;
  */
 record PostgresImportComparison(
     PostgresImportServers servers, ActionContext context, Duration maxPause) {
-  private static final String SNAPSHOT =
-      "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1";
+  private static final String SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1";
+
+  /**
+   * An owner may reach its schema on the source as a superuser, or through a role that isn't
+   * copied.
+   */
+  private static final String MISSING_GRANT =
+      """
+      SELECT format('GRANT USAGE ON SCHEMA %%s TO %%s', relnamespace::regnamespace, relowner::regrole) FROM pg_class
+      WHERE oid = %s::regclass AND NOT has_schema_privilege(relowner, relnamespace, 'USAGE')
+      """;
+
   private static final String CHECKSUM_COLUMNS = "row_count bigint, checksum numeric";
 
   TableComparison run() throws SQLException {
@@ -38,6 +48,13 @@ record PostgresImportComparison(
         OwnerQueries original = OwnerQueries.forTable(source, table);
         OwnerQueries copy = OwnerQueries.forTable(target, table);
         takeSnapshots(table, locker, source, target);
+        // The rollback below reverts the grant.
+        for (String grant :
+            ImportCatalog.column(target, MISSING_GRANT.formatted(Quoted.literal(table)))) {
+          target.run(grant);
+        }
+        source.run("SET TRANSACTION READ ONLY");
+        target.run("SET TRANSACTION READ ONLY");
         comparison.add(
             table,
             original.rows(query, CHECKSUM_COLUMNS).getFirst(),

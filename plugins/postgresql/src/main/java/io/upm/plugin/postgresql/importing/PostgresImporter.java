@@ -147,8 +147,11 @@ public final class PostgresImporter implements Importer {
     String failures =
         errors.equals("0")
             ? ""
-            : " Replication has failed %s times; the log of %s has the errors."
-                .formatted(errors, context.instance().identity().unit());
+            : " Replication has failed %s times; the log of %s has the errors.%s"
+                .formatted(
+                    errors,
+                    context.instance().identity().unit(),
+                    SubscriptionOwner.adviceOnFailure(target, name));
     Map<String, String> tables =
         target
             .row(

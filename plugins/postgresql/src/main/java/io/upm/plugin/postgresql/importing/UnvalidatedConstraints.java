@@ -1,6 +1,8 @@
 package io.upm.plugin.postgresql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.spi.PluginException;
 import java.sql.SQLException;
 
 /**
@@ -14,16 +16,17 @@ final class UnvalidatedConstraints {
       SELECT format('ALTER %%s DROP CONSTRAINT %%I', subject, conname) AS removal,
         format('ALTER %%1$s ADD CONSTRAINT %%2$I %%3$s; COMMENT ON CONSTRAINT %%2$I ON %%4$s IS %%5$L;',
           subject, conname, pg_get_constraintdef(oid), regexp_replace(subject, '^TABLE', ''), obj_description(oid, 'pg_constraint')) AS creation,
-        conbin::text ~ ':consttype [0-9]{5}' AS has_custom_literal,
+        EXISTS (SELECT FROM regexp_matches(conbin::text, ':consttype ([0-9]{5,})', 'g') literal(type)
+          WHERE NOT EXISTS (SELECT FROM pg_type t WHERE typtype = 'e' AND literal.type[1]::oid IN (t.oid, typarray))) AS has_custom_literal,
         coalesce((SELECT relowner FROM pg_class WHERE oid = conrelid), (SELECT typowner FROM pg_type WHERE oid = contypid)) AS owner
       FROM pg_constraint, LATERAL (SELECT CASE conrelid WHEN 0 THEN 'DOMAIN ' || contypid::regtype ELSE 'TABLE ' || conrelid::regclass END) s(subject)
       WHERE NOT convalidated AND contype IN ('c', 'n') AND coninhcount = 0
       """;
 
   /**
-   * Parsing a literal of a user's type may evaluate a domain's checks, so the owner adds such a
-   * constraint. REFRESH runs a view's query as its owner, and lets no setting or deferred trigger
-   * outlast it.
+   * Parsing a literal of a user's type other than an enum may evaluate a domain's checks, so the
+   * owner adds such a constraint. REFRESH runs a view's query as its owner, and lets no setting or
+   * deferred trigger outlast it.
    */
   private static final String ADD_AS_OWNER =
       """
@@ -40,6 +43,25 @@ final class UnvalidatedConstraints {
     target.run(SAVE.formatted(name));
     target.run(ADD_AS_OWNER.formatted(name));
     target.run(forEach("removal", name));
+    rehearseRestore(target, name);
+  }
+
+  /** In the cutover, a failure would leave the source read-only. */
+  private static void rehearseRestore(SqlSession target, String name) throws SQLException {
+    target.run("BEGIN");
+    try {
+      target.run(restoreStatement(name));
+    } catch (SQLException e) {
+      if (!PostgresFailure.isServerError(e)) {
+        throw e;
+      }
+      throw PluginException.user(
+          "The import can't start, because the owner of a table or domain can't add its NOT VALID check on the UnitSet: %s. On the source, give that owner USAGE on the schemas that the check uses, and the ownership of all partitions. Or validate or drop the check."
+              .formatted(PostgresFailure.message(e)),
+          e);
+    } finally {
+      target.run("ROLLBACK");
+    }
   }
 
   /** Returns the statement that adds them again. It reads no rows. */

@@ -6,9 +6,9 @@ import io.upm.plugin.postgresql.client.Quoted;
 import java.sql.SQLException;
 
 /**
- * A temporary role that evaluates users' expressions in one database. It is a member of no role,
- * and an event trigger keeps the functions that it calls from running DDL. So they can't replace an
- * object that the superuser refers to later.
+ * A temporary role that evaluates users' expressions in one database. It starts as a member of no
+ * role, and an event trigger keeps the functions that it calls from running DDL. So they can't
+ * replace an object that the superuser refers to later.
  *
  * @param session a superuser's session in that database
  * @param schema the schema for the event trigger's function

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -63,6 +64,9 @@ class PostgresImportIT {
       CREATE TYPE span AS RANGE (subtype = float8);
       CREATE FUNCTION twice(n bigint) RETURNS bigint LANGUAGE sql AS 'SELECT 2 * n'
       """;
+
+  private static final String JOBS =
+      "SET ROLE owner; CREATE TABLE public.jobs (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY); INSERT INTO public.jobs DEFAULT VALUES";
 
   private PostgresUnit source;
   private PostgresUnit target;
@@ -328,6 +332,154 @@ class PostgresImportIT {
     run("start", "strict");
     awaitFollowing(target, "strict");
     assertThat(run("cutover", "strict")).containsEntry("state", "complete");
+  }
+
+  @Test
+  void addsAnUnvalidatedEnumCheckThatTheTablesOwnerCouldNotAdd() throws Exception {
+    createShop("enums");
+    sql(
+        source,
+        "enums",
+        """
+        CREATE SCHEMA hidden; CREATE TYPE hidden.color AS ENUM ('red', 'blue'); ALTER TABLE sales.events ADD color hidden.color;
+        ALTER TABLE sales.events ADD CONSTRAINT colored CHECK (color <> 'red' AND color = ANY ('{blue}')) NOT VALID;
+        ALTER TABLE sales.odd OWNER TO admin
+        """);
+    run("start", "enums");
+    awaitFollowing(target, "enums");
+    run("cutover", "enums");
+
+    assertThat(
+            query(
+                target,
+                "enums",
+                "SELECT count(*) FROM pg_constraint WHERE conname = 'colored' AND NOT convalidated"))
+        .isEqualTo("3");
+  }
+
+  @Test
+  void refusesToStartIfTheCutoverCouldNotAddAnUnvalidatedCheck() throws Exception {
+    createShop("rehearsed");
+    sql(
+        source,
+        "rehearsed",
+        """
+        CREATE SCHEMA hidden; CREATE DOMAIN hidden.mood AS public.mood; ALTER TABLE public.orders ADD moods hidden.mood[] DEFAULT '{bad}';
+        ALTER TABLE public.orders ADD CHECK (moods <> '{bad}') NOT VALID
+        """);
+    assertThatThrownBy(() -> run("start", "rehearsed"))
+        .hasMessageContainingAll("NOT VALID", "schema hidden", "USAGE");
+    assertNoTrace("rehearsed");
+
+    sql(source, "rehearsed", "GRANT USAGE ON SCHEMA hidden TO owner");
+    run("start", "rehearsed");
+    awaitFollowing(target, "rehearsed");
+    assertThat(run("cutover", "rehearsed")).containsEntry("state", "complete");
+  }
+
+  @Test
+  void comparesATableWhoseOwnerIsASuperuserOnlyOnTheSource() throws Exception {
+    assumeTrue(source.value("SHOW server_version_num").startsWith("15"));
+    createShop("demoted");
+    sql(
+        source,
+        "demoted",
+        "CREATE ROLE chief SUPERUSER ROLE admin; ALTER TABLE sales.odd OWNER TO chief");
+    try (var to = new PostgresUnit(source.box().image()).start()) {
+      run(to, "start", "demoted", PASSWORD);
+      awaitFollowing(to, "demoted");
+      run(to, "cutover", "demoted", PASSWORD);
+
+      assertThat(query(to, "demoted", "SELECT has_schema_privilege('chief', 'sales', 'USAGE')"))
+          .isEqualTo("f");
+    } finally {
+      source.sql("REVOKE chief FROM admin");
+    }
+  }
+
+  @Test
+  void followsRestartIdentityInTheOldestVersionIfTheTablesHaveOneOwner() throws Exception {
+    createShop("emptied");
+    sql(source, "emptied", JOBS);
+    try (var to = new PostgresUnit(source.box().image()).start()) {
+      assertThat(run(to, "check", "emptied", PASSWORD).get("omissions"))
+          .doesNotContain("RESTART IDENTITY");
+      run(to, "start", "emptied", PASSWORD);
+      awaitFollowing(to, "emptied");
+      sql(source, "emptied", "TRUNCATE public.jobs RESTART IDENTITY");
+      run(to, "cutover", "emptied", PASSWORD);
+
+      assertThat(query(to, "emptied", "INSERT INTO public.jobs DEFAULT VALUES RETURNING id"))
+          .isEqualTo("1");
+      assertThat(to.value("SELECT rolname FROM pg_roles WHERE rolname ~ '^upm:'")).isEmpty();
+    }
+  }
+
+  @Test
+  void explainsRestartIdentityInTheOldestVersionIfOwnersDifferOrArePrivileged() throws Exception {
+    assumeTrue(source.value("SHOW server_version_num").startsWith("15"));
+    createShop("mixed");
+    sql(source, "mixed", JOBS);
+    try (var to = new PostgresUnit(source.box().image()).start()) {
+      to.sql("CREATE ROLE owner IN ROLE postgres");
+      assertThat(run(to, "check", "mixed", PASSWORD).get("omissions")).contains("RESTART IDENTITY");
+      to.sql("DROP ROLE owner");
+      sql(source, "mixed", "ALTER TABLE public.totals OWNER TO admin");
+      assertThat(run(to, "check", "mixed", PASSWORD).get("omissions"))
+          .contains("RESTART IDENTITY", "public.jobs");
+      run(to, "start", "mixed", PASSWORD);
+      awaitFollowing(to, "mixed");
+      sql(source, "mixed", "TRUNCATE public.jobs RESTART IDENTITY");
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(
+                      to.run("import-status", parameters("mixed"), context(to, PASSWORD)).message())
+                  .contains("must be owner of sequence", "Abort the import"));
+      assertThat(to.log()).contains("must be owner of sequence");
+
+      run(to, "abort", "mixed", PASSWORD);
+      run(to, "start", "mixed", PASSWORD);
+      awaitFollowing(to, "mixed");
+      assertThat(run(to, "cutover", "mixed", PASSWORD)).containsEntry("state", "complete");
+    }
+  }
+
+  @Test
+  void namesAMembershipThatLacksTheSetOption() throws Exception {
+    try (var from = new PostgresUnit(target.box().image())) {
+      from.parameters().put("wal_level", "logical");
+      from.start();
+      assumeTrue(Integer.parseInt(from.value("SHOW server_version_num")) >= 160_000);
+      from.sql(
+          "CREATE ROLE keeper",
+          "CREATE ROLE mover LOGIN REPLICATION PASSWORD 'mover'",
+          "GRANT keeper TO mover WITH SET FALSE",
+          "CREATE DATABASE unset OWNER keeper");
+      sql(from, "unset", "SET ROLE keeper; CREATE TABLE public.items (id int PRIMARY KEY)");
+      var parameters =
+          new ImportParameters(
+              "unset",
+              from.box().address(),
+              from.box().port(),
+              "mover",
+              "unset",
+              null,
+              "disable",
+              null,
+              null);
+      Function<String, Map<String, String>> step =
+          name -> target.run("import-" + name, parameters, context(target, "mover")).values();
+      String grant = "GRANT keeper TO mover WITH SET TRUE";
+      assertThat(step.apply("check").get("blockers")).contains(grant);
+
+      from.sql(grant);
+      assertThat(step.apply("start")).isNotEmpty();
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .until(() -> "following".equals(step.apply("status").get("state")));
+      assertThat(step.apply("cutover")).containsEntry("state", "complete");
+    }
   }
 
   @Test
