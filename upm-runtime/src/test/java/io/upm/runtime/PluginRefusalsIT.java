@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Names;
 import io.upm.api.PluginPackageSpec;
 import io.upm.api.UnitSet;
 import io.upm.runtime.definition.CrdParser;
@@ -32,6 +33,13 @@ class PluginRefusalsIT extends TwoVersions {
     scene.stop();
     scene.zip("1.0.0", "1 2 3");
     deleteCache();
+    scene
+        .cluster()
+        .client()
+        .configMaps()
+        .inNamespace(scene.cluster().namespace())
+        .withLabel(Names.LABEL_PLUGIN_ARCHIVE)
+        .delete();
 
     scene.start();
 

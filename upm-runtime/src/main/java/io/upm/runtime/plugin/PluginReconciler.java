@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -79,6 +80,9 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   private final ReconcileTrigger<Plugin> trigger = new ReconcileTrigger<>("plugin-nudges");
   private volatile boolean stopping;
 
+  /** The generation whose rollback was counted last, by the Plugin's UID. */
+  private final Map<String, Long> countedRollbacks = new ConcurrentHashMap<>();
+
   PluginReconciler(
       ReconcilerEnvironment environment,
       PluginDirectory plugins,
@@ -96,13 +100,15 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     this.retention = retention;
     this.users = users;
     // Events come from changes of builds, not only from conditions.
+    // The lock keeps a reconciliation of an outdated object from undoing a rollback.
     this.statuses =
-        new StatusWriter<>(
-            environment.events(),
-            environment.clock(),
-            Plugin::new,
-            PluginPackageStatus::conditions,
-            Set.of());
+        new StatusWriter<PluginPackageStatus, Plugin>(
+                environment.events(),
+                environment.clock(),
+                Plugin::new,
+                PluginPackageStatus::conditions,
+                Set.of())
+            .withOptimisticLock();
   }
 
   @Override
@@ -150,7 +156,9 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     if (control.isPatchStatus()) {
       events.publish(plugin, PluginReport.notes(plugin.getStatus(), status), view.now());
       recordMetrics(DesiredBuilds.id(plugin), status);
-      if (decision.rollback().isPresent()) {
+      Long generation = plugin.getMetadata().getGeneration();
+      if (decision.rollback().isPresent()
+          && !generation.equals(countedRollbacks.put(plugin.getMetadata().getUid(), generation))) {
         metrics.countRollback(DesiredBuilds.id(plugin));
       }
     }
