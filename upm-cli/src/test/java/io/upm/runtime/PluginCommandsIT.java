@@ -104,11 +104,14 @@ class PluginCommandsIT extends TwoVersions {
         .contains("parameter old: known -> dropped", "parameter old: set to 3 -> dropped")
         .contains("- links=100", "+ links=200", "+ fresh=5", "0 of 2 Pods would be replaced");
     assertThat(scene.live().getSpec().version()).isEqualTo("1.0.0");
-    followsThePlan("1.1.0");
-    String told = condition("user", "Valid");
-    assertThat(out.toString()).contains(told);
-    assertThat(told).contains("old");
-    assertThat(condition("plain", "Valid")).doesNotContain("old");
+    assertThat(run("upgrade", scene.id(), "1.1.0")).isEqualTo(1);
+    assertThat(err.toString())
+        .contains("is not activated", "/user", "\"old\"")
+        .doesNotContain("/plain");
+    assertThat(condition("user", "Valid")).doesNotContain("old");
+
+    scene.cluster().apply("user", "spec/type=toy", "spec/version=1.2.3", "spec/units=1");
+    scene.awaitServing("1.1.0");
 
     followsThePlan("1.2.0");
   }
@@ -146,7 +149,6 @@ class PluginCommandsIT extends TwoVersions {
                 .extracting(Map.Entry::getKey)
                 .as(plan)
                 .containsExactlyInAnyOrderElementsOf(replaced));
-    out.getBuffer().append(plan);
   }
 
   private String condition(String set, String type) {
