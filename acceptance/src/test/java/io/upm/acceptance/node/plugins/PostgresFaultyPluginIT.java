@@ -110,14 +110,10 @@ class PostgresFaultyPluginIT {
   @Test
   void aRealFailoverDuringTheProbationIsNotBlamedOnThePlugin() {
     String primary = set.source();
-    cluster.execOrFail(
-        primary,
-        "postgresql",
-        "sh",
-        "-c",
-        "for p in /proc/[0-9]*; do [ \"$(cat $p/comm)\" = postgres ] && kill -STOP ${p#/proc/}; done; true");
+    cluster.signal("STOP", primary, "postgresql", "postgres");
 
     cluster.await("another primary", () -> !set.source().equals(primary));
+    cluster.signal("CONT", primary, "postgresql", "postgres");
     cluster.awaitReady(set.name(), 3);
 
     assertThat(Cluster.at(plugin.find().orElseThrow(), "status", "rollout", "phase"))
