@@ -18,6 +18,7 @@
 
   <modules>
     <module>upm-spi</module>
+    <module>upm-records</module>
     <module>upm-host</module>
     <module>upm-testkit</module>
     <module>upm-scenarios</module>
@@ -101,6 +102,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-records</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><version>${project.version}</version></dependency>

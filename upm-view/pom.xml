@@ -12,6 +12,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-records</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId></dependency>
     <!-- Only for the names of standard actions and report fields. -->
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId></dependency>

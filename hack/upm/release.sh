@@ -3,7 +3,7 @@
 
 RELEASE_PACKAGES=(jq skopeo)
 # What authors of plugins build against, and what that needs.
-PUBLISHED=(upm-spi upm-host upm-testkit upm-scenarios plugins/kit upm-archetype)
+PUBLISHED=(upm-spi upm-records upm-host upm-testkit upm-scenarios plugins/kit upm-archetype)
 SOURCE_PLUGIN=org.apache.maven.plugins:maven-source-plugin:3.4.0
 JAVADOC_PLUGIN=org.apache.maven.plugins:maven-javadoc-plugin:3.12.0
 SBOM_PLUGIN=org.cyclonedx:cyclonedx-maven-plugin:2.9.3

@@ -23,7 +23,7 @@ declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [sce
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
   [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [elasticsearch]=plugins/elasticsearch
   [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [api]=upm-api [view]=upm-view [runtime]=upm-runtime [cli]=upm-cli
-  [link]=upm-link [hub]=upm-hub [acceptance]=acceptance)
+  [records]=upm-records [link]=upm-link [hub]=upm-hub [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/libc" [gitops]=hack/gitops-health)

@@ -15,6 +15,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-records</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId><scope>provided</scope></dependency>
     <dependency>
       <groupId>io.pebbletemplates</groupId><artifactId>pebble</artifactId>

@@ -177,6 +177,7 @@ class ArrowsTest {
         .resideInAnyPackage(
             "io.upm.view..",
             "io.upm.api..",
+            "io.upm.records..",
             "io.upm.spi.activity..",
             "io.upm.spi.engine..",
             "java..",

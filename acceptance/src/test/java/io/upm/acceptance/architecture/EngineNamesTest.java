@@ -32,6 +32,7 @@ class EngineNamesTest {
         "upm-host/src/main",
         "upm-api/src/main",
         "upm-view/src/main",
+        "upm-records/src/main",
         "upm-runtime/src/main",
         "upm-cli/src/main",
         "upm-link/src/main",

@@ -31,6 +31,8 @@ public final class LocalRepository {
           "upm-testkit",
           "upm-scenarios",
           "upm-scenarios",
+          "upm-records",
+          "upm-records",
           "upm-plugin-kit",
           "plugins/kit");
 
