@@ -50,6 +50,7 @@ declare_tests() {
   suite images go "images' programs"
   suite console "" "web console"
   suite spi java "SPI"
+  suite records java "records"
   suite host java "plugin host"
   suite testkit java "test kit"
   suite scenarios java "scenario suite"

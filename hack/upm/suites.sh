@@ -13,7 +13,7 @@
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
-SUITES=(scripts lint pages chart gitops cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
+SUITES=(scripts lint pages chart gitops cluster images spi records host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
   elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone demo readme dockerfile upgrade)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(scripts gitops cluster musl release demo readme dockerfile upgrade)

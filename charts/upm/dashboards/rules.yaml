@@ -50,6 +50,13 @@
       annotations:
         summary: "The standby {{ $labels.set_namespace }}/{{ $labels.set }} is more than five minutes behind its source"
         description: "A promotion would lose the newer commits. Check the source, and run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
+    - alert: UpmStandbyRecordRefused
+      expr: 'max by (set_namespace, set) (upm_standby_record_refused) > 0'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.set_namespace }}/{{ $labels.set }} ignores a record in its bucket"
+        description: "A standby lacks the encryption key, or the bucket's access key has leaked. The condition Standby names the record: kubectl -n {{ $labels.set_namespace }} describe unitset {{ $labels.set }}"
     - alert: UpmRuntimeCertificateExpires
       expr: 'min by (certificate) (upm_certificate_expiry_timestamp_seconds) - time() < 7 * 86400'
       for: 1h

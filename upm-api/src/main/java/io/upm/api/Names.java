@@ -109,6 +109,9 @@ public final class Names {
   /** On a Unit: its set's {@code spec.standbyOf}, as JSON. */
   public static final String ANNOTATION_STANDBY_OF = "upm.io/standby-of";
 
+/** On a Unit: its set's {@code spec.backup.allowStandbys}. */
+public static final String ANNOTATION_ALLOW_STANDBYS = "upm.io/allow-standbys";
+
   /**
    * On a standby's topology object: promotes it without its source. It applies only while its value
    * is the units' {@code standbyEpoch}.

@@ -45,7 +45,7 @@ public record SetBackupSpec(
     @Size(min = 1, max = 16)
         @JsonPropertyDescription(
             "If set, scheduled backups are incremental, and a full one is taken at this interval, such as 7d.")
-        @Nullable String fullEvery) {
+        @Nullable String fullEvery, @Size(min = 1, max = 32) @JsonPropertyDescription("Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the unauthenticated records of a standby or source with UPM 0.3.0. None refuses all standbys.") @Nullable String allowStandbys) {
   /** The value of logSchedule with which the agents archive logs by themselves. */
   public static final String CONTINUOUS = "continuous";
 
@@ -53,7 +53,7 @@ public record SetBackupSpec(
 
   /** Returns the defaults for a store. */
   public static SetBackupSpec in(String store) {
-    return new SetBackupSpec(store, null, null, null, null, null, null, null, null);
+    return new SetBackupSpec(store, null, null, null, null, null, null, null, null, null);
   }
 
   public boolean archivesLogs() {

@@ -26,5 +26,8 @@ public final class StandbyReasons {
   /** False: the primary is stopping its writes for a switchover. */
   public static final String DEMOTING = "Demoting";
 
-  private StandbyReasons() {}
+  /** False: the set never had a standby, and ignores a record in its folder that says otherwise. */
+public static final String RECORD_REFUSED = "RecordRefused";
+
+private StandbyReasons() {}
 }

@@ -46,7 +46,7 @@ public final class BackupDefaults {
                     ? SetBackupSpec.CONTINUOUS
                     : backup.logSchedule(),
                 backup.verify(),
-                backup.fullEvery()))
+                backup.fullEvery(), backup.allowStandbys()))
         .map(filled -> set.copyWith(spec.toBuilder().backup(filled).build()))
         .orElse(set);
   }

@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.records.standby.AllowedStandbys;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.StandbyOfSpec;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /** Validates a UnitSet's {@code spec.standbyOf}. Has no side effects. */
 public final class StandbyRules {
   private static final String SOURCE = "spec.standbyOf.source";
-  private static final String FOLDER =
+  private static final String ALLOW = "spec.backup.allowStandbys"; private static final String FOLDER =
       "s3://[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]/([\\w!.*'()/=+@:, -]*/)?[a-z0-9-]+/[a-z0-9-]+/";
   private static final Duration MAX_DELAY = Duration.ofDays(7);
 
@@ -26,10 +27,7 @@ public final class StandbyRules {
   /** Returns the problems that can be found without reading other objects. */
   static List<Problem> check(UnitSetSpec spec, Engine engine) {
     StandbyOfSpec field = spec.standbyOf();
-    if (field == null) {
-      return List.of();
-    }
-    var problems = new ArrayList<Problem>();
+    var problems = new ArrayList<Problem>(); Optional.ofNullable(spec.backup()).map(SetBackupSpec::allowStandbys).flatMap(text -> checkAllowed(text, spec)).ifPresent(problems::add); if (field == null) { return problems; }
     checkSupport(spec, field, engine).ifPresent(problems::add);
     if (!field.sourceFolder().matches(FOLDER)) {
       problems.add(
@@ -60,7 +58,11 @@ public final class StandbyRules {
     return problems;
   }
 
-  private static Optional<Problem> checkSupport(
+  private static Optional<Problem> checkAllowed(String text, UnitSetSpec spec) { Optional<AllowedStandbys> allowed = AllowedStandbys.parse(text);
+if (allowed.isEmpty()) { return Optional.of(new Problem(ALLOW, text, "use Authenticated, Any or None")); }
+return allowed.filter(one -> one == AllowedStandbys.NONE && spec.standbyOf() != null).map(_ -> new Problem(ALLOW, text, "remove it or spec.standbyOf, because a switchover gives this set a standby")); }
+
+private static Optional<Problem> checkSupport(
       UnitSetSpec spec, StandbyOfSpec field, Engine engine) {
     List<String> modes = engine.standbyModes();
     String mode = spec.topology() == null ? "" : spec.topology().mode();

@@ -1,5 +1,8 @@
 package io.upm.runtime.topology;
 
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.spi.topology.Node;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
@@ -64,17 +67,17 @@ final class StandbyObserver {
   ReconcileResult observe(ReconcileContext context, Record spec, ObservedNodes nodes) {
     TopologyResource object = context.object();
     var state = new StandbyMemory(context.memory());
-    var request = new HashMap<>(state.handover());
+    
     boolean isActive = object.pauseAnnotation().isEmpty() && state.isStandby();
-    request.put(StandbyProtocol.POLL, Boolean.toString(isActive && object.ready()));
+    Optional<Long> forcedEpoch =
     Optional.ofNullable(object.raw().getMetadata().getAnnotations())
         .map(all -> all.get(Names.ANNOTATION_PROMOTE_STANDBY))
         .map(String::strip)
         .filter(epoch -> isActive && epoch.matches("\\d{1,18}"))
-        .ifPresent(epoch -> request.put(StandbyProtocol.FORCED_EPOCH, epoch));
+        .map(Long::valueOf); var request = new RuntimePoll(isActive && object.ready(), forcedEpoch, /* primaryEpoch= */ 0, state.handover());
     Map<String, Reading<StandbyNode>> readings =
         nodes.readAll(
-            POLL_TIMEOUT, node -> new StandbyNode(node.name(), nodes.control(node, request)));
+            POLL_TIMEOUT, node -> poll(nodes, node, request));
     var standby =
         new DecideStandby(
             object.namespace(),
@@ -97,7 +100,7 @@ final class StandbyObserver {
           .meters()
           .recordStandby(object.key(), report.currentUntil(), dependencies.clock());
     }
-    isChanging = standby.isChanging();
+    dependencies.meters().recordRefusal(object.key(), standby.units().stream().anyMatch(unit -> unit.reply().refusal().isPresent())); isChanging = standby.isChanging();
     isRequesting = standby.isPromotionRequested();
     return new ReconcileResult(
         spec,
@@ -137,7 +140,7 @@ final class StandbyObserver {
     isChanging |= delay.isPresent();
     var source = new DecideSource(state, planned.nodes().all(), planned.report(), now);
     Decision decision = source.decide(delay.orElse(planned.decision()), demotion(context));
-    boolean isOverruled = !decision.equals(planned.decision());
+    dependencies.meters().recordRefusal(context.object().key(), source.refusal().isPresent()); boolean isOverruled = !decision.equals(planned.decision());
     return new ReconcileResult(
         planned.spec(),
         planned.nodes(),
@@ -153,15 +156,7 @@ final class StandbyObserver {
    */
   private static StandbyNode requestRelease(
       StandbyNode unit, StandbyMemory state, ObservedNodes nodes) {
-    Map<String, String> request =
-        Map.of(
-            StandbyProtocol.POLL,
-            "false",
-            StandbyProtocol.PRIMARY_EPOCH,
-            Long.toString(state.epoch()));
-    try {
-      return new StandbyNode(
-          unit.name(), nodes.on(unit.name(), POLL_TIMEOUT, node -> nodes.control(node, request)));
+    try { return nodes.on(unit.name(), POLL_TIMEOUT, node -> poll(nodes, node, RuntimePoll.promotedAt(state.epoch())));
     } catch (PluginException e) {
       LOG.debug("The next reconciliation notifies {} again: {}", unit.name(), e.getMessage());
       return unit;
@@ -182,4 +177,6 @@ final class StandbyObserver {
         .findFirst()
         .map(GrpcCall::getStatus);
   }
+
+private static StandbyNode poll(ObservedNodes nodes, Node node, RuntimePoll request) { return new StandbyNode(node.name(), StandbyCodec.decodeReply(nodes.control(node, StandbyCodec.encodePoll(request)))); }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** The metrics of the topology reconcilers. No series is per object, so cardinality is bounded. */
 final class TopologyMetrics {
   private final CompositeMeterRegistry registry = new CompositeMeterRegistry();
-  private final Map<ObjectKey, StandbyLag> standbys = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, StandbyLag> standbys = new ConcurrentHashMap<>(); private final Map<ObjectKey, Gauge> refusals = new ConcurrentHashMap<>();
 
   private record StandbyLag(AtomicReference<Instant> currentUntil, Gauge gauge) {}
 
@@ -80,4 +80,7 @@ final class TopologyMetrics {
   void forgetStandby(ObjectKey key) {
     Optional.ofNullable(standbys.remove(key)).ifPresent(lag -> registry.remove(lag.gauge()));
   }
+
+/** The series exists only while the set ignores a record. */
+void recordRefusal(ObjectKey key, boolean isRefusing) { if (isRefusing) { refusals.computeIfAbsent(key, _ -> Gauge.builder("upm_standby_record_refused", () -> 1).description("The set ignores an unauthenticated or damaged record of a standby or source").tags("set_namespace", key.namespace(), "set", key.name()).register(registry)); } else { Optional.ofNullable(refusals.remove(key)).ifPresent(registry::remove); } }
 }

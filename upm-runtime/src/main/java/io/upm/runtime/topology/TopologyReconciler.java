@@ -168,7 +168,7 @@ final class TopologyReconciler implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       observer.closeSessions();
-      dependencies.meters().forgetStandby(key);
+      dependencies.meters().forgetStandby(key); dependencies.meters().recordRefusal(key, /* isRefusing= */ false);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.upm.runtime.unit;
 
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.AllowedStandbys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -45,7 +47,7 @@ public final class UnitDocuments {
     var settings = new TreeMap<>(container.settings());
     JsonAnnotations.read(unit, Names.ANNOTATION_STANDBY_OF, StandbyOfSpec.class)
         .map(StandbyValues::settings)
-        .ifPresent(settings::putAll);
+        .ifPresent(settings::putAll); Optional.ofNullable(unit.getMetadata().getAnnotations()).map(all -> all.get(Names.ANNOTATION_ALLOW_STANDBYS)).flatMap(AllowedStandbys::parse).map(StandbyCodec::encodeAllowed).ifPresent(settings::putAll);
     return new InstanceDocument(
         0,
         container.type(),
@@ -83,11 +85,11 @@ public final class UnitDocuments {
   static InstanceDocument forOutdatedPod(InstanceDocument stored, InstanceDocument desired) {
     boolean sameVersion = stored.version().equals(desired.version());
     var settings = new TreeMap<>(stored.settings());
-    settings.keySet().removeIf(name -> name.startsWith(StandbyProtocol.SETTINGS));
+    settings.keySet().removeIf(StandbyCodec::isSetting);
     desired
         .settings()
         .forEach((name, value) -> {
-          if (name.startsWith(StandbyProtocol.SETTINGS)) {
+          if (StandbyCodec.isSetting(name)) {
             settings.put(name, value);
           }
         });

@@ -1,5 +1,6 @@
 package io.upm.runtime.unitset;
 
+import io.upm.api.SetBackupSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -188,7 +189,7 @@ public final class UnitObjects {
             annotations.put(Names.ANNOTATION_STORAGE_POLICY, JsonAnnotations.write(policy)));
     Optional.ofNullable(plan.spec().standbyOf())
         .ifPresent(
-            field -> annotations.put(Names.ANNOTATION_STANDBY_OF, JsonAnnotations.write(field)));
+            field -> annotations.put(Names.ANNOTATION_STANDBY_OF, JsonAnnotations.write(field))); Optional.ofNullable(plan.spec().backup()).map(SetBackupSpec::allowStandbys).ifPresent(allowed -> annotations.put(Names.ANNOTATION_ALLOW_STANDBYS, allowed));
     if (!plan.podOptions().shared().pods().isEmpty()) {
       annotations.put(
           Names.ANNOTATION_SHARED_TEMPLATES, JsonAnnotations.write(plan.podOptions().shared()));

@@ -1,5 +1,7 @@
 package io.upm.runtime.validation;
 
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbySettings;
 import io.upm.api.StandbyOfSpec;
 import io.upm.runtime.kube.DurationParser;
 import io.upm.spi.topology.StandbyProtocol;
@@ -14,13 +16,7 @@ public record StandbyValues(StandbyOfSpec field) {
   /** Returns the agents' settings for a valid field. */
   public static Map<String, String> settings(StandbyOfSpec field) {
     var values = new StandbyValues(field);
-    return Map.of(
-        StandbyProtocol.SOURCE_SETTING,
-        field.sourceFolder(),
-        StandbyProtocol.ADDRESS_SETTING,
-        values.address(),
-        StandbyProtocol.DELAY_SETTING,
-        Long.toString(values.delay().orElse(Duration.ZERO).toSeconds()));
+    return StandbyCodec.encodeSettings(new StandbySettings(field.sourceFolder(), values.address(), values.delay().orElse(Duration.ZERO)));
   }
 
   public String address() {

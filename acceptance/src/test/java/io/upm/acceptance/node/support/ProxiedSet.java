@@ -62,6 +62,7 @@ public final class ProxiedSet implements AutoCloseable {
   public final String name;
   public final String proxy;
   public final Tool tool;
+  private boolean requiresTls;
 
   private ProxiedSet(Kind kind, String namespace) {
     this.kind = kind;
@@ -93,7 +94,7 @@ public final class ProxiedSet implements AutoCloseable {
     }
   }
 
-  private void start(String manifest) throws SQLException {
+  private void start(String manifest) throws SQLException { requiresTls = manifest.contains("SSL_MODE, value: REQUIRED");
     cluster.apply(manifest);
     cluster.apply(
 """
@@ -238,7 +239,7 @@ spec:
             .connect(
                 "jdbc:postgresql:"
                     + target
-                    + "sslmode=disable&connectTimeout=3&socketTimeout=60"
+                    + (requiresTls ? "sslmode=require" : "sslmode=disable") + "&connectTimeout=3&socketTimeout=60"
                     + options,
                 login);
   }

@@ -1,5 +1,7 @@
 package io.upm.runtime.topology.standby;
 
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.api.ConditionTypes;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.StandbyReasons;
@@ -52,7 +54,7 @@ public record DecideSource(
         .filter(call -> call.phase() == GrpcCallStatus.Phase.SUCCEEDED)
         .map(call ->
             new Decision.Remember(
-                state.handedOver(call.values().getOrDefault(StandbyProtocol.POSITION, "")),
+                state.handedOver(StandbyCodec.decodeFinalPosition(call.values())),
                 "every commit is archived, and %s takes over".formatted(state.successor())));
   }
 
@@ -70,7 +72,7 @@ public record DecideSource(
                 unit.isSuperseded()
                     && (!hasPrimary
                         || unit.epoch() > state.epoch()
-                        || (unit.is(StandbyProtocol.FENCED) && unit.epoch() == state.epoch())))
+                        || (unit.is(Role.FENCED) && unit.epoch() == state.epoch())))
             .findFirst();
     if (superseded.isPresent()) {
       return new Decision.Remember(
@@ -80,7 +82,7 @@ public record DecideSource(
     if (state.isDemoting()) {
       return handover(state, demotion).orElseGet(() -> continueDemotion(demotion));
     }
-    if (!hasPrimary && any(StandbyProtocol.LEAVING)) {
+    if (!hasPrimary && any(Role.LEAVING)) {
       return Decision.WaitFor.forUser(
           "the units have the data of spec.standbyOf.source. Currently their volumes have other data",
           "to keep that data, remove spec.standbyOf. To replace it, run for each unit: upm run UNIT "
@@ -93,9 +95,9 @@ public record DecideSource(
         && !(planned instanceof Decision.WaitFor)) {
       return Decision.WaitFor.forUser(
           "an agent has checked that no standby in another cluster has taken over",
-          "if that takes more than a minute, check that the runtime can reach the agents");
+          refusal().orElse("if that takes more than a minute, check that the runtime can reach the agents"));
     }
-    if (!state.isPaired() && any(StandbyProtocol.SOURCE) && state.memory().intent().isEmpty()) {
+    if (!state.isPaired() && any(Role.SOURCE) && state.memory().intent().isEmpty()) {
       return new Decision.Remember(state.paired(), "the set has a standby");
     }
     return planned instanceof Decision.Nothing ? startDemotion().orElse(planned) : planned;
@@ -103,9 +105,9 @@ public record DecideSource(
 
   private boolean isRoleKnown() {
     return !nodes.stream().allMatch(Node::managed)
-        || any(StandbyProtocol.SOURCE)
-        || any(StandbyProtocol.LEAVING)
-        || (!any(StandbyProtocol.CHECKING)
+        || any(Role.SOURCE)
+        || any(Role.LEAVING)
+        || (!any(Role.CHECKING)
             && nodes.stream().anyMatch(node -> node.health().filter(Health::alive).isPresent()));
   }
 
@@ -116,9 +118,9 @@ public record DecideSource(
       return Optional.empty();
     }
     return primary()
-        .filter(unit -> unit.is(StandbyProtocol.LEAVING))
+        .filter(unit -> unit.is(Role.LEAVING))
         .flatMap(unit ->
-            unit.value(StandbyProtocol.NEXT_EPOCH)
+            unit.reply().nextEpoch()
                 .map(epoch ->
                     new Decision.Remember(
                         state.demoting(unit.peer(), epoch, now),
@@ -153,9 +155,9 @@ public record DecideSource(
           "The primary is stopping its writes, so that %s can take over."
               .formatted(state.successor()));
     }
-    Optional<String> notice = primary().flatMap(unit -> unit.value(StandbyProtocol.NOTICE));
+    Optional<String> notice = primary().flatMap(unit -> unit.reply().notice());
     Optional<StandbyNode> leaving =
-        units().filter(unit -> unit.is(StandbyProtocol.LEAVING)).findFirst();
+        units().filter(unit -> unit.is(Role.LEAVING)).findFirst();
     if (leaving.isPresent()) {
       return condition(
           StandbyReasons.SWITCHOVER_PENDING,
@@ -163,8 +165,7 @@ public record DecideSource(
               Optional.of(
                   "This set stays the primary until %s can take over."
                       .formatted(leaving.get().peer())),
-              notice,
-              Optional.of("This set must be ready first.").filter(_ -> !report.ready()),
+              notice, refusal(), Optional.of("This set must be ready first.").filter(_ -> !report.ready()),
               state
                   .lastFailure()
                   .map("The switchover is retried. In the last attempt, %s."::formatted)));
@@ -174,13 +175,14 @@ public record DecideSource(
             StandbyReasons.SOURCE,
             joined(
                 primary()
-                    .flatMap(unit -> unit.value(StandbyProtocol.PEER))
+                    .map(StandbyNode::peer).filter(peer -> !peer.isEmpty())
                     .map("This set is the source of %s."::formatted)
                     .or(() -> Optional.of("This set is the primary.")),
                 state.promotion(),
-                notice))
-        : Optional.empty();
-  }
+                notice, refusal())) : refusal().flatMap(message -> condition(StandbyReasons.RECORD_REFUSED, message)); }
+
+/** Returns which record in the bucket the set ignores. The primary's knowledge is the newest. */
+public Optional<String> refusal() { return primary().map(Stream::of).orElseGet(this::units).flatMap(unit -> unit.reply().refusal().stream()).findFirst(); }
 
   private static Optional<TopologyCondition> condition(String reason, String message) {
     return Optional.of(new TopologyCondition(ConditionTypes.STANDBY, false, reason, message));
@@ -204,7 +206,7 @@ public record DecideSource(
         .findFirst();
   }
 
-  private boolean any(String role) {
+  private boolean any(Role role) {
     return units().anyMatch(unit -> unit.is(role));
   }
 

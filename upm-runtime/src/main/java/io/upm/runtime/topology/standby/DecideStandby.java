@@ -1,5 +1,10 @@
 package io.upm.runtime.topology.standby;
 
+import java.util.EnumSet;
+import io.upm.records.standby.StandbyReply.Role;
+import io.upm.records.standby.StandbyReply.Promotion;
+import io.upm.records.standby.StandbyReply.Divergence;
+import io.upm.records.standby.StandbyReply.Release;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
@@ -38,17 +43,15 @@ public record DecideStandby(
         .anyMatch(unit ->
             isReleased(unit)
                 || (unit.isSuperseded()
-                    && unit.value(StandbyProtocol.PROMOTION)
-                        .filter(kind -> kind.equals("planned") || kind.equals("forced"))
-                        .isPresent()));
+                    && EnumSet.of(Promotion.PLANNED, Promotion.FORCED).contains(unit.reply().promotion())));
   }
 
   /** Whether the set may change its role at any moment. */
   public boolean isChanging() {
     return isPromoting()
         || units.stream()
-            .anyMatch(unit -> unit.value(StandbyProtocol.PROMOTION).equals(Optional.of("agreed")))
-        || (!state.handover().isEmpty()
+            .anyMatch(unit -> unit.reply().promotion() == Promotion.AGREED)
+        || (state.handover().isPresent()
             && !units.isEmpty()
             && units.stream().noneMatch(StandbyNode::isSuperseded));
   }
@@ -56,12 +59,12 @@ public record DecideStandby(
   /** Whether the set has asked to take over, or does. */
   public boolean isPromotionRequested() {
     return units.stream()
-        .anyMatch(unit -> unit.isSuperseded() && unit.value(StandbyProtocol.PROMOTION).isPresent());
+        .anyMatch(unit -> unit.isSuperseded() && unit.reply().promotion() != Promotion.NONE);
   }
 
   boolean isReleased(StandbyNode unit) {
-    return (unit.is(StandbyProtocol.SOURCE) || unit.is(StandbyProtocol.LEAVING))
-        && unit.value(StandbyProtocol.RANK).isPresent()
+    return (unit.is(Role.SOURCE) || unit.is(Role.LEAVING))
+        && unit.reply().release().isPresent()
         && unit.epoch() > state.epoch()
         && units.stream().allMatch(other -> other.epoch() <= unit.epoch());
   }
@@ -69,16 +72,15 @@ public record DecideStandby(
   private Optional<Decision> promote() {
     return units.stream()
         .filter(this::isReleased)
-        .max(Comparator.comparingLong(unit -> unit.number(StandbyProtocol.RANK).orElseThrow()))
+        .max(Comparator.comparingLong(unit -> unit.reply().release().orElseThrow().rank()))
         .map(this::promote);
   }
 
   private Decision promote(StandbyNode best) {
-    boolean isPlanned = best.value(StandbyProtocol.PROMOTION).equals(Optional.of("planned"));
-    boolean lacksLogs = !isPlanned && best.value(StandbyProtocol.INCOMPLETE).isPresent();
+    Release release = best.reply().release().orElseThrow(); boolean isPlanned = best.reply().promotion() == Promotion.PLANNED; boolean lacksLogs = !isPlanned && release.isIncomplete();
     Optional<String> applying =
         units.stream()
-            .filter(unit -> unit.isSuperseded() && unit.value(StandbyProtocol.POSITION).isPresent())
+            .filter(unit -> unit.isSuperseded() && unit.reply().position().isPresent())
             .map(StandbyNode::name)
             .findFirst();
     if (lacksLogs && applying.isPresent()) {
@@ -89,7 +91,7 @@ public record DecideStandby(
           "to give up those logs, run: upm stop %s -n %s".formatted(applying.get(), namespace));
     }
     Instant deadline =
-        Instant.parse(best.value(StandbyProtocol.RELEASED_AT).orElseThrow())
+        release.time()
             .plus(isPlanned ? WAIT_AFTER_HANDOVER : WAIT_AFTER_DISASTER);
     if (now.isBefore(deadline) && units.stream().anyMatch(StandbyNode::isSuperseded)) {
       return new Decision.WaitFor(
@@ -102,11 +104,10 @@ public record DecideStandby(
             : "It was promoted at %s, with its source's commits up to %s."
                 .formatted(
                     time,
-                    best.number(StandbyProtocol.DATA_UNTIL)
-                        .map(seconds -> Instant.ofEpochSecond(seconds).toString())
+                    best.reply().dataUntil().map(Instant::toString)
                         .orElse(
                             "the position "
-                                + best.value(StandbyProtocol.POSITION).orElse("of its backup")));
+                                + best.reply().position().orElse("of its backup")));
     if (lacksLogs) {
       message += " The source's archive may have later ones, which could not be read or applied.";
     }
@@ -123,7 +124,7 @@ public record DecideStandby(
     return units.stream()
         .filter(unit ->
             !isPromotionRequested()
-                && unit.value(StandbyProtocol.DIVERGED).equals(Optional.of("true")))
+                && unit.reply().divergence() == Divergence.RESEEDABLE)
         .findFirst()
         .map(unit ->
             new Decision.Call(
@@ -131,7 +132,7 @@ public record DecideStandby(
                 StandbyProtocol.RESEED_ACTION,
                 Map.of(),
                 "reseed-"
-                    + Integer.toUnsignedString(unit.value(StandbyProtocol.POSITION).hashCode()),
+                    + Integer.toUnsignedString(unit.reply().position().hashCode()),
                 "it has commits that %s lacks".formatted(unit.peer())));
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.runtime.topology.standby;
 
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Instant;
@@ -32,7 +33,7 @@ public record StandbyMemory(Memory memory) {
     return memory.fact(EPOCH).isPresent();
   }
 
-  /** Returns the {@link StandbyProtocol#EPOCH} at which the set took its role. */
+  /** Returns the epoch at which the set took its role. */
   public long epoch() {
     return Long.parseLong(memory.fact(EPOCH).orElse("0"));
   }
@@ -56,28 +57,15 @@ public record StandbyMemory(Memory memory) {
   }
 
   /**
-   * Returns the values with which the agents publish a handover; none if the set hasn't handed
-   * over.
-   */
-  public Map<String, String> handover() {
-    return memory
-        .fact(FINAL_POSITION)
-        .map(position ->
-            Map.of(
-                StandbyProtocol.HANDOVER_EPOCH,
-                Long.toString(epoch()),
-                StandbyProtocol.PEER,
-                successor(),
-                StandbyProtocol.POSITION,
-                position))
-        .orElse(Map.of());
+   * Returns the claim that the agents publish, if the set has handed over. */
+public Optional<PrimaryClaim> handover() { return memory.fact(FINAL_POSITION).map(position -> new PrimaryClaim(epoch(), successor(), Optional.of(position)));
   }
 
   Memory paired() {
     return memory.with(EPOCH, Long.toString(epoch()));
   }
 
-  Memory demoting(String successor, String nextEpoch, Instant now) {
+  Memory demoting(String successor, long nextEpoch, Instant now) {
     return paired()
         .withEpoch(memory.epoch() + 1)
         .with(
@@ -86,8 +74,7 @@ public record StandbyMemory(Memory memory) {
                 DEMOTING,
                 SUCCESSOR,
                 successor,
-                NEXT_EPOCH,
-                nextEpoch,
+                NEXT_EPOCH, Long.toString(nextEpoch),
                 ATTEMPTED,
                 now.toString()));
   }
@@ -116,7 +103,7 @@ public record StandbyMemory(Memory memory) {
     return Memory.EMPTY
         .withEpoch(memory.epoch() + 1)
         .withSource(primary.name())
-        .with(primary.withPrefix(StandbyProtocol.MEMORY))
+        .with(primary.reply().release().orElseThrow().facts())
         .with(Map.of(EPOCH, Long.toString(primary.epoch()), PROMOTION, message));
   }
 }

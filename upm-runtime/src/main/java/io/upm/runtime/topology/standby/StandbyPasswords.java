@@ -28,7 +28,7 @@ public record StandbyPasswords(KubernetesClient client, String namespace) {
    */
   public void adopt(String secret, List<StandbyNode> units) {
     var passwords = new HashMap<String, String>();
-    units.forEach(unit -> passwords.putAll(unit.withPrefix(StandbyProtocol.PASSWORD)));
+    units.forEach(unit -> passwords.putAll(unit.reply().passwords()));
     try {
       if (!passwords.isEmpty()) {
         update(secret, passwords)

@@ -1,5 +1,12 @@
 package io.upm.runtime.topology.standby;
 
+import io.upm.records.standby.PrimaryClaim;
+import java.time.Duration;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.FollowedSource;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbyReply.Role;
+import io.upm.records.standby.StandbyReply.Divergence;
 import io.upm.api.ConditionTypes;
 import io.upm.api.StandbyReasons;
 import io.upm.spi.topology.NodeReport;
@@ -54,31 +61,22 @@ public record StandbyReport(
 
   private NodeReport reportOf(StandbyNode unit) {
     String problem = problemOf(unit);
-    var details =
-        new HashMap<String, Object>(
-            Map.of(
-                "standbyOf",
-                source(),
-                "standbyEpoch",
-                Long.toString(unit.epoch()),
-                "streaming",
-                unit.value(StandbyProtocol.STREAMING).isPresent()));
-    unit.number(StandbyProtocol.DATA_UNTIL).ifPresent(time -> details.put("dataUntil", time));
+    StandbyReply reply = unit.reply();
     // Reads go on while the source or the bucket is unavailable.
     boolean servesReads =
         standby.isReleased(unit)
-            || (unit.is(StandbyProtocol.FOLLOWING)
-                && unit.value(StandbyProtocol.DATA_UNTIL).isPresent()
-                && unit.value(StandbyProtocol.DIVERGED).isEmpty());
+            || (unit.is(Role.FOLLOWING)
+                && reply.dataUntil().isPresent()
+                && reply.divergence() == Divergence.NONE);
     return new NodeReport(
         unit.name(),
-        unit.is(StandbyProtocol.FENCED) ? "None" : "Standby",
+        unit.is(Role.FENCED) ? "None" : "Standby",
         problem.isEmpty(),
         problem,
-        unit.number(StandbyProtocol.LAG).stream().mapToLong(Long::longValue).findFirst(),
-        unit.value(StandbyProtocol.POSITION).orElse(""),
+        reply.lag().stream().mapToLong(Duration::toSeconds).findFirst(),
+        reply.position().orElse(""),
         servesReads ? Optional.of(NodeReport.Route.READONLY) : Optional.empty(),
-        details);
+        StandbyCodec.encodeStatus(new FollowedSource(source(), reply.epoch(), reply.isStreaming(), reply.dataUntil())));
   }
 
   private String problemOf(StandbyNode unit) {
@@ -86,15 +84,15 @@ public record StandbyReport(
       return "It is fenced, because %s was promoted.".formatted(source());
     }
     if (standby.isPromoting()) {
-      return unit.value(StandbyProtocol.PROBLEM).orElse("The set is being promoted.");
+      return unit.reply().problem().orElse("The set is being promoted.");
     }
-    if (!unit.is(StandbyProtocol.FOLLOWING)) {
+    if (!unit.is(Role.FOLLOWING)) {
       return "It doesn't follow the source. If that lasts, run: upm run %s %s --stop-engine -n %s"
           .formatted(unit.name(), StandbyProtocol.RESEED_ACTION, standby.namespace());
     }
-    return unit.value(StandbyProtocol.PROBLEM)
+    return unit.reply().problem()
         .orElse(
-            unit.values().containsKey(StandbyProtocol.POSITION)
+            unit.reply().position().isPresent()
                 ? ""
                 : "It is starting to follow the source.");
   }
@@ -126,11 +124,10 @@ public record StandbyReport(
     return standby.units().stream()
         .flatMap(unit ->
             unit
-                .number(StandbyProtocol.DATA_UNTIL)
-                .map(time -> time + unit.number(StandbyProtocol.DELAY_SETTING).orElse(0L))
+                .reply().dataUntil().map(time -> time.plus(unit.reply().delay()))
                 .stream())
         .max(Comparator.naturalOrder())
-        .map(Instant::ofEpochSecond);
+        ;
   }
 
   private static TopologyCondition condition(String reason, String message) {
@@ -139,14 +136,14 @@ public record StandbyReport(
 
   private String notice() {
     return standby.units().stream()
-        .flatMap(unit -> unit.value(StandbyProtocol.NOTICE).stream())
+        .flatMap(unit -> unit.reply().refusal().or(unit.reply()::notice).stream())
         .findFirst()
         .map(text -> " " + text)
         .orElse("");
   }
 
   private boolean isFenced() {
-    return standby.units().stream().anyMatch(unit -> unit.is(StandbyProtocol.FENCED));
+    return standby.units().stream().anyMatch(unit -> unit.is(Role.FENCED));
   }
 
   private String source() {
@@ -154,6 +151,6 @@ public record StandbyReport(
         .filter(StandbyNode::isSuperseded)
         .map(StandbyNode::peer)
         .findFirst()
-        .orElse(standby.state().handover().getOrDefault(StandbyProtocol.PEER, "another set"));
+        .orElse(standby.state().handover().map(PrimaryClaim::primary).orElse( "another set"));
   }
 }

@@ -18,7 +18,7 @@ public final class InheritedMetadata {
           Names.ANNOTATION_BACKUP_ACTIONS,
           Names.ANNOTATION_BACKUP_DEFAULTS,
           Names.ANNOTATION_STORAGE_POLICY,
-          Names.ANNOTATION_STANDBY_OF,
+          Names.ANNOTATION_STANDBY_OF, Names.ANNOTATION_ALLOW_STANDBYS,
           Names.ANNOTATION_DEFAULTS,
           Names.ANNOTATION_SHARED_TEMPLATES,
           Names.ANNOTATION_INPUTS,

@@ -1,5 +1,9 @@
 package io.upm.runtime.topology.standby;
 
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
+import io.upm.api.StandbyReasons;
+import io.upm.records.standby.PrimaryClaim;
 import static io.upm.spi.topology.StandbyProtocol.EPOCH;
 import static io.upm.spi.topology.StandbyProtocol.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +33,7 @@ class StandbyDecisionsTest {
   private static final StandbyMemory SOURCE =
       new StandbyMemory(new StandbyMemory(Memory.EMPTY.withSource("a")).paired());
   private static final StandbyMemory DEMOTING =
-      new StandbyMemory(SOURCE.demoting("west", "1", NOW));
+      new StandbyMemory(SOURCE.demoting("west", 1, NOW));
   private static final StandbyMemory STANDBY = new StandbyMemory(SOURCE.standby(1));
 
   @Test
@@ -72,7 +76,7 @@ class StandbyDecisionsTest {
 
     assertThat(source.decide(PROMOTE, call("Running"))).isInstanceOf(Decision.Call.class);
     assertThat(after(source.decide(PROMOTE, call("Succeeded"))).handover())
-        .containsEntry(StandbyProtocol.POSITION, "0/7");
+        .contains(new PrimaryClaim(1, "west", Optional.of("0/7")));
     assertThat(
             List.of(
                 source.decide(PROMOTE, call("Failed")),
@@ -96,14 +100,14 @@ class StandbyDecisionsTest {
         List.of(
             released("a", 2, 5),
             released("b", 2, 6),
-            new StandbyNode("c", Map.of(ROLE, "following", EPOCH, "1")));
+            node("c", Map.of(ROLE, "following", EPOCH, "1")));
 
     assertThat(new DecideStandby("shop", STANDBY, units, NOW.plusSeconds(59)).decide())
         .isInstanceOf(Decision.WaitFor.class);
     StandbyMemory promoted =
         after(new DecideStandby("shop", STANDBY, units, NOW.plusSeconds(60)).decide());
     assertThat(promoted.memory().source()).contains("b");
-    assertThat(source(promoted, NOW, units.getLast().values()).decide(PROMOTE, Optional.empty()))
+    assertThat(source(promoted, NOW, StandbyCodec.encodeFacts(units.getLast().reply())).decide(PROMOTE, Optional.empty()))
         .isEqualTo(PROMOTE);
   }
 
@@ -111,7 +115,7 @@ class StandbyDecisionsTest {
   void aStepOnALateUnitWaitsForItsReleaseUntilADeadline() {
     var promoted = new StandbyMemory(STANDBY.promoted(released("b", 2, 6), "It took over."));
     List<StandbyNode> units =
-        List.of(new StandbyNode("a", Map.of(ROLE, "following", EPOCH, "1")), released("b", 2, 6));
+        List.of(node("a", Map.of(ROLE, "following", EPOCH, "1")), released("b", 2, 6));
     Instant later = NOW.plusSeconds(9);
     LateUnits late = LateUnits.NONE.update(promoted, units, NOW).update(promoted, units, later);
 
@@ -126,7 +130,7 @@ class StandbyDecisionsTest {
   }
 
   private static StandbyNode released(String name, long epoch, long rank) {
-    return new StandbyNode(
+    return node(
         name,
         Map.of(
             ROLE,
@@ -163,11 +167,11 @@ class StandbyDecisionsTest {
 
   @Test
   void aUnitThatLacksLogsDoesNotWinWhileAnotherStillAppliesThem() {
-    var values = new HashMap<>(released("a", 2, 5).values());
+    var values = new HashMap<>(StandbyCodec.encodeReply(released("a", 2, 5).reply()));
     values.put(StandbyProtocol.INCOMPLETE, "true");
-    var incomplete = new StandbyNode("a", values);
+    var incomplete = node("a", values);
     var applying =
-        new StandbyNode("b", Map.of(ROLE, "following", EPOCH, "1", StandbyProtocol.POSITION, "4"));
+        node("b", Map.of(ROLE, "following", EPOCH, "1", StandbyProtocol.POSITION, "4"));
     Instant later = NOW.plusSeconds(3600);
 
     assertThat(new DecideStandby("shop", STANDBY, List.of(incomplete, applying), later).decide())
@@ -185,9 +189,19 @@ class StandbyDecisionsTest {
   void aStoppedOldSourceAndAOneSidedRequestAreNotChanging() {
     var handedOver = new StandbyMemory(DEMOTING.handedOver("0/7"));
     var requesting =
-        new StandbyNode("a", Map.of(ROLE, "following", StandbyProtocol.PROMOTION, "requested"));
+        node("a", Map.of(ROLE, "following", StandbyProtocol.PROMOTION, "requested"));
 
     assertThat(new DecideStandby("shop", handedOver, List.of(), NOW).isChanging()).isFalse();
     assertThat(new DecideStandby("shop", STANDBY, List.of(requesting), NOW).isChanging()).isFalse();
   }
+
+@Test void aRefusedClaimStopsOnlyASetThatHasNeverServed() {
+ var draft = new StandbyReply.Draft(); draft.role = StandbyReply.Role.CHECKING; draft.refusal = Optional.of("It is ignored.");
+ Map<String, String> facts = StandbyCodec.encodeFacts(draft.build());
+ DecideSource serving = source(new StandbyMemory(Memory.EMPTY.withSource("a")), NOW, facts);
+ assertThat(serving.decide(PROMOTE, Optional.empty())).isEqualTo(PROMOTE);
+ assertThat(serving.condition().orElseThrow().reason()).isEqualTo(StandbyReasons.RECORD_REFUSED);
+ assertThat(source(new StandbyMemory(Memory.EMPTY), NOW, facts).decide(PROMOTE, Optional.empty())).isInstanceOfSatisfying(Decision.WaitFor.class, wait -> assertThat(wait.unblock()).isEqualTo("It is ignored.")); }
+
+private static StandbyNode node(String name, Map<String, String> reply) { return new StandbyNode(name, StandbyCodec.decodeReply(reply)); }
 }

@@ -1,0 +1,18 @@
+package io.upm.records.standby;
+
+import java.util.stream.Stream;
+import java.util.Optional;
+/** A set's {@code spec.backup.allowStandbys}: whose records in the bucket it acts on. */
+public enum AllowedStandbys {
+  /** In an encrypted store, only those of sets that have its key, and of its peers from 0.3.0. */
+  AUTHENTICATED,
+  /** Also unauthenticated ones, as 0.3.0 writes them. */
+  ANY,
+  /** The set has no standbys, and reads no claims. */
+  NONE;
+
+  /** Parses the field in any case, and returns empty for an unknown value. */
+  public static Optional<AllowedStandbys> parse(String text) {
+    return Stream.of(values()).filter(one -> one.name().equalsIgnoreCase(text.strip())).findFirst();
+  }
+}
