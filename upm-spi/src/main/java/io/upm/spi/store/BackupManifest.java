@@ -43,6 +43,15 @@ public record BackupManifest(
   /** The name of the object that holds the manifest. */
   public static final String NAME = "manifest.json";
 
+  /** The key in {@link #position} of the MAC that authenticates a manifest and its location. */
+  public static final String MAC = "upm:mac";
+
+  /** An action has a secret of this name if it must refuse manifests without a valid MAC. */
+  public static final String REQUIRE_AUTHENTICATION = "upm:require-authentication";
+
+  /** A unit has this variable if the same applies to the store that it archives its logs in. */
+  public static final String REQUIRE_AUTHENTICATION_VARIABLE = "BACKUP_REQUIRE_AUTHENTICATION";
+
   public BackupManifest {
     Objects.requireNonNull(engine, "engine");
     Objects.requireNonNull(version, "version");

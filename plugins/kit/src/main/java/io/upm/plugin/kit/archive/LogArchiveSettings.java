@@ -12,6 +12,7 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,6 +116,11 @@ public record LogArchiveSettings(Map<String, String> variables, Instance instanc
 
   /** Reads the key at each use, so that changes are picked up. */
   private Optional<Password> secret(String key) {
+    if (key.equals(BackupManifest.REQUIRE_AUTHENTICATION)) {
+      return Optional.ofNullable(
+              instance.settings().get(BackupManifest.REQUIRE_AUTHENTICATION_VARIABLE))
+          .map(Password::of);
+    }
     if (value(SECRET).isEmpty()) {
       return Optional.empty();
     }
