@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.backup;
 
+import java.util.stream.IntStream;
+import java.util.List;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -222,7 +224,10 @@ public record Place(String bucket, String prefix) {
     return key(ENCRYPTION_KEY, context);
   }
 
-  /** Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}. */
+  /** Returns the Secret's {@link #PREVIOUS_KEYS}. */
+public static List<EncryptionKey> previousKeys(ActionContext context) { return IntStream.rangeClosed(1, MAX_PREVIOUS_KEYS).boxed().flatMap(number -> key(ENCRYPTION_KEY + "." + number, context).stream()).toList(); }
+
+/** Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}. */
   public static Optional<EncryptionKey> decryptionKey(String id, ActionContext context) {
     for (int number = 0; number <= MAX_PREVIOUS_KEYS; number++) {
       Optional<EncryptionKey> key =

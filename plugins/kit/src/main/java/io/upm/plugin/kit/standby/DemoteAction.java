@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -47,7 +48,7 @@ public abstract class DemoteAction implements AgentAction<DemoteAction.Parameter
 
   /** Refuses a set whose spec asks for no switchover. */
   protected static void requireSwitchover(ActionContext context) {
-    if (StandbySettings.from(context.instance().settings()).isEmpty()) {
+    if (StandbyCodec.decodeSettings(context.instance().settings()).isEmpty()) {
       throw PluginException.user(
           "%s has no spec.standbyOf, so it stays the primary."
               .formatted(context.instance().identity().set()));
@@ -57,6 +58,6 @@ public abstract class DemoteAction implements AgentAction<DemoteAction.Parameter
   @Override
   public final ActionResult run(Parameters parameters, ActionContext context) {
     return new ActionResult(
-        "every commit is archived", Map.of(StandbyProtocol.POSITION, finishLog(context)));
+        "every commit is archived", StandbyCodec.encodeFinalPosition( finishLog(context)));
   }
 }

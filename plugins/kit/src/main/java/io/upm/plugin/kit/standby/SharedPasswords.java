@@ -27,7 +27,7 @@ import java.util.function.Function;
  * They are encrypted with the key in the store's Secret, and aren't shared without one.
  */
 final class SharedPasswords {
-  private static final String OBJECT = "passwords";
+  static final String OBJECT = "passwords";
 
   /** Keeps the checksum in the manifest from confirming a guess. No user has this name. */
   private static final String SALT = "/salt";
@@ -68,7 +68,10 @@ final class SharedPasswords {
     return new SourceReport(unit.manifest(time, values, keyId, objects));
   }
 
-  /** Whether a source's passwords have changed since its last report. */
+  /** Makes the next report upload them again. */
+void forgetUpload() { keyId = ""; }
+
+/** Whether a source's passwords have changed since its last report. */
   boolean areOutdated(StandbyUnit unit) {
     return !inUse(unit).equals(passwords);
   }
@@ -86,7 +89,7 @@ final class SharedPasswords {
               unit,
               file ->
                   source.bounded(() -> {
-                    FoundBackup.of(source.reportFolder(), manifest, source.store(), unit.context())
+                    new FoundBackup(source.reportFolder(), manifest, source.store(), Place.decryptionKey(manifest.keyId(), unit.context()))
                         .getFile(OBJECT, file, _ -> {});
                     return PropertyFiles.read(file);
                   }));

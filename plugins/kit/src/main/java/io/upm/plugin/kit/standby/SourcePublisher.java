@@ -1,5 +1,8 @@
 package io.upm.plugin.kit.standby;
 
+import java.util.Optional;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbySettings;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.instance.Health;
@@ -19,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class SourcePublisher {
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
-  private static final Duration HEARTBEATS_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration MAX_HEARTBEAT_AGE = Duration.ofMinutes(5);
 
   /**
    * Before a handover, this keeps short what the successor has to apply while writes are stopped.
@@ -35,7 +38,7 @@ final class SourcePublisher {
   private Instant lastReport = Instant.EPOCH;
   private Instant lastFlush = Instant.EPOCH;
   private String reportedSuccessor = "";
-  private boolean hasRequests;
+  private boolean hasRequests; private boolean hasUnauthenticatedStandby;
   private final Map<String, String> description;
 
   SourcePublisher(Map<String, String> inherited) {
@@ -47,15 +50,10 @@ final class SourcePublisher {
     return hasRequests;
   }
 
-  /** Runs one round, and returns health facts. */
-  Map<String, String> run(
-      StandbyUnit unit, long epoch, StandbyRecords.Listing listing, Health health) {
+  /** Runs one round, and adds its findings to the status. */
+void run(StandbyUnit unit, long epoch, OwnFolderWatch.View folder, Health health, StandbyReply.Draft status) {
     String successor = unit.desired().map(StandbySettings::source).orElse("");
-    if (!successor.isEmpty()
-        || heartbeats.size() != listing.heartbeats().size()
-        || unit.hasElapsed(HEARTBEATS_INTERVAL, lastRead)) {
-      readHeartbeats(unit, listing);
-    }
+    if (!folder.time().equals(lastRead)) { onListing(unit, folder); }
     List<StandbyHeartbeat> requests =
         heartbeats.stream()
             .filter(one ->
@@ -75,70 +73,40 @@ final class SourcePublisher {
       unit.engine().flush(unit.instance());
       lastFlush = unit.now();
     }
-    return successor.isEmpty()
-        ? Map.of(
-            StandbyProtocol.PEER,
+    if (!successor.isEmpty()) { checkSuccessor(epoch, successor, requests, status); return; } status.peer =
             heartbeats.stream()
-                .filter(one -> !unit.hasElapsed(HEARTBEATS_INTERVAL.multipliedBy(5), one.time()))
+                .filter(one -> !unit.hasElapsed(MAX_HEARTBEAT_AGE, one.time()))
                 .map(StandbyHeartbeat::set)
                 .distinct()
-                .collect(Collectors.joining(", ")))
-        : handoverFacts(epoch, successor, requests);
-  }
+                .collect(Collectors.joining(", "));
+if (hasUnauthenticatedStandby && unit.encrypts()) { status.notice = Optional.of("A standby's records are not authenticated, so any writer of the bucket can fence this set. Upgrade UPM in the standby's cluster."); } }
 
-  private Map<String, String> handoverFacts(
-      long epoch, String successor, List<StandbyHeartbeat> requests) {
-    if (requests.isEmpty()) {
-      return Map.of(
-          StandbyProtocol.NOTICE,
+private void checkSuccessor(long epoch, String successor, List<StandbyHeartbeat> requests, StandbyReply.Draft status) { if (requests.isEmpty()) { status.notice = Optional.of(
           heartbeats.stream().anyMatch(one -> one.set().equals(successor))
               ? "That set has not asked to take over. It does once it is ready, and its spec.standbyOf is removed."
-              : "That set is not a standby of this one. Correct or remove spec.standbyOf.");
+              : "That set is not a standby of this one. Correct or remove spec.standbyOf."); return;
     }
     long highest = requests.stream().mapToLong(StandbyHeartbeat::epoch).reduce(epoch, Math::max);
-    return requests.stream()
+    status.notice = requests.stream()
         .map(StandbyHeartbeat::obstacle)
         .filter(obstacle -> !obstacle.isEmpty())
         .findFirst()
-        .map(obstacle -> Map.of(StandbyProtocol.NOTICE, obstacle))
-        .orElse(
-            Map.of(
-                StandbyProtocol.PEER,
-                successor,
-                StandbyProtocol.NEXT_EPOCH,
-                Long.toString(highest + 1)));
-  }
+        ; if (status.notice.isEmpty()) { status.peer = successor; status.nextEpoch = Optional.of(highest + 1); } }
 
-  private void readHeartbeats(StandbyUnit unit, StandbyRecords.Listing listing) {
-    StandbyRecords own = unit.ownRecords();
-    var found = new ArrayList<StandbyHeartbeat>();
-    for (String prefix : listing.heartbeats()) {
-      own.heartbeat(prefix)
-          .ifPresent(heartbeat -> {
-            if (unit.hasElapsed(StandbyRecords.MAX_LAG, heartbeat.time())) {
-              own.store().remove(prefix);
-            } else {
-              found.add(heartbeat);
-            }
-          });
-    }
-    heartbeats = found;
-    lastRead = unit.now();
+private void onListing(StandbyUnit unit, OwnFolderWatch.View folder) { var found = new ArrayList<StandbyHeartbeat>();
+for (RecordReader.Accepted<StandbyHeartbeat> heartbeat : folder.heartbeats()) { if (unit.hasElapsed(StandbyRecords.MAX_LAG, heartbeat.value().time())) { unit.ownRecords().store().remove(heartbeat.folder().prefix()); } else { found.add(heartbeat.value()); } }
+if (!folder.hasPasswords()) {
+// A lifecycle rule expires them, because they are written only after a change.
+passwords.forgetUpload(); }
+heartbeats = found; hasUnauthenticatedStandby = folder.heartbeats().stream().anyMatch(one -> !one.isAuthentic()); lastRead = folder.time();
   }
 
   private void publishReport(StandbyUnit unit, long epoch, String successor, Health health) {
     Instant time = unit.now();
     description.putAll(unit.engine().describePrimary(unit.instance(), health));
     var values = new HashMap<>(description);
-    values.put(SourceReport.EPOCH, Long.toString(epoch));
-    values.put(SourceReport.SUCCESSOR, successor);
-    CertificateFiles.of(unit.instance())
-        .flatMap(CertificateFiles::authority)
-        .ifPresent(file ->
-            values.put(
-                SourceReport.CA,
-                FileWork.get("the CA can't be read", () -> Files.readString(file))));
-    unit.ownRecords().publish(passwords.attachTo(unit, time, values));
+    Optional<String> ca = CertificateFiles.of(unit.instance()).flatMap(CertificateFiles::authority).map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
+values.putAll(SourceReport.values(epoch, successor, ca, hasUnauthenticatedStandby)); unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
     lastReport = time;
     reportedSuccessor = successor;
   }

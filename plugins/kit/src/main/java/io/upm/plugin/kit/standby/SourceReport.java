@@ -1,16 +1,26 @@
 package io.upm.plugin.kit.standby;
 
+import java.time.Duration;
+import io.upm.plugin.kit.backup.Place;
+import java.util.Map;
+import java.util.Optional;
+import java.util.HashMap;
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.store.BackupManifest;
 import java.time.Instant;
 
 /** What a primary publishes for its standbys every few seconds. */
 public record SourceReport(BackupManifest manifest) {
-  static final String EPOCH = "upm:epoch";
+  private static final String EPOCH = "upm:epoch";
 
   /** The folder in the source's own {@code spec.standbyOf}. */
-  static final String SUCCESSOR = "upm:successor";
+  private static final String SUCCESSOR = "upm:successor";
 
-  static final String CA = "upm:ca";
+  static final String CA = "upm:ca"; private static final String UNAUTHENTICATED_STANDBY = "upm:unauthenticatedStandby"; private static final Duration MAX_AGE = Duration.ofSeconds(30);
+
+/** Returns the values that a report has beside the engine's. */
+static Map<String, String> values(long epoch, String successor, Optional<String> ca, boolean hasUnauthenticatedStandby) {
+ var values = new HashMap<>(Map.of(EPOCH, Long.toString(epoch), SUCCESSOR, successor)); values.put(UNAUTHENTICATED_STANDBY, Boolean.toString(hasUnauthenticatedStandby)); ca.ifPresent(pem -> values.put(CA, pem)); return values; }
 
   /** Returns a value of {@link StandbyEngine#describePrimary}, or an empty string. */
   public String value(String key) {
@@ -25,4 +35,15 @@ public record SourceReport(BackupManifest manifest) {
   long epoch() {
     return Long.parseLong(value(EPOCH));
   }
+
+String successor() { return value(SUCCESSOR); }
+
+Optional<String> ca() { return Optional.of(value(CA)).filter(pem -> !pem.isEmpty()); }
+
+boolean hasUnauthenticatedStandby() { return Boolean.parseBoolean(value(UNAUTHENTICATED_STANDBY)); }
+
+boolean isFresh(StandbyUnit reader) { return !reader.hasElapsed(MAX_AGE, time()); }
+
+/** Whether the set is the primary, and has published this since it became that. */
+boolean confirms(PrimaryClaim newest, Place set) { return newest.names(set.toString()) && epoch() == newest.epoch(); }
 }

@@ -1,5 +1,8 @@
 package io.upm.plugin.kit.standby;
 
+import java.util.Collections;
+import java.util.List;
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
 import java.time.Duration;
@@ -12,7 +15,12 @@ import java.util.Optional;
  */
 final class SourceWatch {
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(30);
-  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(3);
+  private static final Duration IDLE_HEARTBEAT_INTERVAL = Duration.ofMinutes(2); private static final Duration IDLE_LISTING_INTERVAL = Duration.ofMinutes(10);
+
+/** A new primary's clock may be behind that of the old one. */
+private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
+
+private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(3);
 
   private final Place folder;
   private final SharedPasswords passwords = new SharedPasswords();
@@ -21,23 +29,23 @@ final class SourceWatch {
 
   private Optional<StandbyHeartbeat> sent = Optional.empty();
   private Instant lastRead = Instant.EPOCH;
-  private String failure = "";
+  private String failure = ""; private Instant lastListing = Instant.EPOCH; private Instant newestReport; private Optional<String> refusal = Optional.empty(); private Optional<String> passwordsFailure = Optional.empty();
 
-  SourceWatch(Place folder) {
+  /** Creates a watch that ignores reports from before {@code newestReport}. */
+SourceWatch(Place folder, Instant newestReport) { this.newestReport = newestReport;
     this.folder = folder;
-    this.claim = PrimaryClaim.withoutHandover(0, folder);
+    this.claim = PrimaryClaim.withoutHandover(0, folder.toString());
   }
 
-  void refreshIfOlder(Duration interval, StandbyUnit unit) {
+  /** Makes the next refresh run at once, and list the claims. */
+void expireClaim() { lastRead = Instant.EPOCH; lastListing = Instant.EPOCH; }
+
+void refreshIfOlder(Duration interval, StandbyUnit unit) {
     if (!unit.hasElapsed(interval, lastRead)) {
       return;
     }
     try {
-      StandbyRecords records = unit.records(folder);
-      claim = records.list().claim();
-      report = records.report(claim);
-
-      report.ifPresent(current -> passwords.read(unit, records, current));
+      refresh(unit);
       failure = "";
     } catch (PluginException e) {
       failure = StandbyUnit.messageOf(e);
@@ -45,11 +53,41 @@ final class SourceWatch {
     lastRead = unit.now();
   }
 
-  /** Publishes a heartbeat if its request has changed, or one is due. */
+  private void refresh(StandbyUnit unit) {
+ var reader = new RecordReader(unit, folder);
+ Optional<RecordReader.Accepted<SourceReport>> found = reader.report();
+ Optional<SourceReport> latest = found.map(RecordReader.Accepted::value).filter(one -> !isReplayed(one, unit));
+ // A source stops reporting when it finds a new claim, so its reports replace most listings.
+ if (latest.filter(one -> one.isFresh(unit) && one.confirms(claim, folder) && one.successor().isEmpty()).isEmpty() || refusal.isPresent() || unit.hasElapsed(IDLE_LISTING_INTERVAL, lastListing)) {
+   claim = reader.newestClaim(); lastListing = unit.now(); }
+ report = latest.filter(one -> one.confirms(claim, folder));
+ refusal = found.isPresent() && latest.isEmpty() ? Optional.of("The report of %s is ignored, because it is older than the one of %s. Check the source's clock, and who can write to the bucket.".formatted(folder, newestReport)) : reader.refusal();
+ if (report.isPresent()) {
+   newestReport = Collections.max(List.of(newestReport, report.get().time()));
+   unit.olderPeers().observe(found.stream().toList(), unit);
+   readPasswords(unit, report.get());
+ }
+}
+
+/** An old report is authentic too, but would bring back an old CA and old passwords. */
+private boolean isReplayed(SourceReport candidate, StandbyUnit unit) { return !candidate.isFresh(unit) && candidate.time().plus(MAX_CLOCK_SKEW).isBefore(newestReport); }
+
+/** The logs are readable without the passwords, which a lifecycle rule may have expired. */
+private void readPasswords(StandbyUnit unit, SourceReport current) {
+ try { passwords.read(unit, unit.records(folder), current); passwordsFailure = Optional.empty(); }
+ catch (PluginException e) { passwordsFailure = Optional.of("The source's passwords can't be read until it publishes them again: " + StandbyUnit.messageOf(e)); }
+}
+
+Optional<String> passwordsFailure() { return passwordsFailure; }
+
+/** Returns which of the source's records is ignored. */
+Optional<String> refusal() { return refusal; }
+
+/** Publishes a heartbeat if its request has changed, or one is due. */
   void send(StandbyHeartbeat heartbeat, StandbyUnit unit) {
-    Duration interval =
+    boolean isIdle = sent.filter(last -> last.position().equals(heartbeat.position())).isPresent(); Duration interval =
         heartbeat.requestedAt() == StandbyHeartbeat.NO_REQUEST
-            ? HEARTBEAT_INTERVAL
+            ? (isIdle ? IDLE_HEARTBEAT_INTERVAL : HEARTBEAT_INTERVAL)
             : REQUEST_INTERVAL;
     if (sent.filter(
             last ->
@@ -58,7 +96,7 @@ final class SourceWatch {
                     && !unit.hasElapsed(interval, last.time()))
         .isEmpty()) {
       unit.records(folder).publish(heartbeat, unit);
-      sent = Optional.of(heartbeat);
+      if (sent.isEmpty()) { unit.records(folder).announce(unit); } sent = Optional.of(heartbeat);
     }
   }
 
@@ -89,15 +127,15 @@ final class SourceWatch {
     if (!failure.isEmpty()) {
       return Optional.of(failure);
     }
-    if (!claim.names(folder) && !claim.names(unit.folder())) {
+    if (!claim.names(folder.toString()) && !claim.names(unit.folder().toString())) {
       return Optional.of(
           "%s is no longer the primary. Set spec.standbyOf.source to %s"
               .formatted(folder, claim.primary()));
     }
-    return report.isPresent()
+    if (report.isEmpty() && refusal.isPresent()) { return refusal; } return report.isPresent()
         ? unit.incompatibility(folder, report.get().manifest())
         : Optional.of(
-            "%s has not confirmed that it is the primary. If that takes more than a minute, check that it runs with UPM 0.3.0 or later, and archives its logs continuously."
+            "%s has not confirmed that it is the primary. If that takes more than a minute, check that it runs with UPM 0.3.0 or later, archives its logs continuously, and allows standbys in spec.backup.allowStandbys."
                 .formatted(folder));
   }
 }

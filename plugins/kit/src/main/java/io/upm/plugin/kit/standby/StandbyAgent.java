@@ -1,5 +1,9 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -33,25 +37,19 @@ public final class StandbyAgent implements AutoCloseable {
   private static final Duration MAX_INPUT_AGE = Duration.ofSeconds(12);
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
-  private static final List<String> FACTS =
-      List.of(
-          StandbyProtocol.ROLE,
-          StandbyProtocol.EPOCH,
-          StandbyProtocol.PEER,
-          StandbyProtocol.NOTICE,
-          StandbyProtocol.NEXT_EPOCH);
+  
 
   private final AgentContext agent;
   private final StandbyEngine engine;
   private final StandbyStateFile file = new StandbyStateFile();
-  private final StandbyRounds rounds = new StandbyRounds(file);
+  private final OlderPeers olderPeers = new OlderPeers(); private final StandbyRounds rounds = new StandbyRounds(file);
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("standby").unstarted(this::run);
   private volatile @Nullable Probe probe;
   private volatile RuntimePoll poll = RuntimePoll.NONE;
   private volatile Instant polledAt = Instant.EPOCH;
   private volatile Instant startedAt = Instant.EPOCH;
-  private volatile Map<String, String> roundStatus = Map.of();
+  private volatile StandbyReply roundStatus = StandbyReply.NONE;
   private volatile boolean closed;
 
   private record Probe(StandbyUnit unit, Health health, Instant at) {}
@@ -63,7 +61,7 @@ public final class StandbyAgent implements AutoCloseable {
 
   /** Seeds an empty volume if the set is a standby, and returns whether it is. */
   public boolean initialize(Instance instance) {
-    var unit = new StandbyUnit(instance, agent, engine);
+    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
     try {
       Optional<StandbySeeder> seeder =
           unit.desired()
@@ -85,7 +83,7 @@ public final class StandbyAgent implements AutoCloseable {
 
   /** Returns the seeder for a unit that has data. */
   StandbySeeder reseeder(Instance instance) {
-    var unit = new StandbyUnit(instance, agent, engine);
+    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
     return unit.desired()
         .map(peer -> new StandbySeeder(unit, peer))
         .filter(one -> !one.isSetServing())
@@ -100,7 +98,7 @@ public final class StandbyAgent implements AutoCloseable {
     StandbySeeder.Prepared prepared = seeder.prepare();
     synchronized (rounds) {
       file.write(context.instance(), prepared.state());
-      roundStatus = Map.of();
+      roundStatus = StandbyReply.NONE;
       rounds.forgetProgress(context.instance());
       return prepared.seed().restore(context);
     }
@@ -113,7 +111,7 @@ public final class StandbyAgent implements AutoCloseable {
             || file.read(instance).filter(state -> !state.isSource()).isPresent())) {
       return health;
     }
-    var unit = new StandbyUnit(instance, agent, engine);
+    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
     Probe last = probe;
     probe = new Probe(unit, health, unit.now());
     if (last == null) {
@@ -121,66 +119,49 @@ public final class StandbyAgent implements AutoCloseable {
       thread.start();
     } else if (!last.health().role().equals(health.role())
         || last.health().alive() != health.alive()
-        || !last.unit().desired().equals(unit.desired())) {
+        || last.unit().allowedStandbys() != unit.allowedStandbys() || !last.unit().desired().equals(unit.desired())) {
       wakeUps.release();
     }
     Health reported = health;
-    for (Map.Entry<String, String> value : status(unit).entrySet()) {
-      reported =
-          FACTS.contains(value.getKey())
-              ? reported.withFact(value.getKey(), value.getValue())
-              : reported;
-    }
+    for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) { reported = reported.withFact(value.getKey(), value.getValue()); }
     return reported;
   }
 
   /** Answers the runtime's poll without waiting; returns empty for any other request. */
   public Optional<Map<String, String>> control(Instance instance, Map<String, String> request) {
-    if (!request.containsKey(StandbyProtocol.POLL)) {
+    Optional<RuntimePoll> decoded = StandbyCodec.decodePoll(request); if (decoded.isEmpty()) {
       return Optional.empty();
     }
-    boolean hasChanged = !poll.values().equals(request);
+    boolean hasChanged = !poll.equals(decoded.get());
     polledAt = agent.clock().instant();
-    poll = new RuntimePoll(Map.copyOf(request));
+    poll = decoded.get();
     if (hasChanged) {
       wakeUps.release();
     }
-    return Optional.of(status(new StandbyUnit(instance, agent, engine)));
+    return Optional.of(StandbyCodec.encodeReply(status(new StandbyUnit(instance, agent, engine, olderPeers))));
   }
 
-  private Map<String, String> status(StandbyUnit unit) {
+  private StandbyReply status(StandbyUnit unit) {
     // The rounds store a new role before they set this.
     boolean isChecked = rounds.hasReadClaims() || unit.hasElapsed(CHECK_TIMEOUT, startedAt);
     Optional<StandbyState> stored = file.read(unit.instance());
     StandbyState state = stored.orElse(StandbyState.source(0));
-    var status = new HashMap<>(roundStatus);
-    status.putAll(state.release());
-    status.put(StandbyProtocol.EPOCH, Long.toString(state.epoch()));
-    status.put(StandbyProtocol.ROLE, state.role());
-    if (!state.isSource()) {
-      status.put(StandbyProtocol.PEER, state.peer().orElseThrow().source());
-    } else if (!isChecked && (stored.isPresent() || !status.containsKey(StandbyProtocol.PROBLEM))) {
-      // A new set with a broken store waits only for the first attempt.
-      status.put(StandbyProtocol.ROLE, StandbyProtocol.CHECKING);
-    } else if (unit.desired().isPresent()) {
-      status.put(StandbyProtocol.ROLE, StandbyProtocol.LEAVING);
-      // A round's finding is about the successor that it has checked.
-      if (!unit.desired()
-          .get()
-          .source()
-          .equals(status.put(StandbyProtocol.PEER, unit.desired().get().source()))) {
-        status.remove(StandbyProtocol.NEXT_EPOCH);
-      }
-    } else if (!rounds.hasStandbys() && state.epoch() == 0) {
-      return Map.of();
-    }
-    if (state.unpublished().isPresent()) {
-      status.put(
-          StandbyProtocol.NOTICE,
+    StandbyReply round = roundStatus;
+StandbyReply.Draft status = (state.release().release().isPresent() ? state.release() : round).toDraft();
+status.role = state.role(); status.epoch = state.epoch(); status.peer = round.peer(); status.notice = round.notice(); status.refusal = round.refusal(); status.problem = round.problem();
+status.nextEpoch = Optional.empty();
+// A new set with a broken store waits only for the first attempt.
+boolean awaitsCheck = !isChecked && (stored.isPresent() || round.problem().isEmpty());
+if (!state.isSource()) { status.peer = state.peer().orElseThrow().source(); }
+else if (awaitsCheck || rounds.doubtsRole()) { status.role = Role.CHECKING; }
+else if (unit.desired().isPresent()) { status.role = Role.LEAVING; status.peer = unit.desired().get().source();
+// A round's finding is about the successor that it has checked.
+status.nextEpoch = round.nextEpoch().filter(_ -> round.peer().equals(status.peer)); }
+else if (!rounds.hasStandbys() && state.epoch() == 0) { var alone = new StandbyReply.Draft(); alone.refusal = round.refusal(); return alone.build(); }
+if (state.unpublished().isPresent()) { status.notice = Optional.of(
           "The change of the primary is not in the bucket yet, so the other set doesn't know of it. If that lasts, check the BackupStore's status.");
     }
-    return status;
-  }
+    return status.build(); }
 
   private void run() {
     try {
@@ -211,12 +192,7 @@ public final class StandbyAgent implements AutoCloseable {
         roundStatus = round.status();
         return round.pause();
       } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
-        roundStatus =
-            Map.of(
-                StandbyProtocol.PROBLEM,
-                StandbyUnit.messageOf(e),
-                StandbyProtocol.NOTICE,
-                StandbyUnit.messageOf(e));
+        var failed = new StandbyReply.Draft(); failed.problem = Optional.of(StandbyUnit.messageOf(e)); failed.notice = failed.problem; roundStatus = failed.build();
         return RETRY_INTERVAL;
       }
     }

@@ -44,7 +44,7 @@ public interface StandbyEngine {
 
   /**
    * Returns what a primary publishes for its standbys, such as its position. An omitted key keeps
-   * its last value, or that of {@link #release}.
+   * its last value, or that of {@link #release}. While no value changes, a standby that has caught up rarely reads the archive.
    */
   Map<String, String> describePrimary(Instance instance, Health health);
 

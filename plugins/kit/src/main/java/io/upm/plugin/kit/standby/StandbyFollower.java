@@ -1,5 +1,14 @@
 package io.upm.plugin.kit.standby;
 
+import java.util.List;
+import java.util.Collections;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbySettings;
+import io.upm.records.standby.StandbyReply.Promotion;
+import io.upm.records.standby.StandbyReply.Divergence;
+import io.upm.records.standby.StandbyReply.Draft;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
@@ -36,17 +45,17 @@ final class StandbyFollower {
 
   private final StandbyStateFile file;
   private final SourceWatch source;
-  private final FollowerMemory memory;
+  private final FollowerMemory memory; private final IdleSource idle = new IdleSource();
   private Optional<PrimaryClaim> promotion = Optional.empty();
   private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
   /** The values for the runtime, and the pause until the next round. */
-  record Round(Map<String, String> status, Duration pause) {}
+  record Round(StandbyReply status, Duration pause) {}
 
-  StandbyFollower(StandbyStateFile file, Instance instance, Place source) {
-    this.memory = new FollowerMemory(instance, source);
+  StandbyFollower(StandbyStateFile file, StandbyUnit unit, Place source) {
+    this.memory = new FollowerMemory(unit.instance(), source);
     this.file = file;
-    this.source = new SourceWatch(source);
+    this.source = new SourceWatch(source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
   }
 
   boolean follows(Place folder) {
@@ -66,28 +75,30 @@ final class StandbyFollower {
               unit, StandbySettings.throughBucket(source.folder().toString()), Optional.empty());
       return release(unit, before, primaryEpoch, nothing, unit.engine().follow(nothing));
     }
-    source.refreshIfOlder(
+    if (promotion.isEmpty() && poll.forcesPromotionAt(before.epoch())) {
+// Another standby may have been promoted since the last listing.
+source.expireClaim(); } source.refreshIfOlder(
         promotion.isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
     source.report().ifPresent(memory::record);
     StandbyState state = file.write(unit.instance(), advance(unit, before, poll));
-    var status = new HashMap<String, String>();
+    var status = new Draft(); status.refusal = source.refusal();
     try {
       return promotion.isPresent()
           ? finish(unit, state, promotion.get(), status)
           : follow(unit, state, poll, status);
     } catch (PluginException e) {
-      status.put(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
+      status.problem = Optional.of( StandbyUnit.messageOf(e));
       putDataUntil(unit, status);
-      return new Round(status, promotion.isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+      return new Round(status.build(), promotion.isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
     }
   }
 
   /** Finds out whether a promotion has begun, and begins a forced one. */
   private StandbyState advance(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
-    Place own = unit.folder();
+    String own = unit.folder().toString();
     // A request from before this source became the primary has expired.
     StandbyState state =
-        promotion.isEmpty() && source.claim().names(source.folder())
+        promotion.isEmpty() && source.claim().names(source.folder().toString())
             ? before.withEpoch(source.claim().epoch())
             : before;
     boolean isForced = poll.forcesPromotionAt(state.epoch());
@@ -106,7 +117,7 @@ final class StandbyFollower {
       return state;
     }
     // The claim would not fence a third set that the source has handed over to.
-    if (isForced && (source.claim().names(source.folder()) || source.claim().names(own))) {
+    if (isForced && (source.claim().names(source.folder().toString()) || source.claim().names(own))) {
       promotion =
           Optional.of(
               PrimaryClaim.withoutHandover(
@@ -120,12 +131,12 @@ final class StandbyFollower {
     return unit.desired().isEmpty()
         && source
             .report()
-            .filter(report -> report.value(SourceReport.SUCCESSOR).equals(unit.folder().toString()))
+            .filter(report -> report.successor().equals(unit.folder().toString()))
             .isPresent();
   }
 
   private Round follow(
-      StandbyUnit unit, StandbyState state, RuntimePoll poll, Map<String, String> status) {
+      StandbyUnit unit, StandbyState state, RuntimePoll poll, Draft status) {
     StandbySettings peer = state.peer().orElseThrow();
     Optional<String> obstacle = source.obstacle(unit);
     boolean isCompatible =
@@ -140,27 +151,20 @@ final class StandbyFollower {
                 peer.source(),
                 isCompatible ? peer.address() : "",
                 isSuccessor(unit) ? Duration.ZERO : peer.delay()),
-            reachableStore(unit).filter(_ -> isCompatible));
-    status.put(StandbyProtocol.DELAY_SETTING, Long.toString(peer.delay().toSeconds()));
+            reachableStore(unit).filter(_ -> isCompatible && idle.needsArchive(source.report(), unit)));
+    status.delay = peer.delay();
     if (unit.desired().isEmpty()) {
-      status.put(StandbyProtocol.PROMOTION, isSuccessor(unit) ? "agreed" : "requested");
+      status.promotion = isSuccessor(unit) ? Promotion.AGREED : Promotion.REQUESTED;
     }
-    StandbyProgress progress = apply(unit, upstream, status);
-    obstacle.ifPresent(problem -> status.put(StandbyProtocol.PROBLEM, problem));
+    StandbyProgress progress = idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
+    obstacle.ifPresent(problem -> status.problem = Optional.of( problem));
     if (progress.phase() == Phase.DIVERGED && obstacle.isEmpty()) {
-      status.put(
-          StandbyProtocol.PROBLEM,
+      status.problem = Optional.of(
           "It has commits that %s lacks. It is reseeded as soon as that set has a new backup, and its current data stays on its volume."
               .formatted(source.folder()));
-      status.put(
-          StandbyProtocol.DIVERGED,
-          Boolean.toString(
-              callEngine(
-                      upstream,
-                      () -> unit.engine().findSeed(upstream, upstream.store().orElseThrow()))
-                  .isPresent()));
+      status.divergence = upstream.store().flatMap(store -> callEngine(upstream, () -> unit.engine().findSeed(upstream, store))).isPresent() ? Divergence.RESEEDABLE : Divergence.AWAITS_BACKUP;
     }
-    if (!status.containsKey(StandbyProtocol.PROBLEM)) {
+    if (status.problem.isEmpty()) {
       noteMissingStream(upstream, progress, status);
       reportPasswords(unit, status);
     }
@@ -183,37 +187,29 @@ final class StandbyFollower {
           unit);
     }
     boolean isBusy = progress.phase() == Phase.APPLYING && progress.problem().isEmpty();
-    return new Round(
-        status, isBusy ? BUSY_INTERVAL : isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+    return new Round(status.build(), isBusy ? BUSY_INTERVAL : isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
   }
 
-  private void reportPasswords(StandbyUnit unit, Map<String, String> status) {
+  private void reportPasswords(StandbyUnit unit, Draft status) {
 
-    source
-        .passwords()
-        .differingFrom(new DesiredPasswords(unit.agent().accounts()))
-        .forEach((user, password) -> {
-          status.put(StandbyProtocol.PASSWORD + user, password);
-          status.put(
-              StandbyProtocol.NOTICE,
-              "The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own.");
-        });
+    if (source.passwordsFailure().isPresent()) { status.notice = source.passwordsFailure(); return; }
+status.passwords = source.passwords().differingFrom(new DesiredPasswords(unit.agent().accounts()));
+if (!status.passwords.isEmpty()) { status.notice = Optional.of("The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own."); }
   }
 
   private static void noteMissingStream(
-      Upstream upstream, StandbyProgress progress, Map<String, String> status) {
+      Upstream upstream, StandbyProgress progress, Draft status) {
     upstream
         .address()
         .filter(_ -> progress.phase() != Phase.STREAMING)
         .ifPresent(address ->
-            status.put(
-                StandbyProtocol.NOTICE,
+            status.notice = Optional.of(
                 "It is not streaming from %s. If that lasts, check spec.standbyOf.address and the network."
                     .formatted(address.host())));
   }
 
-  private String handoverObstacle(StandbyUnit unit, Map<String, String> status) {
-    if (!source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
+  private String handoverObstacle(StandbyUnit unit, Draft status) {
+    if (source.passwordsFailure().isPresent() || !source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
       return "That set doesn't use this set's current passwords yet.";
     }
     boolean isCaughtUp =
@@ -222,13 +218,12 @@ final class StandbyFollower {
                 .report()
                 .filter(report -> memory.dataUntil().plus(MAX_HANDOVER_LAG).isAfter(report.time()))
                 .isPresent();
-    return status.getOrDefault(
-        StandbyProtocol.PROBLEM, isCaughtUp ? "" : "That set is catching up.");
+    return status.problem.orElse( isCaughtUp ? "" : "That set is catching up.");
   }
 
   private Round finish(
-      StandbyUnit unit, StandbyState state, PrimaryClaim claim, Map<String, String> status) {
-    status.put(StandbyProtocol.PROMOTION, claim.isHandover() ? "planned" : "forced");
+      StandbyUnit unit, StandbyState state, PrimaryClaim claim, Draft status) {
+    status.promotion = claim.isHandover() ? Promotion.PLANNED : Promotion.FORCED;
     var throughBucket = StandbySettings.throughBucket(source.folder().toString());
     Upstream upstream = upstream(unit, throughBucket, reachableStore(unit));
     String archiveFailure = source.failure();
@@ -245,8 +240,7 @@ final class StandbyFollower {
     }
     timeouts.observe(archive, state, unit.now());
     if (!archiveFailure.isEmpty()) {
-      status.put(
-          StandbyProtocol.PROBLEM,
+      status.problem = Optional.of(
           claim.isHandover()
               ? archiveFailure
               : "The promotion gives up the remaining logs at %s, unless this is fixed: %s"
@@ -262,8 +256,7 @@ final class StandbyFollower {
         : isDrained && timeouts.haveElapsed(unit, state)) {
       return release(unit, state, claim.epoch(), upstream, progress);
     }
-    return new Round(
-        status,
+    return new Round(status.build(),
         claim.isHandover() && progress.problem().isEmpty() ? BUSY_INTERVAL : SWITCHOVER_INTERVAL);
   }
 
@@ -273,37 +266,23 @@ final class StandbyFollower {
       long epoch,
       Upstream upstream,
       StandbyProgress progress) {
-    var report = new HashMap<String, String>();
-    callEngine(upstream, () -> unit.engine().release(upstream))
-        .forEach((name, value) -> report.put(StandbyProtocol.MEMORY + name, value));
-    report.put(
-        StandbyProtocol.RANK,
-        Long.toString(progress.rank() + (progress.phase() == Phase.DIVERGED ? 0 : NOT_DIVERGED)));
-    report.put(StandbyProtocol.POSITION, progress.position());
-    report.put(
-        StandbyProtocol.PROMOTION, upstream.finalPosition().isPresent() ? "planned" : "forced");
-    report.put(StandbyProtocol.RELEASED_AT, unit.now().toString());
-    putDataUntil(unit, report);
-    if (upstream.store().isEmpty()
-        || !progress.problem().isEmpty()
-        || progress.phase() == Phase.DIVERGED) {
-      report.put(StandbyProtocol.INCOMPLETE, "true");
-    }
-    file.write(unit.instance(), state.released(epoch, report));
+    var report = new Draft(); Map<String, String> facts = callEngine(upstream, () -> unit.engine().release(upstream)); boolean isDiverged = progress.phase() == Phase.DIVERGED;
+boolean isIncomplete = upstream.store().isEmpty() || !progress.problem().isEmpty() || isDiverged;
+report.release = Optional.of(new StandbyReply.Release(progress.rank() + (isDiverged ? 0 : NOT_DIVERGED), unit.now(), isIncomplete, facts));
+report.position = Optional.of(progress.position()); report.promotion = upstream.finalPosition().isPresent() ? Promotion.PLANNED : Promotion.FORCED; putDataUntil(unit, report);
+    file.write(unit.instance(), state.released(epoch, report.build()));
     FollowerMemory.delete(unit.instance());
-    return new Round(Map.of(), IDLE_INTERVAL);
+    return new Round(StandbyReply.NONE, IDLE_INTERVAL);
   }
 
-  private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Map<String, String> status) {
+  private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Draft status) {
     StandbyProgress progress = callEngine(upstream, () -> unit.engine().follow(upstream));
     memory.advanceTo(progress.dataUntil(), unit);
-    status.put(StandbyProtocol.POSITION, progress.position());
+    status.position = Optional.of( progress.position());
     putDataUntil(unit, status);
-    if (progress.phase() == Phase.STREAMING) {
-      status.put(StandbyProtocol.STREAMING, "true");
-    }
+    status.isStreaming = progress.phase() == Phase.STREAMING;
     if (!progress.problem().isEmpty()) {
-      status.put(StandbyProtocol.PROBLEM, progress.problem());
+      status.problem = Optional.of( progress.problem());
     }
     return progress;
   }
@@ -316,12 +295,9 @@ final class StandbyFollower {
         .orElseGet(call);
   }
 
-  private void putDataUntil(StandbyUnit unit, Map<String, String> status) {
+  private void putDataUntil(StandbyUnit unit, Draft status) {
     if (memory.dataUntil().isAfter(Instant.EPOCH)) {
-      status.put(StandbyProtocol.DATA_UNTIL, Long.toString(memory.dataUntil().getEpochSecond()));
-      status.put(
-          StandbyProtocol.LAG,
-          Long.toString(Math.max(0, Duration.between(memory.dataUntil(), unit.now()).toSeconds())));
+      status.dataUntil = Optional.of(memory.dataUntil()); status.lag = Optional.of(Collections.max(List.of(Duration.ZERO, Duration.between(memory.dataUntil(), unit.now()))));
     }
   }
 
@@ -339,7 +315,7 @@ final class StandbyFollower {
         memory.lastReport(unit),
         memory
             .lastReport(unit)
-            .filter(_ -> !how.address().isEmpty() && source.claim().names(source.folder()))
+            .filter(_ -> !how.address().isEmpty() && source.claim().names(source.folder().toString()))
             .map(report -> Upstream.Address.parse(how.address(), saveCa(unit, report))),
         how.delay(),
         source.passwords().candidates(unit),
@@ -348,8 +324,7 @@ final class StandbyFollower {
   }
 
   private static Optional<Path> saveCa(StandbyUnit unit, SourceReport report) {
-    return Optional.of(report.value(SourceReport.CA))
-        .filter(pem -> !pem.isEmpty())
+    return report.ca()
         .map(pem ->
             FileWork.get(
                 "the source's CA can't be saved",

@@ -24,31 +24,5 @@ public record StandbyHeartbeat(
     String obstacle) {
   static final long NO_REQUEST = -1;
 
-  static StandbyHeartbeat from(BackupManifest manifest) {
-    Map<String, String> values = manifest.position();
-    return new StandbyHeartbeat(
-        values.getOrDefault("set", ""),
-        Instant.parse(manifest.began()),
-        values.getOrDefault("position", ""),
-        Instant.parse(values.get("dataUntil")),
-        Long.parseLong(values.get("epoch")),
-        Long.parseLong(values.get("requestedAt")),
-        values.getOrDefault("obstacle", ""));
-  }
-
-  Map<String, String> values() {
-    return Map.of(
-        "set",
-        set,
-        "position",
-        position,
-        "dataUntil",
-        dataUntil.toString(),
-        "epoch",
-        Long.toString(epoch),
-        "requestedAt",
-        Long.toString(requestedAt),
-        "obstacle",
-        obstacle);
-  }
+  
 }

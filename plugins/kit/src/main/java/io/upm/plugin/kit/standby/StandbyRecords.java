@@ -1,5 +1,9 @@
 package io.upm.plugin.kit.standby;
 
+import java.util.Map;
+import io.upm.records.standby.StandbyCodec;
+import java.util.function.Function;
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.plugin.kit.Futures;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
@@ -34,54 +38,39 @@ public record StandbyRecords(Place set, ObjectStore store) {
   /**
    * The result of one listing.
    *
-   * @param claim the newest claim; a set without one is the primary at epoch 0
-   * @param heartbeats their key prefixes
-   */
-  record Listing(PrimaryClaim claim, List<String> heartbeats) {}
+   * @param claims their folders, the newest last
+ */
+record Listing(List<Place> claims, List<Place> heartbeats, boolean hasPasswords) {}
 
-  /** Returns the standbys' units whose next logs must not be deleted. */
-  public List<StandbyHeartbeat> retainedStandbys(Instant now) {
-    return list().heartbeats().stream()
-        .flatMap(prefix -> heartbeat(prefix).stream())
-        .filter(one -> one.dataUntil().plus(MAX_LAG).isAfter(now))
-        .toList();
-  }
+/** Returns the standbys' units whose next logs must not be deleted. Keeping logs is safe, so unauthenticated heartbeats count too. */
+public List<StandbyHeartbeat> retainedStandbys(Instant now) {
+  return list().heartbeats().stream().flatMap(folder -> read(folder).map(manifest -> decode(folder, manifest, StandbyManifests::decodeHeartbeat)).stream())
+    .filter(one -> Duration.between(one.dataUntil(), now).abs().compareTo(MAX_LAG) < 0).toList();
+}
 
-  Listing list() {
-    List<String> keys = bounded(() -> store.list(root().prefix()));
-    List<String> claims = published(keys, CLAIMS);
-    return new Listing(
-        claims.isEmpty()
-            ? PrimaryClaim.withoutHandover(0, set)
-            : read(claims.getLast())
-                .map(BackupManifest::position)
-                .flatMap(PrimaryClaim::from)
-                .orElseThrow(
-                    () -> PluginException.retryable(claims.getLast() + " can't be read.", null)),
-        published(keys, STANDBYS));
-  }
+Listing list() {
+  List<String> keys = bounded(() -> store.list(root().prefix()));
+  return new Listing(published(keys, CLAIMS), published(keys, STANDBYS), keys.contains(reportFolder().prefix() + SharedPasswords.OBJECT));
+}
 
-  Optional<StandbyHeartbeat> heartbeat(String prefix) {
-    return read(prefix).map(StandbyHeartbeat::from);
-  }
+static <T> T decode(Place folder, BackupManifest manifest, Function<BackupManifest, T> decoder) {
+  try { return decoder.apply(manifest); } catch (RuntimeException e) {
+    throw PluginException.user("The record %s is damaged. Restore its previous version, or delete it.".formatted(folder), e); }
+}
 
-  /**
-   * Returns the set's report, if the set is the primary and has published one since it became that.
-   */
-  Optional<SourceReport> report(PrimaryClaim newest) {
-    return newest.names(set)
-        ? read(reportFolder().prefix())
-            .map(SourceReport::new)
-            .filter(report -> report.epoch() == newest.epoch())
-        : Optional.empty();
-  }
+/** Changes the one object that the set's units poll, because a listing costs twelve times as much. It only makes them list, so they need not verify it. */
+void announce(StandbyUnit author) { write(announcementFolder(), author.manifest(Map.of("change", UUID.randomUUID().toString())), author); }
 
-  /**
-   * Within an epoch, a forced claim sorts after the set's own, and a handover last, because it
+Optional<BackupManifest> lastAnnouncement() { return read(announcementFolder()); }
+
+private Place announcementFolder() { return reportFolder().below("changed"); }
+
+/**
+ * Within an epoch, a forced claim sorts after the set's own, and a handover last, because it
    * loses no data.
    */
   void publish(PrimaryClaim claim, StandbyUnit author) {
-    String kind = claim.names(set) ? "own" : "peer";
+    String kind = claim.names(set.toString()) ? "own" : "peer";
     String name =
         String.format(
             Locale.ROOT,
@@ -89,7 +78,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
             claim.epoch(),
             claim.isHandover() ? "planned" : kind,
             claim.primary().hashCode());
-    write(root().below(CLAIMS).below(name), author.manifest(claim.values()));
+    write(root().below(CLAIMS).below(name), author.manifest(StandbyCodec.encodeClaim(claim)), author); announce(author);
   }
 
   void publish(StandbyHeartbeat heartbeat, StandbyUnit author) {
@@ -99,33 +88,30 @@ public record StandbyRecords(Place set, ObjectStore store) {
             .below(
                 "%08x-%s"
                     .formatted(heartbeat.set().hashCode(), author.instance().identity().unit())),
-        author.manifest(heartbeat.values()));
+        author.manifest(StandbyManifests.encode(heartbeat)), author);
   }
 
-  void publish(SourceReport report) {
-    write(reportFolder(), report.manifest());
-  }
+  void publish(SourceReport report, StandbyUnit author) { write(reportFolder(), report.manifest(), author); }
 
   Place reportFolder() {
     return root().below("source");
   }
 
-  private List<String> published(List<String> keys, String folder) {
+  private List<Place> published(List<String> keys, String folder) {
     return keys.stream()
         .filter(key ->
             key.startsWith(root().below(folder).prefix())
                 && key.endsWith("/" + BackupManifest.NAME))
-        .map(key -> key.substring(0, key.lastIndexOf('/') + 1))
+        .map(key -> new Place(set.bucket(), key.substring(0, key.lastIndexOf('/') + 1)))
         .toList();
   }
 
-  private Optional<BackupManifest> read(String prefix) {
-    return bounded(() -> store.manifest(prefix));
+  Optional<BackupManifest> read(Place folder) { return bounded(() -> store.manifest(folder.prefix()));
   }
 
-  private void write(Place folder, BackupManifest manifest) {
+  private void write(Place folder, BackupManifest manifest, StandbyUnit author) {
     bounded(() -> {
-      store.publish(folder.prefix(), manifest);
+      store.publish(folder.prefix(), StandbyManifests.seal(folder, manifest, author.context()));
       return true;
     });
   }
@@ -158,7 +144,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
           try {
             return Futures.await("following the source", task, TIMEOUT);
           } catch (TimeoutException stillRunning) {
-            var _ = read(reportFolder().prefix());
+            var _ = bounded(() -> store.list(reportFolder().prefix()));
           }
         }
       } finally {

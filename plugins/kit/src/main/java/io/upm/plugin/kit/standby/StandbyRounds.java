@@ -1,5 +1,11 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbySettings;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.plugin.kit.standby.StandbyFollower.Round;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -24,13 +30,18 @@ final class StandbyRounds {
   private static final Duration INTERVAL_WITHOUT_STANDBYS = Duration.ofSeconds(30);
   private static final Duration REPLICA_INTERVAL_WITHOUT_STANDBYS = Duration.ofMinutes(5);
   private static final Duration FOLLOWER_CLAIM_INTERVAL = Duration.ofMinutes(1);
-  private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
+  private static final Duration PRIMARY_LISTING_INTERVAL = Duration.ofMinutes(1); private static final Duration LISTING_INTERVAL = Duration.ofMinutes(10);
+
+/** A lifecycle rule expires an object after one day at the earliest. */
+private static final Duration RENEWAL_INTERVAL = Duration.ofHours(6);
+
+private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
 
   private final StandbyStateFile file;
   private Optional<SourcePublisher> publisher = Optional.empty();
   private Optional<StandbyFollower> follower = Optional.empty();
   private Instant lastClaimCheck = Instant.EPOCH;
-  private long claimedEpoch;
+  private long claimedEpoch; private final OwnFolderWatch ownFolder = new OwnFolderWatch(); private Instant lastRenewal = Instant.EPOCH; private boolean isReportWithdrawn; private volatile boolean doubtsRole;
   private volatile boolean hasStandbys;
   private volatile boolean hasReadClaims;
 
@@ -52,12 +63,18 @@ final class StandbyRounds {
     return hasReadClaims;
   }
 
-  Round run(StandbyUnit unit, Health health, RuntimePoll poll) {
+  /** Whether this is a new volume, and a refused claim may be that of a promoted standby of 0.3.0. The runtime then starts no new set, but keeps one serving. */
+boolean doubtsRole() { return doubtsRole; }
+
+Round run(StandbyUnit unit, Health health, RuntimePoll poll) {
     Optional<StandbyState> stored = file.read(unit.instance());
-    if (stored.isEmpty()) {
+    if (unit.allowedStandbys() == AllowedStandbys.NONE && stored.stream().allMatch(StandbyState::isSource) && poll.handover().isEmpty()) {
+ stored.ifPresent(state -> publishClaim(unit, state)); return refuseStandbys(unit, health); } isReportWithdrawn = false; if (stored.isEmpty()) { OwnFolderWatch.View folder = ownFolder.read(unit, Duration.ZERO);
+doubtsRole = folder.hasRefusedClaim() && folder.claim().value().names(unit.folder().toString());
+if (doubtsRole) { return serveStandbys(unit, StandbyState.source(folder.claim().value().epoch()), folder, health); }
+
       // A new volume lacks the data that was handed over, so it is fenced instead of following.
-      PrimaryClaim claim = unit.ownRecords().list().claim();
-      stored =
+      PrimaryClaim claim = folder.claim().value(); stored =
           Optional.of(
               file.write(
                   unit.instance(),
@@ -66,7 +83,7 @@ final class StandbyRounds {
                           new PrimaryClaim(claim.epoch(), claim.primary(), Optional.empty()),
                           unit.folder())));
     }
-    StandbyState state = stored.get();
+    doubtsRole = false; StandbyState state = stored.get();
     Optional<PrimaryClaim> handover = poll.handover();
     if (handover.isPresent() && handover.get().epoch() > state.epoch()) {
       state =
@@ -87,7 +104,7 @@ final class StandbyRounds {
       state
           .unpublished()
           .ifPresent(claim ->
-              unit.records(claim.isHandover() ? unit.folder() : state.peer().orElseThrow().folder())
+              unit.records(claim.isHandover() ? unit.folder() : StandbyUnit.folderOf(state.peer().orElseThrow()))
                   .publish(claim, unit));
       return file.write(unit.instance(), state.withUnpublished(Optional.empty()));
     } catch (PluginException e) {
@@ -96,47 +113,59 @@ final class StandbyRounds {
     }
   }
 
-  private Round runAsSource(StandbyUnit unit, StandbyState before, Health health) {
-    follower = Optional.empty();
-    StandbyRecords own = unit.ownRecords();
-    StandbyRecords.Listing listing = own.list();
-    StandbyState state = file.write(unit.instance(), before.afterClaim(listing.claim(), own.set()));
-    hasStandbys = !listing.heartbeats().isEmpty();
-    hasReadClaims = true;
-    if (!state.isSource()) {
-      return new Round(Map.of(), Duration.ZERO);
-    }
-    boolean isPaired = hasStandbys || state.epoch() > 0 || unit.desired().isPresent();
-    if (!unit.engine().isWritable(health)) {
-      publisher = Optional.empty();
-      return new Round(Map.of(), isPaired ? REPLICA_INTERVAL : REPLICA_INTERVAL_WITHOUT_STANDBYS);
-    }
-    if (listing.claim().epoch() < state.epoch()) {
-      own.publish(PrimaryClaim.withoutHandover(state.epoch(), own.set()), unit);
-    }
-    if (!hasStandbys && unit.desired().isEmpty()) {
-      return new Round(Map.of(), isPaired ? PRIMARY_INTERVAL : INTERVAL_WITHOUT_STANDBYS);
-    }
-    publisher = publisher.or(() -> Optional.of(new SourcePublisher(state.initialFacts())));
-    return new Round(
-        publisher.orElseThrow().run(unit, state.epoch(), listing, health),
-        publisher.orElseThrow().hasRequests() ? SWITCHOVER_INTERVAL : PRIMARY_INTERVAL);
-  }
+  /** Without the report, a standby says that its source doesn't confirm it. */
+private Round refuseStandbys(StandbyUnit unit, Health health) { hasStandbys = false; doubtsRole = false; hasReadClaims = true; publisher = Optional.empty();
+ if (!isReportWithdrawn && unit.engine().isWritable(health)) { StandbyRecords own = unit.ownRecords(); own.store().remove(own.reportFolder().prefix()); isReportWithdrawn = true; }
+ return new Round(StandbyReply.NONE, REPLICA_INTERVAL); }
 
-  private Round runAsStandby(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
+private Round runAsSource(StandbyUnit unit, StandbyState before, Health health) { follower = Optional.empty();
+ OwnFolderWatch.View folder = ownFolder.read(unit, maxListingAge(unit, before, health));
+ StandbyState state = file.write(unit.instance(), before.afterClaim(folder.claim().value(), unit.folder()));
+ hasReadClaims = true;
+ return state.isSource() ? serveStandbys(unit, state, folder, health) : new Round(StandbyReply.NONE, Duration.ZERO); }
+
+private Duration maxListingAge(StandbyUnit unit, StandbyState state, Health health) {
+ if (!isPaired(unit, state) || unit.desired().isPresent() || unit.olderPeers().have(OlderPeers.Trait.UNANNOUNCED, unit)) { return Duration.ZERO; }
+ return unit.engine().isWritable(health) ? PRIMARY_LISTING_INTERVAL : LISTING_INTERVAL; }
+
+private boolean isPaired(StandbyUnit unit, StandbyState state) { return hasStandbys || state.epoch() > 0 || unit.desired().isPresent(); }
+
+private Round serveStandbys(StandbyUnit unit, StandbyState state, OwnFolderWatch.View folder, Health health) {
+ hasStandbys = !folder.heartbeats().isEmpty();
+ // A set that was promoted has a peer even without heartbeats: its fenced source.
+ if (hasStandbys || state.epoch() == 0) { unit.olderPeers().observe(folder.heartbeats(), unit); }
+ var status = new StandbyReply.Draft(); status.refusal = folder.refusal();
+ boolean isPaired = isPaired(unit, state);
+ if (!unit.engine().isWritable(health)) { publisher = Optional.empty(); return new Round(status.build(), isPaired || doubtsRole ? REPLICA_INTERVAL : REPLICA_INTERVAL_WITHOUT_STANDBYS); }
+ if (folder.claim().value().epoch() < state.epoch() || (!folder.claim().isAuthentic() && unit.encrypts() && lastRenewal.equals(Instant.EPOCH))) { unit.ownRecords().publish(PrimaryClaim.withoutHandover(state.epoch(), unit.folder().toString()), unit); }
+ renewFence(unit, state);
+ if (!hasStandbys && unit.desired().isEmpty()) { return new Round(status.build(), isPaired ? PRIMARY_INTERVAL : INTERVAL_WITHOUT_STANDBYS); }
+ publisher = publisher.or(() -> Optional.of(new SourcePublisher(state.initialFacts())));
+ publisher.orElseThrow().run(unit, state.epoch(), folder, health, status);
+ return new Round(status.build(), publisher.orElseThrow().hasRequests() ? SWITCHOVER_INTERVAL : PRIMARY_INTERVAL); }
+
+/** Rewrites the claim in the old source's folder, so that it doesn't expire before that set returns. A claim that a user has deleted stays deleted. */
+private void renewFence(StandbyUnit unit, StandbyState state) {
+ if (!unit.hasElapsed(RENEWAL_INTERVAL, lastRenewal)) { return; }
+ lastRenewal = unit.now();
+ try { state.peer().map(StandbyUnit::folderOf).ifPresent(old -> { PrimaryClaim claim = new RecordReader(unit, old).newestClaim();
+   if (claim.names(unit.folder().toString()) && claim.epoch() == state.epoch()) { unit.records(old).publish(claim, unit); } });
+ } catch (PluginException e) { LOG.warn("The claim that fences the old source was not renewed: {}", e.getMessage()); } }
+
+private Round runAsStandby(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
     publisher = Optional.empty();
     long primaryEpoch =
         poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit);
-    if (before.role().equals(StandbyProtocol.FENCED)
+    if (before.role() == Role.FENCED
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
         && !poll.forcesPromotionAt(before.epoch())) {
-      return new Round(Map.of(), PRIMARY_INTERVAL);
+      return new Round(StandbyReply.NONE, PRIMARY_INTERVAL);
     }
     StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
-    if (follower.filter(one -> one.follows(peer.folder())).isEmpty()) {
+    if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
       unit.engine().reset();
-      follower = Optional.of(new StandbyFollower(file, unit.instance(), peer.folder()));
+      follower = Optional.of(new StandbyFollower(file, unit, StandbyUnit.folderOf(peer)));
     }
     return follower.orElseThrow().run(unit, before.withPeer(peer), poll, primaryEpoch);
   }
@@ -149,8 +178,8 @@ final class StandbyRounds {
     if (unit.hasElapsed(FOLLOWER_CLAIM_INTERVAL, lastClaimCheck)) {
       lastClaimCheck = unit.now();
       try {
-        PrimaryClaim claim = unit.ownRecords().list().claim();
-        claimedEpoch = claim.names(unit.folder()) ? claim.epoch() : 0;
+        PrimaryClaim claim = ownFolder.read(unit, LISTING_INTERVAL).claim().value();
+        claimedEpoch = claim.names(unit.folder().toString()) ? claim.epoch() : 0;
         hasReadClaims = true;
       } catch (PluginException e) {
         LOG.debug("The follower reports a failing bucket.", e);

@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.backup.ManifestAuthentication;
+import io.upm.records.standby.StandbySettings;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
@@ -19,25 +21,23 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
   private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-  private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
+  
 
   /** A backup, and the state of a unit that has restored it. */
   record Prepared(StandbyEngine.Seed seed, StandbyState state) {}
 
   /** Whether this unit's own set accepts writes, as it does until a switchover begins. */
   boolean isSetServing() {
-    StandbyRecords own = unit.ownRecords();
-    return own.report(own.list().claim())
-        .filter(report -> !unit.hasElapsed(MAX_REPORT_AGE, report.time()))
+    var own = new RecordReader(unit, unit.folder()); return own.report().map(RecordReader.Accepted::value).filter(report -> report.isFresh(unit) && report.confirms(own.newestClaim(), unit.folder()))
         .isPresent();
   }
 
   Prepared prepare() {
-    Place folder = peer.folder();
+    Place folder = StandbyUnit.folderOf(peer);
     ObjectStore store = unit.records(folder).store();
     requireCompatibleBackup(folder, store);
-    long ownEpoch = unit.ownRecords().list().claim().epoch();
-    var source = new SourceWatch(folder);
+    long ownEpoch = new RecordReader(unit, unit.folder()).newestClaim().epoch();
+    var source = new SourceWatch(folder, Instant.EPOCH);
     Instant began = unit.now();
     source.send(
         new StandbyHeartbeat(
@@ -101,6 +101,8 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
                 throw PluginException.user(problem);
               });
           var _ = FoundBackup.of(newest, manifest, store, unit.context());
+// A source that doesn't authenticate its backups doesn't authenticate its reports.
+if (ManifestAuthentication.verifyInAnyStore(newest, manifest, unit.context()) != ManifestAuthentication.Verdict.AUTHENTIC) { unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit); }
         });
   }
 }

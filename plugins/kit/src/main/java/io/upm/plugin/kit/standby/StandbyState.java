@@ -1,5 +1,9 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbySettings;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.topology.StandbyProtocol;
 import java.util.HashMap;
@@ -11,51 +15,50 @@ import java.util.stream.Collectors;
 /**
  * What a unit keeps on its volume about its set's role. Has no side effects.
  *
- * @param role {@link StandbyProtocol#SOURCE}, {@code FOLLOWING} or {@code FENCED}
+ * @param role {@code SOURCE}, {@code FOLLOWING} or {@code FENCED}
  * @param peer the set that it follows, or followed last
  * @param unpublished a claim that the bucket doesn't have yet
  * @param release what it reports from the end of its following until the next epoch
  */
 record StandbyState(
-    String role,
+    Role role,
     long epoch,
     Optional<StandbySettings> peer,
     Optional<PrimaryClaim> unpublished,
-    Map<String, String> release) {
-  private static final String RELEASE = "release.";
+    StandbyReply release) {
 
   static StandbyState source(long epoch) {
     return new StandbyState(
-        StandbyProtocol.SOURCE, epoch, Optional.empty(), Optional.empty(), Map.of());
+        Role.SOURCE, epoch, Optional.empty(), Optional.empty(), StandbyReply.NONE);
   }
 
   static StandbyState following(long epoch, StandbySettings peer) {
     return new StandbyState(
-        StandbyProtocol.FOLLOWING, epoch, Optional.of(peer), Optional.empty(), Map.of());
+        Role.FOLLOWING, epoch, Optional.of(peer), Optional.empty(), StandbyReply.NONE);
   }
 
   boolean isSource() {
-    return role.equals(StandbyProtocol.SOURCE);
+    return role == Role.SOURCE;
   }
 
   /** Returns the state of a source that has learned of a claim in its own folder. */
   StandbyState afterClaim(PrimaryClaim claim, Place own) {
-    if (claim.epoch() < epoch || (claim.epoch() == epoch && claim.names(own))) {
+    if (claim.epoch() < epoch || (claim.epoch() == epoch && claim.names(own.toString()))) {
       return this;
     }
-    return claim.names(own)
+    return claim.names(own.toString())
         ? source(claim.epoch())
         : new StandbyState(
-            claim.isHandover() ? StandbyProtocol.FOLLOWING : StandbyProtocol.FENCED,
+            claim.isHandover() ? Role.FOLLOWING : Role.FENCED,
             claim.epoch(),
             Optional.of(StandbySettings.throughBucket(claim.primary())),
             Optional.empty(),
-            Map.of());
+            StandbyReply.NONE);
   }
 
   StandbyState withPeer(StandbySettings other) {
     return new StandbyState(
-        StandbyProtocol.FOLLOWING, epoch, Optional.of(other), unpublished, Map.of());
+        Role.FOLLOWING, epoch, Optional.of(other), unpublished, StandbyReply.NONE);
   }
 
   StandbyState withEpoch(long other) {
@@ -66,39 +69,14 @@ record StandbyState(
     return new StandbyState(role, epoch, peer, claim, release);
   }
 
-  StandbyState released(long primaryEpoch, Map<String, String> report) {
-    return new StandbyState(StandbyProtocol.SOURCE, primaryEpoch, peer, unpublished, report);
+  StandbyState released(long primaryEpoch, StandbyReply report) {
+    return new StandbyState(Role.SOURCE, primaryEpoch, peer, unpublished, report);
   }
 
-  static StandbyState from(Map<String, String> values) {
-    return new StandbyState(
-        Objects.requireNonNull(values.get(StandbyProtocol.ROLE)),
-        Long.parseLong(values.get(StandbyProtocol.EPOCH)),
-        StandbySettings.from(values),
-        PrimaryClaim.from(values),
-        withPrefix(values, RELEASE));
-  }
+  
 
   /** Returns the result of the last {@link StandbyEngine#release}. */
   Map<String, String> initialFacts() {
-    return withPrefix(release, StandbyProtocol.MEMORY);
-  }
-
-  private static Map<String, String> withPrefix(Map<String, String> values, String prefix) {
-    return values.entrySet().stream()
-        .filter(entry -> entry.getKey().startsWith(prefix))
-        .collect(
-            Collectors.toMap(
-                entry -> entry.getKey().substring(prefix.length()), Map.Entry::getValue));
-  }
-
-  Map<String, String> values() {
-    var values =
-        new HashMap<>(
-            Map.of(StandbyProtocol.ROLE, role, StandbyProtocol.EPOCH, Long.toString(epoch)));
-    peer.ifPresent(one -> values.putAll(one.values()));
-    unpublished.ifPresent(one -> values.putAll(one.values()));
-    release.forEach((key, value) -> values.put(RELEASE + key, value));
-    return values;
+    return release.release().map(StandbyReply.Release::facts).orElse(Map.of());
   }
 }

@@ -1,5 +1,9 @@
 package io.upm.plugin.kit.standby;
 
+import java.util.Map;
+import io.upm.records.standby.StandbyCodec;
+import java.util.HashMap;
+import io.upm.records.standby.StandbyReply;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,13 +14,15 @@ import java.util.Optional;
  * Thread-safe.
  */
 final class StandbyStateFile {
-  private Optional<StandbyState> current = Optional.empty();
+  private static final String RELEASE = "release.";
+
+private Optional<StandbyState> current = Optional.empty();
   private boolean isUnsaved;
 
   /** Returns empty for a volume whose agent has never read the bucket. */
   synchronized Optional<StandbyState> read(Instance instance) {
-    if (current.isEmpty() && Files.exists(file(instance))) {
-      current = Optional.of(StandbyState.from(PropertyFiles.read(file(instance))));
+    if (current.isEmpty() && exists(instance)) {
+      current = Optional.of(decode(PropertyFiles.read(file(instance))));
     }
     return current;
   }
@@ -29,13 +35,22 @@ final class StandbyStateFile {
     if (isUnsaved || !current.equals(Optional.of(next))) {
       current = Optional.of(next);
       isUnsaved = true;
-      PropertyFiles.write(file(instance), next.values());
+      PropertyFiles.write(file(instance), encode(next));
       isUnsaved = false;
     }
     return next;
   }
 
-  private static Path file(Instance instance) {
+  static boolean exists(Instance instance) { return Files.exists(file(instance)); }
+
+private static StandbyState decode(Map<String, String> values) { StandbyReply facts = StandbyCodec.decodeFacts(values);
+return new StandbyState(facts.role(), facts.epoch(), StandbyCodec.decodeSettings(values), StandbyCodec.decodeClaim(values), StandbyCodec.decodeReply(StandbyCodec.withPrefix(values, RELEASE))); }
+
+private static Map<String, String> encode(StandbyState state) { var facts = new StandbyReply.Draft(); facts.role = state.role(); facts.epoch = state.epoch(); var values = new HashMap<>(StandbyCodec.encodeFacts(facts.build()));
+state.peer().map(StandbyCodec::encodeSettings).ifPresent(values::putAll); state.unpublished().map(StandbyCodec::encodeClaim).ifPresent(values::putAll);
+StandbyCodec.encodeReply(state.release()).forEach((key, value) -> values.put(RELEASE + key, value)); return values; }
+
+private static Path file(Instance instance) {
     return instance.layout().data().resolve("standby.properties");
   }
 }

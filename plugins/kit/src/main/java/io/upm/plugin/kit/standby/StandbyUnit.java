@@ -1,5 +1,9 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.backup.ManifestAuthentication;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.StandbySettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -16,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A unit with its current instance, and its access to the bucket. */
-record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) {
+record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine, OlderPeers olderPeers) {
   Instant now() {
     return agent.clock().instant();
   }
@@ -27,10 +31,18 @@ record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) 
   }
 
   Optional<StandbySettings> desired() {
-    return StandbySettings.from(instance.settings());
+    return StandbyCodec.decodeSettings(instance.settings());
   }
 
-  Place folder() {
+  AllowedStandbys allowedStandbys() { return StandbyCodec.decodeAllowed(instance.settings()); }
+
+boolean encrypts() { return engine.archive(instance).encoding(agent).key().isPresent(); }
+
+boolean acceptsUnauthenticated() { return (olderPeers.have(OlderPeers.Trait.UNAUTHENTICATED, this) || allowedStandbys() == AllowedStandbys.ANY || !encrypts()) && !ManifestAuthentication.isRequired(context()); }
+
+static Place folderOf(StandbySettings peer) { return Place.of("source", peer.source()); }
+
+Place folder() {
     if (!engine.archive(instance).isEnabled()) {
       throw PluginException.user(
           "This unit doesn't archive its logs, which a standby and its source need. Set spec.backup.");

@@ -1,5 +1,10 @@
 package io.upm.plugin.kit.standby;
 
+import java.io.IOException;
+import java.util.Base64;
+import io.upm.records.standby.StandbyCodec;
+import java.nio.file.Files;
+import java.util.Arrays;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.spi.PluginException;
@@ -51,11 +56,11 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
   long archived;
-  long applied;
+  long applied; String refusal = ""; int archiveReads; Instant nextRound = Instant.EPOCH;
 
   private final Path volume;
   private final ObjectStore bucket;
-  private StandbyStateFile file = new StandbyStateFile();
+  private OlderPeers olderPeers = new OlderPeers(); private StandbyStateFile file = new StandbyStateFile();
   private StandbyRounds rounds = new StandbyRounds(file);
 
   SimulatedUnit(Path volume, ObjectStore bucket) {
@@ -74,8 +79,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
             settings,
             Map.of(),
             List.of()),
-        this,
-        this);
+        this, this, olderPeers);
   }
 
   String folder() {
@@ -86,20 +90,26 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     return file.read(unit().instance()).orElseThrow();
   }
 
-  void seedFrom(SimulatedUnit source) {
+  void seedFrom(SimulatedUnit source) { var _ = new RecordReader(unit(), source.unit().folder());
     settings.put(StandbyProtocol.SOURCE_SETTING, source.folder());
     file.write(unit().instance(), StandbyState.following(0, unit().desired().orElseThrow()));
   }
 
-  void restartAgent() {
+  /** Puts a key that consists of one repeated byte into the store's Secret. */
+void addKey(String name, int fill) throws IOException { var key = new byte[32]; Arrays.fill(key, (byte) fill); Path mount = Files.createDirectories(volume.resolve("secret"));
+Files.writeString(mount.resolve(name), Base64.getEncoder().encodeToString(key)); settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString())); }
+
+boolean doubtsRole() { return rounds.doubtsRole(); }
+
+void restartAgent() { olderPeers = new OlderPeers();
     file = new StandbyStateFile();
     rounds = new StandbyRounds(file);
   }
 
   void runRound() {
     try {
-      var round = rounds.run(unit(), Health.down(""), new RuntimePoll(poll));
-      status = round.status();
+      var round = rounds.run(unit(), Health.down(""), StandbyCodec.decodePoll(poll).orElseThrow());
+      status = StandbyCodec.encodeReply(round.status()); refusal = round.status().refusal().orElse("");
       pause = round.pause();
     } catch (PluginException e) {
       status = Map.of(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
@@ -157,7 +167,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     if (!hasKey && source.store().isPresent()) {
       throw PluginException.user("The log has another key.");
     }
-    followed = Optional.of(source);
+    followed = Optional.of(source); archiveReads += source.store().isPresent() ? 1 : 0;
     applied = source.store().isPresent() ? Math.max(applied, archived) : applied;
     return new StandbyProgress(
         phase,

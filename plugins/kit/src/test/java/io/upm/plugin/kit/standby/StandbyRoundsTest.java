@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbyCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -93,7 +95,7 @@ class StandbyRoundsTest {
 
     run(10, west, east);
     assertThat(west.state().isSource()).isTrue();
-    assertThat(east.state().role()).isEqualTo(StandbyProtocol.FENCED);
+    assertThat(east.state().role()).isEqualTo(StandbyReply.Role.FENCED);
   }
 
   @Test
@@ -150,7 +152,7 @@ class StandbyRoundsTest {
     west.serverIsUp = true;
     run(5, west);
 
-    assertThat(west.state().release()).containsEntry(StandbyProtocol.POSITION, "9");
+    assertThat(StandbyCodec.encodeReply(west.state().release())).containsEntry(StandbyProtocol.POSITION, "9");
   }
 
   @Test
@@ -164,7 +166,7 @@ class StandbyRoundsTest {
 
     west.hasKey = true;
     run(2, west);
-    assertThat(west.state().release())
+    assertThat(StandbyCodec.encodeReply(west.state().release()))
         .containsEntry(StandbyProtocol.POSITION, "9")
         .doesNotContainKey(StandbyProtocol.INCOMPLETE);
   }
@@ -174,7 +176,7 @@ class StandbyRoundsTest {
     west.hasKey = false;
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
     run(605, west);
-    assertThat(west.state().release()).containsKey(StandbyProtocol.INCOMPLETE);
+    assertThat(StandbyCodec.encodeReply(west.state().release())).containsKey(StandbyProtocol.INCOMPLETE);
   }
 
   @Test
@@ -182,7 +184,7 @@ class StandbyRoundsTest {
     west.phase = StandbyProgress.Phase.DIVERGED;
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
     run(15, west);
-    assertThat(west.state().release()).containsKey(StandbyProtocol.INCOMPLETE);
+    assertThat(StandbyCodec.encodeReply(west.state().release())).containsKey(StandbyProtocol.INCOMPLETE);
   }
 
   @Test

@@ -114,7 +114,7 @@ public final class PostgresStandby implements StandbyEngine {
     Map<String, String> row =
         query(
             instance,
-            "SELECT %s AS snapshot, left(pg_walfile_name(pg_current_wal_lsn()), 8) AS timeline"
+            "SELECT %s AS snapshot, pg_walfile_name(pg_current_wal_lsn()) AS file, last_archived_wal FROM pg_stat_archiver"
                 .formatted(FollowingServer.SNAPSHOT));
     return Map.of(
         PostgresFollower.GENERATION,
@@ -122,7 +122,9 @@ public final class PostgresStandby implements StandbyEngine {
         PostgresFollower.SNAPSHOT,
         row.getOrDefault("snapshot", ""),
         PostgresFollower.TIMELINE,
-        Long.toString(Long.parseLong(row.get("timeline"), 16)));
+        Long.toString(Long.parseLong(row.getOrDefault("file", ""), 0, 8, 16)),
+// A long transaction writes WAL without changing the snapshot.
+"archived", row.getOrDefault("last_archived_wal", ""));
   }
 
   @Override

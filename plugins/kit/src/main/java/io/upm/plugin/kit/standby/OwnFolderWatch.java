@@ -1,0 +1,58 @@
+package io.upm.plugin.kit.standby;
+
+import java.time.Duration;
+import io.upm.spi.PluginException;
+import java.util.List;
+import java.time.Instant;
+import io.upm.spi.store.BackupManifest;
+import java.util.Optional;
+import io.upm.records.standby.PrimaryClaim;
+/** A unit's view of the claims and heartbeats in its own set's folder. It lists them when a change was announced, or its view is too old. */
+final class OwnFolderWatch {
+  private Optional<View> view = Optional.empty();
+  private Optional<BackupManifest> announcement = Optional.empty();
+
+  /**
+   * The result of one listing.
+   *
+   * @param hasRefusedClaim whether a claim that sorts after {@code claim} was skipped
+   */
+  record View(Instant time, boolean acceptsUnauthenticated, RecordReader.Accepted<PrimaryClaim> claim, boolean hasRefusedClaim, List<RecordReader.Accepted<StandbyHeartbeat>> heartbeats, boolean hasPasswords, Optional<String> refusal) {}
+
+  View read(StandbyUnit unit, Duration maxAge) {
+    // The announcement is read first, so that a change during the listing causes another one.
+    if ((maxAge.isPositive() && hasNewAnnouncement(unit)) || view.filter(last -> !unit.hasElapsed(maxAge, last.time()) && last.acceptsUnauthenticated() == unit.acceptsUnauthenticated()).isEmpty()) {
+      view = Optional.empty();
+      View listed = list(unit);
+      view = Optional.of(listed.refusal().isPresent() && learnOfOlderPeers(unit) ? list(unit) : listed);
+    }
+    return view.orElseThrow();
+  }
+
+  private boolean hasNewAnnouncement(StandbyUnit unit) {
+    Optional<BackupManifest> previous = announcement;
+    try { announcement = unit.ownRecords().lastAnnouncement(); return !announcement.equals(previous); }
+    catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER) { throw e; }
+      // A damaged announcement must not hide a claim.
+      return true;
+    }
+  }
+
+  private static View list(StandbyUnit unit) {
+    var reader = new RecordReader(unit, unit.folder());
+    Instant time = unit.now();
+    StandbyRecords.Listing listing = unit.ownRecords().list();
+    RecordReader.Accepted<PrimaryClaim> claim = reader.newestClaim(listing);
+    boolean hasRefusedClaim = reader.refusal().isPresent();
+    List<RecordReader.Accepted<StandbyHeartbeat>> heartbeats = reader.heartbeats(listing);
+    return new View(time, unit.acceptsUnauthenticated(), claim, hasRefusedClaim, heartbeats, listing.hasPasswords(), reader.refusal());
+  }
+
+  /** A new volume learns from its primary's current report that the set has a standby of 0.3.0. */
+  private static boolean learnOfOlderPeers(StandbyUnit unit) {
+    boolean isReported = new RecordReader(unit, unit.folder()).report().map(RecordReader.Accepted::value).filter(report -> report.isFresh(unit) && report.hasUnauthenticatedStandby()).isPresent();
+    if (isReported) { unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit); }
+    return isReported;
+  }
+}

@@ -1,0 +1,71 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.store.BackupManifest;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.List;
+import io.upm.plugin.kit.backup.ManifestAuthentication;
+import io.upm.plugin.mysql.client.MessageText;
+import io.upm.records.standby.PrimaryClaim;
+/**
+ * Reads the {@link StandbyRecords} that a unit may act on. It skips a damaged or unauthenticated record as if it didn't exist, and keeps a message about the first one. An instance serves one round.
+ */
+final class RecordReader {
+  /** Limits the requests that forged records cause. */
+  private static final int MAX_RECORDS = 200;
+
+  private final StandbyUnit unit;
+  private final StandbyRecords records;
+  private final boolean acceptsUnauthenticated;
+  private Optional<String> refusal = Optional.empty();
+
+  /** A record, with its folder and what it shows about its writer. */
+  record Accepted<T>(T value, Place folder, boolean isAuthentic, boolean announces) {
+    boolean has(OlderPeers.Trait trait) { return switch (trait) { case UNAUTHENTICATED -> !isAuthentic; case UNANNOUNCED -> !announces; }; }
+  }
+
+  RecordReader(StandbyUnit unit, Place set) {
+    this.unit = unit;
+    this.acceptsUnauthenticated = unit.acceptsUnauthenticated();
+    this.records = unit.records(set);
+  }
+
+  /** A set without a claim is the primary at epoch 0. */
+  Accepted<PrimaryClaim> newestClaim(StandbyRecords.Listing listing) {
+    return listing.claims().reversed().stream().limit(MAX_RECORDS).flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream()).findFirst()
+      .orElseGet(() -> new Accepted<>(PrimaryClaim.withoutHandover(0, records.set().toString()), records.set(), /* isAuthentic= */ true, /* announces= */ true));
+  }
+
+  PrimaryClaim newestClaim() { return newestClaim(records.list()).value(); }
+
+  List<Accepted<StandbyHeartbeat>> heartbeats(StandbyRecords.Listing listing) {
+    return listing.heartbeats().stream().limit(MAX_RECORDS).flatMap(folder -> read(folder, StandbyManifests::decodeHeartbeat).stream()).toList();
+  }
+
+  /** Returns the set's last report, which may be from an earlier epoch. */
+  Optional<Accepted<SourceReport>> report() { return read(records.reportFolder(), StandbyManifests::decodeReport); }
+
+  /** Returns which record was skipped, and what the user can do. */
+  Optional<String> refusal() { return refusal; }
+
+  private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder) {
+    try {
+      return records.read(folder).map(manifest -> {
+        boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
+        if (!isAuthentic && !acceptsUnauthenticated) { throw PluginException.user(unauthenticated(folder)); }
+        return new Accepted<>(StandbyRecords.decode(folder, manifest, decoder), folder, isAuthentic, StandbyManifests.announces(manifest));
+      });
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER) { throw e; }
+      refusal = refusal.or(() -> Optional.of(StandbyUnit.messageOf(e)));
+      return Optional.empty();
+    }
+  }
+
+  private String unauthenticated(Place folder) {
+    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. If the other set has another key, add it as %s. If it runs UPM 0.3.0, %s. Otherwise delete the record, and replace the bucket's access key."
+      .formatted(MessageText.truncate(folder.toString()), Place.PREVIOUS_KEYS, ManifestAuthentication.isRequired(unit.context()) ? "upgrade it" : "upgrade it, or set spec.backup.allowStandbys to Any");
+  }
+}

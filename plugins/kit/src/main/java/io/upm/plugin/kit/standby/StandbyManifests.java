@@ -1,0 +1,74 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.store.BackupManifest;
+import io.upm.records.standby.StandbyCodec;
+import java.util.stream.Stream;
+import java.time.Instant;
+import java.util.Map;
+import io.upm.spi.engine.EngineVersion;
+import java.util.List;
+import java.util.Objects;
+import java.util.HashMap;
+import io.upm.plugin.kit.backup.ManifestAuthentication;
+import io.upm.records.standby.PrimaryClaim;
+/**
+ * Converts the records in {@code <set>_standby/} to and from manifests, in a form that 0.3.0 reads too. A record has one MAC for each key of its writer,
+ * because two clusters don't rotate their keys at the same time. The decoders throw a {@link RuntimeException} for a damaged record.
+ */
+final class StandbyManifests {
+  private static final String ANNOUNCES = "upm:announces";
+
+  private StandbyManifests() {}
+
+  static BackupManifest seal(Place folder, BackupManifest manifest, ActionContext secret) {
+    BackupManifest content = with(manifest, Map.of(ANNOUNCES, "true"));
+    var macs = new HashMap<String, String>();
+    Stream.concat(Place.encryptionKey(secret).stream(), Place.previousKeys(secret).stream()).forEach(key -> macs.put(BackupManifest.MAC + "." + key.id(),
+        Objects.requireNonNull(ManifestAuthentication.sign(folder, content, key).position().get(BackupManifest.MAC))));
+    return with(content, macs);
+  }
+
+  /** Whether a holder of one of the Secret's keys has written this record to this folder. */
+  static boolean isAuthentic(Place folder, BackupManifest manifest, ActionContext secret) {
+    BackupManifest content = withoutMacs(manifest);
+    return StandbyCodec.withPrefix(manifest.position(), BackupManifest.MAC).values().stream().map(mac -> with(content, Map.of(BackupManifest.MAC, mac)))
+      .anyMatch(signed -> ManifestAuthentication.verify(folder, signed, secret) == ManifestAuthentication.Verdict.AUTHENTIC);
+  }
+
+  /** Whether the record's writer {@linkplain StandbyRecords#announce announces} its claims. */
+  static boolean announces(BackupManifest manifest) { return manifest.position().containsKey(ANNOUNCES); }
+
+  static PrimaryClaim decodeClaim(BackupManifest manifest) {
+    return StandbyCodec.decodeClaim(manifest.position()).filter(claim -> claim.epoch() >= 0 && claim.primary().matches(Place.FORM)).orElseThrow();
+  }
+
+  static SourceReport decodeReport(BackupManifest manifest) {
+    var report = new SourceReport(withoutMacs(manifest));
+    // A damaged value must fail here, and not at its first use.
+    var _ = List.of(report.epoch(), report.time(), EngineVersion.parse(manifest.version()));
+    return report;
+  }
+
+  static StandbyHeartbeat decodeHeartbeat(BackupManifest manifest) {
+    Map<String, String> values = manifest.position();
+    return new StandbyHeartbeat(values.getOrDefault("set", ""), Instant.parse(manifest.began()), values.getOrDefault("position", ""), Instant.parse(values.get("dataUntil")), Long.parseLong(values.get("epoch")), Long.parseLong(values.get("requestedAt")), values.getOrDefault("obstacle", ""));
+  }
+
+  static Map<String, String> encode(StandbyHeartbeat heartbeat) {
+    return Map.of("set", heartbeat.set(), "position", heartbeat.position(), "dataUntil", heartbeat.dataUntil().toString(), "epoch", Long.toString(heartbeat.epoch()), "requestedAt", Long.toString(heartbeat.requestedAt()), "obstacle", heartbeat.obstacle());
+  }
+
+  private static BackupManifest withoutMacs(BackupManifest manifest) {
+    var position = new HashMap<>(manifest.position());
+    position.keySet().removeIf(key -> key.startsWith(BackupManifest.MAC));
+    return ManifestAuthentication.withPosition(manifest, position);
+  }
+
+  private static BackupManifest with(BackupManifest manifest, Map<String, String> values) {
+    var position = new HashMap<>(manifest.position());
+    position.putAll(values);
+    return ManifestAuthentication.withPosition(manifest, position);
+  }
+}
