@@ -61,6 +61,9 @@ public final class ConditionTypes {
    */
   public static final String RESTORABLE_UNTIL = "RestorableUntil";
 
+  /** Replaces {@link #RESTORABLE_UNTIL} when the reports end. Its time is that of the last one. */
+  public static final String LAST_RESTORABLE_UNTIL = "LastRestorableUntil";
+
   /**
    * Present on a Unit for a day after the kernel killed a process of its engine's container for
    * lack of memory. It is true, and its transition time is that of the latest kill.

@@ -1,13 +1,11 @@
 package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.upm.api.Backup;
-import io.upm.api.BackupStatus;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
-import io.upm.api.Names;
-import io.upm.api.Unit;
-import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.ArchiveReport;
+import io.upm.view.backup.ArchiveReport.State;
+import io.upm.view.backup.CatalogCodec;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -15,159 +13,58 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times that a set can be restored to, as its Backups and its primary report them. Has no side
- * effects.
+ * The times that a set can be restored to. {@link #of} decides that for the runtime, the tool and
+ * the hub, from Kubernetes objects or from the bucket. Has no side effects.
  *
- * @param until the last such time; null while continuous archiving keeps up
+ * @param until the last time that is known to be restorable; null while archiving keeps up
  * @param failing whether the window has stopped growing
- * @param gaps the periods in it whose logs are missing
+ * @param gaps the periods in it whose logs are missing, in order
+ * @param unknown whether the current end of the archive is unknown
+ * @param observed if so, when this window was last reported; null if it never was
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RecoveryWindow(
-    Instant from, @Nullable Instant until, boolean failing, List<Gap> gaps) {
-  private static final String FROM = "recoverableFrom";
-  private static final String UNTIL = "recoverableUntil";
-
-  /** The report of a primary that couldn't check its archive, which may have gaps anywhere. */
-  private static final String UNKNOWN = "unknown";
-
+public record RecoveryWindow(Instant from, @Nullable Instant until, boolean failing, List<Gap> gaps, boolean unknown, @Nullable Instant observed) {
   /** A period that can't be restored. */
   public record Gap(Instant from, Instant until) {}
 
-  /** Returns empty without a full backup, and if no archiving of logs was observed. */
-  public static Optional<RecoveryWindow> of(String set, List<Unit> units, List<Backup> backups) {
-    List<Backup> finished =
-        backups.stream()
-            .filter(one ->
-                one.getStatus() != null
-                    && one.getStatus().completionTime() != null
-                    && !one.getSpec().discarded())
-            .sorted(Comparator.comparing(one -> Fields.text(one.getStatus().completionTime())))
-            .toList();
-    List<BackupStatus> logs =
-        finished.stream().filter(one -> isLogBackup(set, one)).map(Backup::getStatus).toList();
-    List<BackupStatus> stored =
-        finished.stream()
-            .filter(one -> !isLogBackup(set, one))
-            .map(Backup::getStatus)
-            .filter(status ->
-                Fields.text(status.location()).matches(".*/" + Pattern.quote(set) + "/[^/]+/?"))
-            .toList();
-    List<Instant> bases =
-        stored.stream()
-            .flatMap(status ->
-                time(status.values().getOrDefault(FROM, status.completionTime())).stream())
-            .sorted()
-            .toList();
-    if (bases.isEmpty()) {
-      return Optional.empty();
+  /** Returns empty without a full backup, and if the set archives no logs. */
+  public static Optional<RecoveryWindow> of(StoredSet set) {
+    return set.archive()
+        .or(() -> set.logArchive()
+            ? Optional.of(ArchiveReport.of(State.UNKNOWN))
+            : set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of())))
+        .filter(_ -> !set.bases().isEmpty())
+        .map(archive -> of(set, archive));
+  }
+
+  private static RecoveryWindow of(StoredSet set, ArchiveReport archive) {
+    StoredBackup newest = set.bases().getLast();
+    Instant observed = archive.lastObserved();
+    if (archive.state() == State.UNCHECKED) {
+      return new RecoveryWindow(newest.time(), newest.time(), /* failing= */ true, List.of(), /* unknown= */ true, observed);
     }
-    // Old log backups say nothing about the time since continuous archiving began.
-    boolean isContinuous =
-        finished.reversed().stream()
-            .filter(one -> !isLogBackup(set, one) && one.getStatus().location() != null)
-            .limit(1)
-            .anyMatch(one -> one.getStatus().values().containsKey(BackupDescriptor.LOG_ARCHIVE));
-    // A backup lacks the commits that were made during its upload.
-    BackupStatus newest = stored.getLast();
-    Instant inNewest =
-        time(newest.values().get("completeUntil"))
-            .or(() -> time(newest.startTime()))
-            .filter(bases.getLast()::isAfter)
-            .orElse(bases.getLast());
-    return ofArchive(units, bases, inNewest)
-        .map(window -> window.withGapsOf(logs, bases))
-        .or(() ->
-            logs.isEmpty() || isContinuous
-                ? Optional.empty()
-                : Optional.of(ofLogBackups(logs, bases)));
-  }
-
-  private static boolean isLogBackup(String set, Backup backup) {
-    return backup.getStatus().values().containsKey(UNTIL)
-        || Names.logSchedule(set)
-            .equals(backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE));
-  }
-
-  /** Of several reports the most cautious counts, and "now" sorts last. */
-  private static Optional<RecoveryWindow> ofArchive(
-      List<Unit> units, List<Instant> bases, Instant inNewest) {
-    return units.stream()
-        .map(Unit::getStatus)
-        .filter(Objects::nonNull)
-        .flatMap(status ->
-            Conditions.find(status.conditions(), ConditionTypes.RESTORABLE_UNTIL).stream())
-        .map(condition -> Fields.text(condition.getMessage()))
-        .min(Comparator.comparing(report -> report.startsWith(UNKNOWN) ? "" : report))
-        .map(report -> ofReport(List.of(report.split(" ", -1)), bases, inNewest));
-  }
-
-  /** Adds the gaps from the time before a change to continuous archiving. */
-  private RecoveryWindow withGapsOf(List<BackupStatus> logs, List<Instant> bases) {
-    List<BackupStatus> succeeded =
-        logs.stream().filter(log -> log.phase() != BackupStatus.Phase.FAILED).toList();
-    return succeeded.isEmpty()
-        ? this
-        : new RecoveryWindow(
-            from,
-            until,
-            failing,
-            Stream.concat(ofLogBackups(succeeded, bases).gaps().stream(), gaps.stream())
-                .filter(gap -> gap.until().isAfter(from))
-                .toList());
-  }
-
-  /** A report has the end, and then the gaps. */
-  private static RecoveryWindow ofReport(
-      List<String> words, List<Instant> bases, Instant inNewest) {
-    if (words.getFirst().equals(UNKNOWN)) {
-      return new RecoveryWindow(bases.getLast(), bases.getLast(), /* failing= */ true, List.of());
+    Instant from = set.bases().getFirst().time();
+    Instant logsEnd = archive.state() == State.CURRENT ? observed : Objects.requireNonNullElse(archive.until(), newest.completeUntil());
+    boolean failing = archive.state() == State.FAILING;
+    var gaps = new ArrayList<>(archive.gaps());
+    gaps.addAll(CatalogCodec.recordedGaps(set));
+    // A backup after the end of the logs can be restored, but not the time between them.
+    // The next scheduled log backup closes that gap, unless it fails.
+ if (logsEnd != null && (failing || archive.state() == State.STORED) && set.archive().isPresent()) {
+      gaps.add(new Gap(logsEnd, newest.time()));
     }
-    var gaps = new ArrayList<Gap>();
-    for (String word : words.subList(1, words.size())) {
-      List<Instant> ends =
-          Stream.of(word.split("/", -1)).flatMap(text -> time(text).stream()).toList();
-      if (ends.size() == 2 && ends.getLast().isAfter(bases.getFirst())) {
-        gaps.add(new Gap(ends.getFirst(), ends.getLast()));
-      }
-    }
-    return words.getFirst().equals("now")
-        ? new RecoveryWindow(bases.getFirst(), null, /* failing= */ false, List.copyOf(gaps))
-        : endingAt(time(words.getFirst()).orElse(inNewest), bases, /* failing= */ true, gaps);
-  }
-
-  private static RecoveryWindow ofLogBackups(List<BackupStatus> logs, List<Instant> bases) {
-    var gaps = new ArrayList<Gap>();
-    Instant reached = bases.getFirst();
-    for (BackupStatus log : logs) {
-      Optional<Instant> resumed = time(log.values().get(FROM)).filter(reached::isBefore);
-      if (log.values().containsKey(BackupDescriptor.LOG_GAP) && resumed.isPresent()) {
-        gaps.add(new Gap(reached, resumed.get()));
-      }
-      reached = time(log.values().get(UNTIL)).filter(reached::isBefore).orElse(reached);
-    }
-    return endingAt(reached, bases, logs.getLast().phase() == BackupStatus.Phase.FAILED, gaps);
-  }
-
-  /** A backup after the end of the logs can be restored, but not the time between them. */
-  private static RecoveryWindow endingAt(
-      Instant logsEnd, List<Instant> bases, boolean failing, List<Gap> gaps) {
-    boolean hasLaterBackup = bases.getLast().isAfter(logsEnd);
-    if (hasLaterBackup && failing && bases.size() > 1) {
-      gaps.add(new Gap(logsEnd, bases.getLast()));
-    }
-    return new RecoveryWindow(
-        bases.getFirst(), hasLaterBackup ? bases.getLast() : logsEnd, failing, List.copyOf(gaps));
-  }
-
-  private static Optional<Instant> time(@Nullable String text) {
-    return Optional.ofNullable(text).filter(one -> one.matches("\\d.*")).map(Fields::time);
+    return new RecoveryWindow(from, logsEnd == null ? null : later(logsEnd, newest.time()), failing,
+        gaps.stream()
+            .map(gap -> new Gap(later(gap.from(), from), gap.until()))
+            .filter(gap -> gap.until().isAfter(gap.from()))
+            .distinct()
+            .sorted(Comparator.comparing(Gap::from))
+            .toList(),
+        observed != null || archive.state() == State.UNKNOWN, observed);
   }
 
   /**
@@ -175,25 +72,34 @@ public record RecoveryWindow(
    * restorable, the time between the two is one.
    */
   public List<Gap> gapsSince(Instant backup) {
-    return from.equals(until) && backup.isBefore(from) ? List.of(new Gap(backup, from)) : gaps;
+    return backup.isBefore(from) ? List.of(new Gap(backup, from)) : gaps.stream().filter(gap -> gap.until().isAfter(backup)).toList();
+  }
+
+  /** Whether nothing at all was reported about the logs. */
+  public boolean lacksReport() {
+    return unknown && !failing && observed == null;
   }
 
   /** Returns complete sentences for people. */
   public String describe() {
     Instant first = seconds(from.plusNanos(999_999_999));
-    String range =
+    String exceptions = gaps.stream()
+        .map(gap -> ", except between %s and %s".formatted(seconds(gap.from()), seconds(gap.until())))
+        .collect(Collectors.joining());
+    if (lacksReport()) {
+      return "The end of the archived logs is unknown. A restore can reach times from %s%s.".formatted(first, exceptions);
+    }
+    return "%s reach %s%s.%s".formatted(
+        observed == null ? "A restore can" : "The end of the archived logs is unknown. At the last report, of %s, a restore could".formatted(observed),
         until != null && !until.isAfter(first)
             ? "only the backup of " + first
-            : "any time from %s to %s".formatted(first, until == null ? "now" : seconds(until));
-    return "A restore can reach %s%s.%s"
-        .formatted(
-            range,
-            gaps.stream()
-                .map(gap ->
-                    ", except between %s and %s"
-                        .formatted(seconds(gap.from()), seconds(gap.until())))
-                .collect(Collectors.joining()),
-            failing ? " Later changes are not known to be archived." : "");
+            : "any time from %s to %s".formatted(first, until == null ? "now" : seconds(until)),
+        exceptions,
+        failing ? " Later changes are not known to be archived." : "");
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
   }
 
   private static Instant seconds(Instant time) {

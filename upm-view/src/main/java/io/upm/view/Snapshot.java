@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.view.backup.CatalogCodec;
+import io.upm.view.backup.StoredSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +50,12 @@ public record Snapshot(
 
   /** Returns the times that the set can be restored to, if it archives logs. */
   public Optional<RecoveryWindow> recoveryWindow() {
-    return set.flatMap(
-        one -> RecoveryWindow.of(one.getMetadata().getName(), units, related.backups()));
-  }
+    return set.flatMap(one -> {
+      StoredSet stored = CatalogCodec.fromObjects(one.getMetadata().getNamespace(), one.getMetadata().getName(), related.backups(), units);
+      boolean archives = one.getSpec().backup() != null && one.getSpec().backup().archivesLogs();
+      boolean hasGeneration = stored.bases().stream().anyMatch(base -> !base.generation().isEmpty());
+      return RecoveryWindow.of(hasGeneration ? stored.withLogArchive() : stored)
+          .filter(window -> archives || !window.lacksReport());
+    });
+}
 }

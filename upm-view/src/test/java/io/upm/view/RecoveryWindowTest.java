@@ -2,11 +2,15 @@ package io.upm.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Unit;
+import io.upm.view.backup.ArchiveReportCodec;
+import io.upm.view.backup.CatalogCodec;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecoveryWindowTest {
@@ -26,7 +30,7 @@ class RecoveryWindowTest {
             "A restore can reach only the backup of %s. Later changes are not known to be archived."
                 .formatted(hour(4)));
     Instant oldest = Instant.parse(hour(1));
-    assertThat(RecoveryWindow.of("db", units, List.of(backups)).orElseThrow().gapsSince(oldest))
+    assertThat(window(units, backups).orElseThrow().gapsSince(oldest))
         .containsExactly(new RecoveryWindow.Gap(oldest, Instant.parse(hour(4))));
   }
 
@@ -61,7 +65,7 @@ class RecoveryWindowTest {
     assertThat(describe(primary("now"), FULL)).endsWith("to now.");
     assertThat(describe(primary(hour(2)), FULL)).contains("to " + hour(2), "not known");
     assertThat(describe(primary("backup"), FULL)).contains("only the backup of " + hour(1));
-    assertThat(RecoveryWindow.of("db", List.of(), List.of(FULL))).isEmpty();
+    assertThat(window(List.of(), FULL)).isEmpty();
   }
 
   @Test
@@ -72,15 +76,42 @@ class RecoveryWindowTest {
       logs(5, ", logGap: 'true', recoverableFrom: '%s'".formatted(hour(4))),
       backup("db-backup", 6, "Succeeded", "logArchive: 'true'")
     };
-    assertThat(RecoveryWindow.of("db", List.of(), List.of(backups))).isEmpty();
+    assertThat(describe(List.of(), backups)).startsWith("The end of the archived logs is unknown.");
     assertThat(describe(primary("now %s/%s".formatted(hour(7), hour(8))), backups))
         .endsWith(
             "to now, except between %s and %s, except between %s and %s."
                 .formatted(hour(2), hour(4), hour(7), hour(8)));
   }
 
+  @Test
+  void keepsTheLastReportWithItsTimeUntilAnotherPrimaryReports() {
+    Unit lost = lostAt(5, "now %s/%s".formatted(hour(2), hour(3)));
+
+    assertThat(describe(List.of(lostAt(4, "now"), lost), FULL))
+        .contains("is unknown", "last report, of " + hour(5), "to %s, except between %s".formatted(hour(5), hour(2)));
+    assertThat(describe(List.of(lostAt(5, hour(2))), FULL)).contains("to " + hour(2), "not known to be archived");
+    assertThat(describe(List.of(lost, primary("now").getFirst()), FULL)).endsWith("to now.");
+    assertThat(describe(List.of(lost), FULL, logs(6, ""))).endsWith("to %s.".formatted(hour(6)));
+  }
+
+  @Test
+  void aReportThatCannotBeReadIsUnknown() {
+    for (String text : List.of("", "soon", "+1000000000-12-31T23:59:59Z")) {
+      assertThat(window(primary(text), FULL).orElseThrow().unknown()).as(text).isTrue();
+    }
+  }
+
+  private static Unit lostAt(int hour, String report) {
+    Condition kept = ArchiveReportCodec.keepLast(primary(report).getFirst().getStatus().conditions(), Optional.of(Instant.parse(hour(hour)))).orElseThrow();
+    return Serialization.unmarshal("status: {conditions: [%s]}".formatted(Serialization.asJson(kept)), Unit.class);
+  }
+
+  private static Optional<RecoveryWindow> window(List<Unit> units, Backup... backups) {
+    return RecoveryWindow.of(CatalogCodec.fromObjects("shop", "db", List.of(backups), units));
+  }
+
   private static String describe(List<Unit> units, Backup... backups) {
-    return RecoveryWindow.of("db", units, List.of(backups)).orElseThrow().describe();
+    return window(units, backups).orElseThrow().describe();
   }
 
   private static List<Unit> primary(String end) {

@@ -61,7 +61,11 @@ public final class BackupsCommand extends BaseCommand {
       String namespace = connection.namespace(client);
       BackupStore store =
           stores.find(client, namespace, StoreOptions.liveSet(client, namespace, selector));
-      List<StoredSet> sets = stores.read(client, store, selector, spec.commandLine().getErr());
+      PrintWriter err = spec.commandLine().getErr();
+      List<StoredSet> found = stores.read(client, store, selector, err);
+      found.forEach(set -> set.skipped().forEach(one -> err.println("upm: " + one.message())));
+      err.flush();
+      List<StoredSet> sets = found.stream().filter(set -> !set.backups().isEmpty()).toList();
       if (sets.isEmpty() && !selector.isEmpty()) {
         throw noBackups(store, selector);
       }

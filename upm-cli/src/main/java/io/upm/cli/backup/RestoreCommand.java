@@ -266,9 +266,7 @@ public final class RestoreCommand implements Callable<Integer> {
     if (backup.isBlank()) {
       BackupText.previousGeneration(source, choice.base()).ifPresent(err::println);
     }
-    if (!choice.until().isEmpty()) {
-      BackupText.gaps(source, choice.base()).forEach(err::println);
-    }
+    choice.warnings(source).forEach(err::println);
     err.flush();
 
     ObjectNode metadata =

@@ -1,21 +1,18 @@
 package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
-import io.upm.view.Fields;
+import io.upm.view.RecoveryWindow;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Formats the backups in a bucket. */
 public final class BackupText {
   private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
-  private static final Pattern PERIOD = Pattern.compile("([-\\d]+T[\\d:.]+Z)/([-\\d]+T[\\d:.]+Z)");
 
   private BackupText() {}
 
@@ -44,11 +41,8 @@ public final class BackupText {
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
     for (StoredSet set : sets) {
-      lines.add(set.path() + ": " + logs(set));
-      lines.addAll(gaps(set, set.backups().getFirst()));
-      set.backups().reversed().stream()
-          .filter(StoredBackup::startsSet)
-          .findFirst()
+      lines.add(set.path() + ": " + RecoveryWindow.of(set).map(RecoveryWindow::describe).orElse("no logs are archived, so only these backups can be restored."));
+      set.bases().reversed().stream().findFirst()
           .flatMap(newest -> previousGeneration(set, newest))
           .ifPresent(lines::add);
     }
@@ -61,35 +55,6 @@ public final class BackupText {
         .map(earlier ->
             "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
                 .formatted(set.path(), earlier.id()));
-  }
-
-  /** Returns a warning for each gap after a backup that the newest manifest of the logs records. */
-  public static List<String> gaps(StoredSet set, StoredBackup base) {
-    return set.backups().reversed().stream()
-        .filter(backup -> backup.content() == StoredBackup.Content.LOGS)
-        .limit(1)
-        .map(head ->
-            "%s %s/%s"
-                .formatted(
-                    head.position().getOrDefault("gaps", ""),
-                    head.position().getOrDefault("incompleteSince", ""),
-                    head.time()))
-        .flatMap(periods -> PERIOD.matcher(periods).results())
-        .filter(period ->
-            Fields.time(period.group(2)) instanceof Instant end && end.isAfter(base.time()))
-        .map(period ->
-            "%s: logs are missing between %s and %s. A restore that needs them fails."
-                .formatted(set.path(), period.group(1), period.group(2)))
-        .toList();
-  }
-
-  private static String logs(StoredSet set) {
-    if (set.logArchive()) {
-      return "it has a log archive for point-in-time recovery.";
-    }
-    return set.logsUntil()
-        .map("its logs are archived up to %s for point-in-time recovery."::formatted)
-        .orElse("no logs are archived, so only these backups can be restored.");
   }
 
   /** Formats a number of bytes. */

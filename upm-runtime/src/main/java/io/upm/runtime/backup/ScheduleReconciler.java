@@ -34,6 +34,7 @@ import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.view.RecoveryWindow;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.Retention;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -172,16 +173,10 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
                     one.getMetadata().getNamespace(),
                     one.getMetadata().getLabels().getOrDefault(Names.LABEL_SET, ""))))
         .forEach((set, own) ->
-            RecoveryWindow.of(
-                    set.name(),
-                    units
-                        .in(set.namespace())
-                        .filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name())))
-                        .toList(),
-                    own.stream()
-                        .flatMap(one -> backups.getSecondaryResources(one).stream())
-                        .toList())
-                .ifPresent(window ->
+            RecoveryWindow.of(CatalogCodec.fromObjects(set.namespace(), set.name(),
+own.stream().flatMap(one -> backups.getSecondaryResources(one).stream()).toList(),
+units.in(set.namespace()).filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name()))).toList()))
+.filter(window -> !window.lacksReport()).ifPresent(window ->
                     windows.add(
                         new RuntimeMetrics.Recovery(
                             set.namespace(),

@@ -14,9 +14,10 @@ import io.upm.api.Owners;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Applier;
-import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +46,7 @@ record TestRestoreLogs(KubernetesClient client, Applier applier) {
     if (plan.filter(
             one ->
                 !one.archiveVariables().isEmpty()
-                    || backup.getStatus().values().containsKey(BackupDescriptor.LOG_ARCHIVE))
+                    || CatalogCodec.isContinuedByArchive(backup.getStatus().values()))
         .isPresent()) {
       GrpcCall flush = LogFlush.flushCall(set);
       flush.getMetadata().setName(TestRestoreObjects.setName(backup) + "-flush");
@@ -64,7 +65,7 @@ record TestRestoreLogs(KubernetesClient client, Applier applier) {
     return findOrCreate(logBackup(backup, set, action.get()))
         .map(Backup::getStatus)
         .filter(BackupStatus::finished)
-        .map(status -> status.values().getOrDefault("recoverableUntil", ""));
+        .map(status -> CatalogCodec.logsUntil(status.values()).map(Instant::toString).orElse(""));
   }
 
   /** It is part of the set's log archive, so it expires with the scheduled log backups. */

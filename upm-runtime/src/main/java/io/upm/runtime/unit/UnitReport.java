@@ -14,6 +14,8 @@ import io.upm.api.UnitStatus.Phase;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.spi.instance.Health;
+import io.upm.view.Fields;
+import io.upm.view.backup.ArchiveReportCodec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,11 +54,9 @@ final class UnitReport {
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
-    view.currentReport()
-        .map(report -> report.health().facts().get(Health.RESTORABLE_UNTIL))
-        .ifPresent(end ->
-            desired.add(DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", end)));
-    List<Condition> conditions =
+    Optional<DesiredCondition> archive = view.currentReport().flatMap(report -> ArchiveReportCodec.toCondition(report.health()));
+    archive.ifPresent(desired::add);
+List<Condition> conditions =
         new ArrayList<>(
             Conditions.merge(
                 last == null
@@ -68,6 +68,9 @@ final class UnitReport {
                 generation,
                 view.now()));
     OomCondition.of(view).ifPresent(conditions::add);
+    if (archive.isEmpty() && last != null) {
+      lastArchiveReport(last.conditions()).ifPresent(conditions::add);
+    }
     AgentFields reported = fromAgent();
     return new UnitStatus(
         generation,
@@ -88,6 +91,20 @@ final class UnitReport {
         reported.agent(),
         waitingFor(conditions),
         conditions);
+  }
+
+  /** Users need the recovery window most while the primary is down. */
+  private Optional<Condition> lastArchiveReport(List<Condition> previous) {
+    // The runtime may have been down itself when the server failed.
+    Optional<Instant> lostAt = pod().stream()
+        .flatMap(pod -> pod.getStatus().getConditions().stream())
+        .filter(one -> "ContainersReady".equals(one.getType()) && !Conditions.TRUE.equals(one.getStatus()))
+        .findFirst()
+        .map(one -> Fields.time(one.getLastTransitionTime()))
+        .or(() -> view.agent().filter(agent -> agent.report().isPresent()).map(agent -> agent.connected() ? view.now() : agent.since()));
+    return ArchiveReportCodec.findCurrent(previous)
+        .filter(_ -> agentState == AgentState.CONNECTING)
+        .or(() -> ArchiveReportCodec.keepLast(previous, lostAt));
   }
 
   private @Nullable String failureCause() {

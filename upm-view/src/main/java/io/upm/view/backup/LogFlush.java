@@ -15,7 +15,6 @@ import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
-import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
@@ -59,7 +58,7 @@ public record LogFlush(
     try {
       if (stored.logArchive()) {
         await(startFlush(onArchived));
-        return false;
+ return true;
       }
       BackupSchedule schedule =
           client
@@ -75,7 +74,7 @@ public record LogFlush(
       boolean isContinuous =
           stored.logsUntil().isPresent()
               || stored.backups().stream()
-                  .anyMatch(backup -> backup.position().containsKey(BackupDescriptor.LOG_ARCHIVE));
+                  .anyMatch(backup -> CatalogCodec.isContinuedByArchive(backup.position()));
       if (isContinuous) {
         await(startFlush(onArchived));
       }
@@ -134,8 +133,7 @@ public record LogFlush(
       GrpcCallStatus status =
           Optional.ofNullable(client.resource(created).get()).map(GrpcCall::getStatus).orElse(null);
       Optional.ofNullable(status)
-          .map(one -> one.values().get("recoverableUntil"))
-          .map(Instant::parse)
+          .flatMap(one -> CatalogCodec.logsUntil(one.values()))
           .ifPresent(onArchived);
       return status == null || !status.ended()
           ? running()

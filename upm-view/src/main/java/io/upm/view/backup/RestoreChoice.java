@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import io.upm.view.RecoveryWindow;
 import io.upm.view.ViewException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -79,12 +81,16 @@ public record RestoreChoice(StoredBackup base, String until) {
 
   private static List<StoredBackup> bases(StoredSet set, String id) {
     List<StoredBackup> bases =
-        set.backups().stream()
-            .filter(StoredBackup::startsSet)
+        set.bases().stream()
             .filter(
                 backup -> id.isEmpty() || id.equals(backup.id()) || id.equals(backup.location()))
             .toList();
     if (bases.isEmpty()) {
+      for (StoredSet.Skipped skipped : set.skipped()) {
+        if (id.isEmpty() || id.equals(skipped.id()) || id.equals(skipped.location())) {
+          throw new ViewException(ViewException.Kind.NOT_FOUND, skipped.message());
+        }
+      }
       throw new ViewException(
           ViewException.Kind.NOT_FOUND,
           "%s has no full or incremental backup%s. To list its backups, run: upm backups %s"
@@ -153,6 +159,35 @@ public record RestoreChoice(StoredBackup base, String until) {
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Returns what may keep this restore from its target. These aren't refusals, because a recorded
+   * gap may be wider than the missing logs, and the archive may still grow.
+   */
+  public List<String> warnings(StoredSet set) {
+    var warnings = new ArrayList<>(set.skipped().stream().map(StoredSet.Skipped::message).toList());
+    RecoveryWindow window = RecoveryWindow.of(set).orElse(null);
+    if (until.isEmpty() || window == null) {
+      return warnings;
+    }
+    Optional<Instant> time = parseTime(until);
+    Instant target = time.orElseGet(() -> endOfGeneration(set));
+    window.gapsSince(base.time()).stream()
+        .filter(gap -> gap.from().isBefore(target))
+        .map(gap -> "%s: logs are missing between %s and %s. A restore that needs them fails.".formatted(set.path(), gap.from(), gap.until()))
+        .forEach(warnings::add);
+    if (window.until() != null && target.isAfter(window.until())) {
+      warnings.add("%s: %s%s".formatted(set.path(), window.describe(),
+          time.map(" The restore fails unless the logs reach %s."::formatted).orElse("")));
+    }
+    return warnings;
+  }
+
+  /** The logs of a later database with the same name are never replayed. */
+  private Instant endOfGeneration(StoredSet set) {
+    StoredBackup last = set.bases().stream().filter(other -> other.generation().equals(base.generation())).reduce(base, (_, later) -> later);
+    return last.equals(set.bases().getLast()) ? Instant.MAX : last.time();
   }
 
   /** Describes what is restored. */

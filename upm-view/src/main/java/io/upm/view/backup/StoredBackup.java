@@ -2,13 +2,8 @@ package io.upm.view.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.spi.action.BackupDescriptor;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A complete backup in a bucket, as its manifest describes it.
@@ -20,6 +15,8 @@ import java.util.stream.Collectors;
  * @param generation differs between databases that had the same name; empty if the engine records
  *     none
  * @param position the values that the backup action has recorded
+ * @param completeUntil it has every commit up to this time, but may lack those during its upload
+ * @param authenticated whether its manifest was read, and verified with the store's encryption key
  */
 public record StoredBackup(
     String id,
@@ -33,7 +30,7 @@ public record StoredBackup(
     long storedBytes,
     String keyId,
     String generation,
-    @JsonIgnore Map<String, String> position) {
+    @JsonIgnore Map<String, String> position, @JsonIgnore Instant completeUntil, boolean authenticated) {
 
   /** What a backup contains. */
   public enum Content {
@@ -49,57 +46,8 @@ public record StoredBackup(
     PARTIAL
   }
 
-  /** Parses a manifest. Returns empty if it isn't one. */
-  public static Optional<StoredBackup> of(String id, String location, JsonNode manifest) {
-    JsonNode position = manifest.path("position");
-    boolean continues = position.has(BackupDescriptor.BASE);
-    Content content =
-        id.contains("/")
-            ? Content.PARTIAL
-            : !continues
-                ? Content.FULL
-                : position.has("recoverableUntil") ? Content.LOGS : Content.INCREMENTAL;
-    String time =
-        position
-            .path(content == Content.LOGS ? "recoverableUntil" : "recoverableFrom")
-            .asText(manifest.path("ended").asText());
-    try {
-      return Optional.of(
-          new StoredBackup(
-              id,
-              location,
-              content,
-              word(manifest, "engine"),
-              word(manifest, "version"),
-              word(manifest, "method"),
-              Instant.parse(time),
-              position.path(BackupDescriptor.BYTES).asLong(sum(manifest, "bytes")),
-              position.path(BackupDescriptor.STORED_BYTES).asLong(sum(manifest, "storedBytes")),
-              word(manifest, "keyId"),
-              word(position, "life"),
-              position
-                  .propertyStream()
-                  .collect(
-                      Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText()))));
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
-  }
-
   /** Whether a new UnitSet can start from it. */
   public boolean startsSet() {
     return content == Content.FULL || content == Content.INCREMENTAL;
-  }
-
-  private static String word(JsonNode manifest, String field) {
-    return manifest.path(field).asText().replaceAll("\\p{Cntrl}", "");
-  }
-
-  private static long sum(JsonNode manifest, String field) {
-    return manifest
-        .path("objects")
-        .valueStream()
-        .mapToLong(object -> object.path(field).asLong())
-        .sum();
   }
 }

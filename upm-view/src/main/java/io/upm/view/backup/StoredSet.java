@@ -1,23 +1,59 @@
 package io.upm.view.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.upm.view.RecoveryWindow;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The backups of one UnitSet in a bucket.
  *
  * @param backups oldest first
  * @param logArchive whether there is an archive of logs that the agents wrote continuously
+ * @param archive what is known about the logs, beyond the log backups
+ * @param skipped the manifests that can't be used
  */
 public record StoredSet(
-    String namespace, String name, List<StoredBackup> backups, boolean logArchive) {
+    String namespace, String name, List<StoredBackup> backups, boolean logArchive, @JsonIgnore Optional<ArchiveReport> archive, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped) {
+  /** A folder whose manifest can't be used, and a message that says why. */
+  public record Skipped(String id, String location, String message) {}
+
+  public StoredSet(String namespace, String name, List<StoredBackup> backups, boolean logArchive) {
+    this(namespace, name, backups, logArchive, Optional.empty(), List.of());
+  }
+
   public StoredSet {
     backups =
         backups.stream()
             .sorted(Comparator.comparing(StoredBackup::time).thenComparing(StoredBackup::id))
             .toList();
+  }
+
+  /** Returns the backups that a new set can start from, oldest first. */
+  public List<StoredBackup> bases() {
+    return backups.stream().filter(StoredBackup::startsSet).toList();
+  }
+
+  /** Returns a copy for a set that is known to archive continuously. */
+  public StoredSet withLogArchive() {
+    return new StoredSet(namespace, name, backups, /* logArchive= */ true, archive, skipped);
+  }
+
+  /** Returns what a flush of the logs will provide. It doesn't fix a reported failure. */
+  public StoredSet assumingLogsUntilNow() {
+    var flushed = archive.or(() -> Optional.of(ArchiveReport.of(ArchiveReport.State.CURRENT)));
+    return new StoredSet(namespace, name, backups, /* logArchive= */ true, flushed, skipped);
+  }
+
+  @JsonProperty
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @Nullable RecoveryWindow recoveryWindow() {
+    return RecoveryWindow.of(this).orElse(null);
   }
 
   /** Returns the time up to which log backups reach, if there are any. */

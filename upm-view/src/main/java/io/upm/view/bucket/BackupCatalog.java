@@ -1,20 +1,24 @@
 package io.upm.view.bucket;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.CatalogKeys;
 import io.upm.view.ViewException;
+import io.upm.view.backup.ArchiveReport;
+import io.upm.view.backup.ArchiveReport.State;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
-import java.io.IOException;
+import io.upm.view.backup.StoredSet.Skipped;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -27,14 +31,9 @@ import java.util.stream.Stream;
 public final class BackupCatalog {
   private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
   private static final String BACKUP_FOLDER = "\\d{8}T\\d{6}Z-[-a-z0-9.]+";
-  private static final String LOG_ARCHIVE_SUFFIX = "_wal";
+  
 
   private static final int READS_PER_MESSAGE = 200;
-
-  /** Jackson would otherwise keep the field names of all manifests, which the bucket chooses. */
-  private static final JsonMapper JSON =
-      new JsonMapper(
-          JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
 
   private final BucketReader bucket;
   private final String prefix;
@@ -66,16 +65,32 @@ public final class BackupCatalog {
       List<String> folders = bucket.folders(prefix + namespace + "/");
       for (String set : folders) {
         if (set.matches(NAME) && (wanted.isEmpty() || wanted.equals(set))) {
-          List<StoredBackup> backups = backups(prefix + namespace + "/" + set + "/");
-          sets.add(
-              new StoredSet(namespace, set, backups, folders.contains(set + LOG_ARCHIVE_SUFFIX)));
-        }
+          sets.add(readSet(namespace, set, folders.contains(set + CatalogKeys.ARCHIVE_SUFFIX)));
+}
       }
     }
-    return sets.stream().filter(set -> !set.backups().isEmpty()).toList();
+    return sets.stream().filter(set -> !set.backups().isEmpty() || !set.skipped().isEmpty()).toList();
   }
 
-  private List<StoredBackup> backups(String setPrefix) {
+  private StoredSet readSet(String namespace, String name, boolean hasArchive) {
+    String folder = prefix + namespace + "/" + name;
+    var skipped = new ConcurrentSkipListSet<>(Comparator.comparing(Skipped::location));
+    var set = new StoredSet(namespace, name, backups(folder + "/", skipped), hasArchive);
+    Optional<ArchiveReport> archive = set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of()));
+    if (hasArchive) {
+      String root = folder + CatalogKeys.ARCHIVE_SUFFIX + "/";
+      try {
+        archive = Optional.of(new ArchiveListing(bucket::folders, (parent, id) -> backup(parent, id, skipped)).read(root, set.bases()));
+      } catch (ViewException e) {
+        skipped.add(new Skipped(root, bucket.location(root), "The log archive can't be checked: " + e.getMessage()));
+      }
+    } else if (skipped.stream().anyMatch(one -> one.id().equals(CatalogKeys.LOG_HEAD))) {
+      archive = Optional.of(ArchiveReport.of(State.UNKNOWN));
+    }
+    return new StoredSet(namespace, name, set.backups(), hasArchive, archive, List.copyOf(skipped));
+  }
+
+  private List<StoredBackup> backups(String setPrefix, Set<Skipped> skipped) {
     var ids = new ArrayList<String>();
     for (String folder : bucket.folders(setPrefix)) {
       if (folder.matches(BACKUP_FOLDER)) {
@@ -92,7 +107,7 @@ public final class BackupCatalog {
     try {
       var reads =
           ids.stream()
-              .map(id -> CompletableFuture.supplyAsync(() -> backup(setPrefix, id), threads))
+              .map(id -> CompletableFuture.supplyAsync(() -> backup(setPrefix, id, skipped), threads))
               .toList();
       var backups = new ArrayList<StoredBackup>();
       for (int done = 1; done <= reads.size(); done++) {
@@ -112,18 +127,17 @@ public final class BackupCatalog {
   }
 
   /** A folder without a manifest is a backup that is still running, or has failed. */
-  private Optional<StoredBackup> backup(String setPrefix, String id) {
+  private Optional<StoredBackup> backup(String setPrefix, String id, Set<Skipped> skipped) {
     String folder = setPrefix + id + "/";
     Optional<byte[]> manifest = bucket.read(folder + BackupManifest.NAME);
-    Optional<StoredBackup> backup =
-        manifest
-            .flatMap(BackupCatalog::parse)
-            .flatMap(json -> StoredBackup.of(id, bucket.location(folder), json));
+    String location = bucket.location(folder);
+    Optional<StoredBackup> backup = manifest.flatMap(bytes -> CatalogCodec.fromManifest(id, location, bytes, /* authenticated= */ false));
     if (manifest.isPresent() && backup.isEmpty()) {
-      report(
-          "upm: %s is skipped, because its manifest is damaged".formatted(bucket.location(folder)));
+      String message = "%s is skipped, because its manifest is damaged. Use another backup, or put back an earlier version of its manifest.json.".formatted(location);
+      bucket.limits().admitText(message);
+      skipped.add(new Skipped(id, location, message));
     }
-    backup.stream().flatMap(BackupCatalog::textsOf).forEach(bucket.limits()::admitText);
+backup.stream().flatMap(BackupCatalog::textsOf).forEach(bucket.limits()::admitText);
     return backup;
   }
 
@@ -139,14 +153,6 @@ public final class BackupCatalog {
             backup.position().keySet(),
             backup.position().values())
         .flatMap(Collection::stream);
-  }
-
-  private static Optional<JsonNode> parse(byte[] manifest) {
-    try {
-      return Optional.of(JSON.readTree(manifest));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 
   private void report(String message) {

@@ -16,7 +16,6 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.TrialStatus;
-import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -31,8 +30,8 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.RecoveryWindow;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
-import io.upm.view.backup.StoredSet;
 import io.upm.view.operation.Patches;
 import io.upm.view.planner.BackupPlanner;
 import io.upm.view.planner.KnownEngine;
@@ -78,7 +77,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Instant restorableFrom,
       @Nullable Instant restorableUntil,
       boolean pointInTime,
-      boolean archivingFails,
+      boolean archivingFails, boolean endUnknown, @Nullable Instant lastObserved,
       boolean verifiable,
       List<RecoveryWindow.Gap> gaps,
       List<EngineSpec.Action> actions) {}
@@ -114,26 +113,9 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     }
     List<BackupItem> all = items(backups.objects());
     ListPage<BackupItem> page = ListPage.of(all, call);
-    StoredSet stored = backups.storedSet();
-    Optional<Instant> from =
-        stored.backups().stream()
-            .filter(StoredBackup::startsSet)
-            .findFirst()
-            .map(StoredBackup::time);
-    boolean reachesNow = stored.logArchive() || backups.flushableStore().isPresent();
-    Optional<Instant> until =
-        stored.logsUntil().filter(end -> from.filter(end::isAfter).isPresent());
-    boolean pointInTime = from.isPresent() && (reachesNow || until.isPresent());
-    Optional<RecoveryWindow> window =
-        RecoveryWindow.of(
-            backups.name(),
-            sets.fleet().of(call).list(Unit.class, backups.project()).stream()
-                .filter(unit ->
-                    backups.name().equals(unit.getMetadata().getLabels().get(Names.LABEL_SET)))
-                .toList(),
-            backups.objects());
-    Optional<RecoveryWindow> stalled = window.filter(RecoveryWindow::failing);
-    return ApiReply.ok(
+    Optional<RecoveryWindow> window = backups.recoveryWindow();
+    Optional<Instant> from = window.map(_ -> backups.storedSet().bases().getFirst().time());
+return ApiReply.ok(
         new BackupList(
             page.items(),
             page.total(),
@@ -143,14 +125,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
                 .findFirst()
                 .map(BackupItem::ended)
                 .orElse(null),
-            from.filter(_ -> pointInTime).orElse(null),
-            stalled
-                .map(RecoveryWindow::until)
-                .or(() -> until.filter(_ -> !reachesNow))
-                .orElse(null),
-            pointInTime,
-            stalled.isPresent(),
-            backups
+            from.orElse(null), window.map(RecoveryWindow::until).orElse(null), window.isPresent(),
+window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow::unknown).isPresent(), window.map(RecoveryWindow::observed).orElse(null),backups
                 .engine()
                 .flatMap(engine ->
                     sets.engines()
@@ -174,7 +150,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
             null,
             null,
             /* pointInTime= */ false,
-            /* archivingFails= */ false,
+            /* archivingFails= */ false, /* endUnknown= */ false, /* lastObserved= */ null,
             /* verifiable= */ true,
             /* gaps= */ List.of(),
             List.of()));
@@ -194,7 +170,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
 
   private static List<BackupItem> items(List<Backup> backups) {
     return backups.stream()
-        .filter(backup -> SetBackups.contentOf(backup) != StoredBackup.Content.LOGS)
+        .filter(backup -> CatalogCodec.contentOf(backup) != StoredBackup.Content.LOGS)
         .map(BackupRoutes::item)
         .sorted(
             Comparator.comparing(BackupItem::created).thenComparing(BackupItem::name).reversed())
@@ -205,10 +181,10 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     Optional<BackupStatus> status = Optional.ofNullable(backup.getStatus());
     return new BackupItem(
         backup.getMetadata().getName(),
-        SetBackups.setOf(backup),
+        CatalogCodec.setOf(backup),
         backup.getSpec().type(),
         backup.getSpec().action(),
-        SetBackups.contentOf(backup),
+        CatalogCodec.contentOf(backup),
         status.map(BackupStatus::phase).orElse(BackupStatus.Phase.PENDING),
         status.map(BackupStatus::message).orElse(""),
         backup.getMetadata().getCreationTimestamp(),
@@ -222,7 +198,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         status.map(BackupStatus::location).orElse(null),
         status.map(BackupStatus::trial).map(TrialStatus::passed).orElse(null),
         backup.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SCHEDULED),
-        SetBackups.stored(backup).filter(StoredBackup::startsSet).isPresent());
+        CatalogCodec.fromObject(backup).filter(StoredBackup::startsSet).isPresent());
   }
 
   private PlannedChange create(ApiCall call) {
@@ -299,7 +275,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
     String name = call.path("id");
-    if (!SetBackups.setOf(cluster.require(Backup.class, project, name)).equals(call.path("name"))) {
+    if (!CatalogCodec.setOf(cluster.require(Backup.class, project, name)).equals(call.path("name"))) {
       throw ApiProblem.notFound("Backup", name);
     }
     ObjectNode patch = Patches.specField("discard", BooleanNode.TRUE);

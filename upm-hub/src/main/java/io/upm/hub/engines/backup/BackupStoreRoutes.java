@@ -20,6 +20,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.RecoveryWindow;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import java.time.Instant;
@@ -43,7 +44,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
       @Nullable String problem) {}
 
   private record StoredItem(
-      String path, String engine, int backups, Instant newest, boolean pointInTime) {}
+      String path, String engine, int backups, Instant newest, boolean pointInTime, @Nullable RecoveryWindow recoveryWindow, List<String> warnings) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(
@@ -162,15 +163,15 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
     for (StoredSet set :
         new StoreBucket(buckets, fleet.of(call), call.path("project"), call.path("id"))
             .read(/* selector= */ "")) {
-      List<StoredBackup> bases = set.backups().stream().filter(StoredBackup::startsSet).toList();
-      if (!bases.isEmpty()) {
+      List<StoredBackup> bases = set.bases();
+      if (!bases.isEmpty()) { Optional<RecoveryWindow> window = RecoveryWindow.of(set);
         items.add(
             new StoredItem(
                 set.path(),
                 bases.getLast().type(),
                 bases.size(),
                 bases.getLast().time(),
-                set.logArchive() || set.logsUntil().isPresent()));
+                window.isPresent(), window.orElse(null), set.skipped().stream().map(StoredSet.Skipped::message).toList()));
       }
     }
     return ApiReply.items(items);

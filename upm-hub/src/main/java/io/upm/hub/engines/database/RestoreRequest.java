@@ -113,7 +113,7 @@ public final class RestoreRequest {
       return plan(backups, stored);
     }
     // The preview assumes what the flush will provide: logs up to now.
-    return plan(backups, new StoredSet(project, from, stored.backups(), /* logArchive= */ true))
+    return plan(backups, stored.assumingLogsUntilNow())
         .warn(
             "%s first archives its newest logs. That takes a few seconds, and at most 90 s."
                 .formatted(from))

@@ -10,12 +10,12 @@ import io.upm.api.Owners;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiProblem;
-import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.Snapshot;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetEdit;
@@ -233,8 +233,8 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
   /** Returns the URL of a finished full backup of the set. */
   String backupLocation(String name) {
     Backup backup = set.cluster().require(Backup.class, set.project(), name);
-    return SetBackups.stored(backup)
-        .filter(stored -> stored.startsSet() && SetBackups.setOf(backup).equals(set.name()))
+    return CatalogCodec.fromObject(backup)
+        .filter(stored -> stored.startsSet() && CatalogCodec.setOf(backup).equals(set.name()))
         .map(StoredBackup::location)
         .orElseThrow(() ->
             ApiProblem.invalid(

@@ -5,13 +5,12 @@ import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.SetTopologySpec;
-import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.topology.StandbyProtocol;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.StandbySwitchover;
 import java.time.Duration;
@@ -107,7 +106,7 @@ record StandbySeeding(RequestedSet set, Snapshot snapshot) {
             .filter(window -> window.until() == null && window.gaps().isEmpty())
             .isPresent()
         && snapshot.related().backups().stream()
-            .flatMap(backup -> SetBackups.stored(backup).stream())
+            .flatMap(backup -> CatalogCodec.fromObject(backup).stream())
             .filter(backup ->
                 backup.content() == StoredBackup.Content.FULL
                     && backup.location().startsWith(folder))
@@ -118,7 +117,7 @@ record StandbySeeding(RequestedSet set, Snapshot snapshot) {
                     && backup.action().equals(backupAction().orElse("")))
             .filter(backup ->
                 alwaysArchivesContinuously()
-                    || backup.position().containsKey(BackupDescriptor.LOG_ARCHIVE))
+                    || CatalogCodec.isContinuedByArchive(backup.position()))
             .isPresent();
   }
 

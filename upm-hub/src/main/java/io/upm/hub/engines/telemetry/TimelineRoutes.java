@@ -12,13 +12,13 @@ import io.upm.api.Names;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
-import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import java.time.Instant;
 import java.util.Comparator;
@@ -204,7 +204,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
         .filter(BackupStatus::finished)
         .filter(status ->
             status.phase() == BackupStatus.Phase.FAILED
-                || SetBackups.contentOf(backup) != StoredBackup.Content.LOGS)
+                || CatalogCodec.contentOf(backup) != StoredBackup.Content.LOGS)
         .map(status ->
             Entry.of(
                 Objects.requireNonNullElse(

@@ -1,0 +1,36 @@
+package io.upm.view.backup;
+
+import io.upm.view.RecoveryWindow.Gap;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a primary or the bucket says about a set's archived logs.
+ *
+ * @param until where the logs end, if the state has such a time
+ * @param lastObserved when the report was last true; null while it is current
+ */
+public record ArchiveReport(State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
+  /** The states of an archive, from the worst to the best. */
+  public enum State {
+    /** The primary couldn't check it, so it may have gaps anywhere. */
+    UNCHECKED,
+    /** It has stopped growing. Without a time, it doesn't continue the newest backup. */
+    FAILING,
+    /** Nothing says where it ends. */
+    UNKNOWN,
+    /** It ends at the given time. */
+    STORED,
+    /** It keeps up with the primary. */
+    CURRENT
+  }
+
+  public ArchiveReport(State state, @Nullable Instant until, List<Gap> gaps) {
+    this(state, until, gaps, /* lastObserved= */ null);
+  }
+
+  public static ArchiveReport of(State state) {
+    return new ArchiveReport(state, /* until= */ null, List.of());
+  }
+}

@@ -1,0 +1,94 @@
+package io.upm.view.backup;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Unit;
+import io.upm.spi.instance.Health;
+import io.upm.spi.store.CatalogKeys;
+import io.upm.view.Fields;
+import io.upm.view.RecoveryWindow.Gap;
+import io.upm.view.backup.ArchiveReport.State;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the conditions in which a Unit keeps its {@link ArchiveReport}. They aren't
+ * fields, because 0.2.0 fails on unknown ones. An outdated report has its own type, because 0.3.0
+ * would take it for a current one.
+ */
+public final class ArchiveReportCodec {
+  private static final Pattern GAP = Pattern.compile("(?<!\\S)([^\\s/]++)/(\\S+)");
+
+  private ArchiveReportCodec() {}
+
+  /** Returns the condition for what an engine reports, if it reports on an archive. */
+  public static Optional<Conditions.DesiredCondition> toCondition(Health health) {
+    return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL))
+        .map(text -> Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
+  }
+
+  /**
+   * Returns the condition that keeps the last report of a Unit that no longer reports.
+   *
+   * @param lostAt when the reports ended. If that is unknown, their start is the only safe time
+   */
+  public static Optional<Condition> keepLast(List<Condition> previous, Optional<Instant> lostAt) {
+    return findCurrent(previous)
+        .map(last -> new ConditionBuilder(last)
+            .withType(ConditionTypes.LAST_RESTORABLE_UNTIL)
+            .withLastTransitionTime(lostAt.map(Conditions::time).orElse(last.getLastTransitionTime()))
+            .build())
+        .or(() -> Conditions.find(previous, ConditionTypes.LAST_RESTORABLE_UNTIL));
+  }
+
+  /** Returns the condition with a report that isn't outdated. */
+  public static Optional<Condition> findCurrent(List<Condition> conditions) {
+    return Conditions.find(conditions, ConditionTypes.RESTORABLE_UNTIL);
+  }
+
+  /** Returns the most cautious of the current reports, or else the newest outdated one. */
+  static Optional<ArchiveReport> fromUnits(List<Unit> units) {
+    return conditions(units, ConditionTypes.RESTORABLE_UNTIL)
+        .map(current -> parse(current, /* lastObserved= */ null))
+        .min(Comparator.comparing(ArchiveReport::state).thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
+        .or(() -> conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
+            .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
+            .flatMap(last -> time(last.getLastTransitionTime()).map(at -> parse(last, at))));
+  }
+
+  private static Stream<Condition> conditions(List<Unit> units, String type) {
+    return units.stream()
+        .flatMap(unit -> Stream.ofNullable(unit.getStatus()))
+        .flatMap(status -> Conditions.find(status.conditions(), type).stream());
+  }
+
+  private static ArchiveReport parse(Condition condition, @Nullable Instant lastObserved) {
+    String text = Fields.text(condition.getMessage());
+    String end = text.split(" ", 2)[0];
+    State state = switch (end) {
+      case CatalogKeys.END_NOW -> State.CURRENT;
+      case CatalogKeys.END_BACKUP -> State.FAILING;
+      default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
+    };
+    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
+  }
+
+  static List<Gap> parseGaps(String text) {
+    return GAP.matcher(text).results()
+        .flatMap(gap -> time(gap.group(1)).flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until))).stream())
+        .toList();
+  }
+
+  /** A year with a sign is refused, because calculations with it may overflow. */
+  static Optional<Instant> time(@Nullable String text) {
+    return Optional.ofNullable(text).filter(one -> one.matches("\\d.*")).map(Fields::time);
+  }
+}
