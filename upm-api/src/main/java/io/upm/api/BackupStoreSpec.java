@@ -68,6 +68,11 @@ import org.jspecify.annotations.Nullable;
     message =
         "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool",
     fieldPath = ".storageClass")
+@ValidationRule(
+    value =
+        "!has(self.requireAuthentication) || !self.requireAuthentication || (has(self.encryption) && self.encryption.lowerAscii() == 'aes256')",
+    message = "set encryption to AES256, because the encryption key authenticates the records",
+    fieldPath = ".requireAuthentication")
 public record BackupStoreSpec(
     @Required
         @Size(min = 1, max = 255)
@@ -116,7 +121,10 @@ public record BackupStoreSpec(
         @Nullable String serviceAccountName,
     @Size(min = 1, max = 253)
         @JsonPropertyDescription("For GKE Workload Identity: metadata.google.internal.")
-        @Nullable String metadataServer) {
+        @Nullable String metadataServer,
+    @JsonPropertyDescription(
+            "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to false.")
+        @Nullable Boolean requireAuthentication) {
   /** The action parameter with the URL of the folder that backups are stored below. */
   public static final String DESTINATION = "destination";
 
@@ -158,6 +166,7 @@ public record BackupStoreSpec(
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -187,6 +196,10 @@ public record BackupStoreSpec(
 
   public boolean encrypts() {
     return text(encryption).equalsIgnoreCase("AES256");
+  }
+
+  public boolean requiresAuthentication() {
+    return Boolean.TRUE.equals(requireAuthentication);
   }
 
   public Optional<String> secretName() {

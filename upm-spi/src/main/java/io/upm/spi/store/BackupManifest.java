@@ -46,10 +46,10 @@ public record BackupManifest(
   /** The key in {@link #position} of the MAC that authenticates a manifest and its location. */
   public static final String MAC = "upm:mac";
 
-  /** An action has a secret of this name if it must refuse manifests without a valid MAC. */
+  /** An action's secret of this name is "true" if it must refuse manifests without a valid MAC. */
   public static final String REQUIRE_AUTHENTICATION = "upm:require-authentication";
 
-  /** A unit has this variable if the same applies to the store that it archives its logs in. */
+  /** A unit's variable of this name is "true" if the same applies to the store that it archives its logs in. */
   public static final String REQUIRE_AUTHENTICATION_VARIABLE = "BACKUP_REQUIRE_AUTHENTICATION";
 
   public BackupManifest {

@@ -63,6 +63,7 @@ public final class BucketReader implements AutoCloseable {
   private final Optional<HttpProxy> proxy;
   private final HttpClient http;
   private final BucketLimits limits;
+  private final ManifestVerifier verifier;
   private volatile String region;
 
   /**
@@ -83,6 +84,7 @@ public final class BucketReader implements AutoCloseable {
       Map<String, String> environment,
       BucketLimits limits) {
     this.limits = limits;
+    this.verifier = ManifestVerifier.of(store, secret);
     this.store = store;
     this.endpoint = endpoint.strip().replaceFirst("/+$", "");
     this.region = store.actionParameters().getOrDefault("region", "us-east-1");
@@ -205,6 +207,10 @@ public final class BucketReader implements AutoCloseable {
         texts(page, element).stream().filter(one -> one.startsWith(prefix)).toList();
     entries.forEach(limits::admitText);
     return entries;
+  }
+
+  ManifestVerifier verifier() {
+    return verifier;
   }
 
   BucketLimits limits() {

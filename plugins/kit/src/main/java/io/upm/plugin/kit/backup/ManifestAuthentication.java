@@ -1,5 +1,8 @@
 package io.upm.plugin.kit.backup;
 
+import io.upm.records.manifest.SignedManifests;
+import io.upm.records.manifest.ManifestCheck;
+import java.util.List;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
@@ -30,9 +33,12 @@ public final class ManifestAuthentication {
 
   /** Returns the manifest with a MAC for a folder, which replaces any previous one. */
   public static BackupManifest sign(Place folder, BackupManifest manifest, EncryptionKey key) {
-    var position = new HashMap<>(manifest.position());
-    position.put(BackupManifest.MAC, ManifestMac.of(folder.toString(), manifest, key).text());
-    return withPosition(manifest, position);
+    return sign(folder, manifest, List.of(key));
+  }
+
+  /** Signs a manifest for readers that have any one of several keys. */
+  public static BackupManifest sign(Place folder, BackupManifest manifest, List<EncryptionKey> keys) {
+    return SignedManifests.sign(folder.toString(), manifest, keys);
   }
 
   /**
@@ -40,68 +46,21 @@ public final class ManifestAuthentication {
    * bucket and folder that it was signed for.
    */
   public static Verdict verify(Place folder, BackupManifest manifest, ActionContext context) {
-    return verify(folder, manifest, context, mac -> mac.location().equals(folder.toString()));
+    return switch (check(folder, manifest, context).outcome()) {
+      case ORIGINAL -> Verdict.AUTHENTIC;
+      case COPIED, MOVED, CHANGED -> Verdict.INVALID;
+      case UNSIGNED -> Verdict.UNAUTHENTICATED;
+      case UNKNOWN_KEY -> Verdict.UNKNOWN_KEY;
+    };
   }
 
-  /** Verifies a manifest whose store may have been copied to another bucket or prefix. */
-  public static Verdict verifyInAnyStore(
-      Place folder, BackupManifest manifest, ActionContext context) {
-    String path = folder.toString().replaceAll("/+", "/");
-    return verify(folder, manifest, context, mac -> path.endsWith(mac.pathInStore(manifest)));
-  }
-
-  static Verdict verify(
-      Place folder,
-      BackupManifest manifest,
-      ActionContext context,
-      Predicate<ManifestMac> isAtItsLocation) {
-    if (!manifest.position().containsKey(BackupManifest.MAC)) {
-      return Verdict.UNAUTHENTICATED;
-    }
-    ManifestMac mac = macOf(manifest).orElse(null);
-    if (mac == null) {
-      return Verdict.INVALID;
-    }
-    if (mac.isInherited(folder, manifest)) {
-      return Verdict.UNAUTHENTICATED;
-    }
-    return Place.decryptionKey(mac.keyId(), context)
-        .map(key -> mac.matches(manifest, key) && isAtItsLocation.test(mac))
-        .map(isIntact -> isIntact ? Verdict.AUTHENTIC : Verdict.INVALID)
-        .orElse(Verdict.UNKNOWN_KEY);
+  /** Verifies a manifest, and distinguishes a copy of the store from a forgery. */
+  public static ManifestCheck check(Place folder, BackupManifest manifest, ActionContext context) {
+    return ManifestCheck.of(folder.toString(), manifest, id -> Place.decryptionKey(id, context));
   }
 
   /** Whether the BackupStore has {@code spec.requireAuthentication}. */
   public static boolean isRequired(ActionContext context) {
-    return context.secret(BackupManifest.REQUIRE_AUTHENTICATION).isPresent();
-  }
-
-  static Optional<ManifestMac> macOf(BackupManifest manifest) {
-    return Optional.ofNullable(manifest.position().get(BackupManifest.MAC))
-        .flatMap(ManifestMac::parse);
-  }
-
-  /** Returns the manifest without a key of its position, such as {@link BackupManifest#MAC}. */
-  public static BackupManifest without(String positionKey, BackupManifest manifest) {
-    var position = new HashMap<>(manifest.position());
-    position.remove(positionKey);
-    return withPosition(manifest, position);
-  }
-
-  private static BackupManifest withPosition(BackupManifest manifest, Map<String, String> position) {
-    return new BackupManifest(
-        manifest.format(),
-        manifest.engine(),
-        manifest.version(),
-        manifest.method(),
-        manifest.namespace(),
-        manifest.set(),
-        manifest.unit(),
-        manifest.began(),
-        manifest.ended(),
-        position,
-        manifest.compression(),
-        manifest.keyId(),
-        manifest.objects());
+    return context.secret(BackupManifest.REQUIRE_AUTHENTICATION).filter(value -> value.reveal().equals("true")).isPresent();
   }
 }

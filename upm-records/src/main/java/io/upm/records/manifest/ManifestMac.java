@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.backup;
+package io.upm.records.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,8 +17,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The value of {@link BackupManifest#MAC}, whose format {@code docs/internals/architecture.md}
- * specifies. It is not in the SPI, because a plugin also signs under an older agent.
+ * One line of {@link BackupManifest#MAC}, whose format {@code docs/internals/architecture.md}
+ * specifies.
  *
  * @param digest the hexadecimal HMAC-SHA256
  * @param ended the end time of the manifest that was signed
@@ -62,10 +62,10 @@ record ManifestMac(String keyId, String digest, String ended, String location) {
    * Whether a plugin of 0.3.0 has copied this value from another manifest. It continues the
    * position of a log archive's head, and marks a gap with a backup's manifest.
    */
-  boolean isInherited(Place folder, BackupManifest manifest) {
+  boolean isInherited(String folder, BackupManifest manifest) {
     return location.endsWith("/00000000T000000Z-logs/")
         ? !ended.equals(manifest.ended())
-        : isGap(folder.prefix()) && !isGap(location);
+        : isGap(folder) && !isGap(location);
   }
 
   private static boolean isGap(String folder) {
