@@ -24,17 +24,15 @@ type encoding struct {
 	Key []byte `json:"key"`
 	// Context is authenticated with the data, so that one object can't be substituted for another.
 	Context string `json:"context"`
+	// Manifest is "signed" to mark an encrypted upload, or "unsigned" to refuse a marked download.
+	Manifest string `json:"manifest"`
 }
 
 // encode returns a writer that encodes into the given one. Closing it completes the encoding.
 func (e *encoding) encode(to io.Writer, batchesAhead int) (io.WriteCloser, error) {
 	under := &layers{Writer: to}
 	if len(e.Key) > 0 {
-		cipher, err := e.cipher()
-		if err != nil {
-			return nil, err
-		}
-		encrypting, err := cipher.NewEncryptingWriter(under.Writer, []byte(e.Context))
+		encrypting, err := e.encrypt(under.Writer)
 		if err != nil {
 			return nil, err
 		}
@@ -53,12 +51,28 @@ func (e *encoding) encode(to io.Writer, batchesAhead int) (io.WriteCloser, error
 	return under, nil
 }
 
+func (e *encoding) encrypt(to io.Writer) (io.WriteCloser, error) {
+	if e.Manifest == "signed" {
+		return e.newMarkedWriter(to)
+	}
+	cipher, err := e.cipher()
+	if err != nil {
+		return nil, err
+	}
+	return cipher.NewEncryptingWriter(to, []byte(e.Context))
+}
+
 // decode returns a reader that decodes the given one.
 func (e *encoding) decode(from io.Reader) (io.Reader, error) {
 	if len(e.Key) > 0 {
 		cipher, err := e.cipher()
 		if err != nil {
 			return nil, err
+		}
+		if e.Manifest == "unsigned" {
+			if from, err = refuseMarked(from); err != nil {
+				return nil, err
+			}
 		}
 		if from, err = cipher.NewDecryptingReader(from, []byte(e.Context)); err != nil {
 			return nil, err

@@ -103,6 +103,9 @@ func unreadable(where string, err error) error {
 	if errors.As(err, &lost) {
 		return lost
 	}
+	if errors.Is(err, errMacRemoved) {
+		return &damagedError{fmt.Sprintf("%s is refused, because %v", where, err)}
+	}
 	return &damagedError{fmt.Sprintf("%s can't be read: the encryption key is wrong, or the data are damaged: %v", where, err)}
 }
 

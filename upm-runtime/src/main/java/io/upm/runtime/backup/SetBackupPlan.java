@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.spi.store.BackupManifest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -139,6 +140,9 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
     store
         .agentOptions()
         .ifPresent(options -> env.add(new EnvVar(BackupStoreSettings.VARIABLE, options, null)));
+    if (store.requiresAuthentication()) {
+      env.add(new EnvVar(BackupManifest.REQUIRE_AUTHENTICATION_VARIABLE, "true", null));
+    }
     return spec.toBuilder().env(env).extraVolume(volumes).build();
   }
 

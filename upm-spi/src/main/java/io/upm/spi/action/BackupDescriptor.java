@@ -37,6 +37,15 @@ public record BackupDescriptor(String discard) {
    */
   public static final String DEFINITION = "upm:definition";
 
+  /** The result value that is "true" if the backup's manifest has a MAC. */
+  public static final String AUTHENTICATED = "authenticated";
+
+  /**
+   * The action's secret that is "true" if the host has recorded the backup in {@value #SOURCE} as
+   * {@value #AUTHENTICATED}. A manifest without a MAC is then a substitute.
+   */
+  public static final String AUTHENTICATED_SOURCE = "upm:authenticated-source";
+
   /** The result value and position key of the mode that a set needs to restore this backup. */
   public static final String RESTORE_MODE = "restoreMode";
 

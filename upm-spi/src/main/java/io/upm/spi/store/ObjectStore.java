@@ -92,6 +92,23 @@ public interface ObjectStore {
     return this;
   }
 
+  /**
+   * Returns a store that marks its encrypted uploads as those of a manifest with a {@link
+   * BackupManifest#MAC}. The mark can't be removed without the encryption key. Agents before SPI
+   * 0.1.4 lack this method, but can read such objects.
+   */
+  default ObjectStore forSignedManifests() {
+    return this;
+  }
+
+  /**
+   * Returns a store that refuses to read objects with that mark, because their manifest has lost
+   * its MAC. Agents before SPI 0.1.4 lack this method.
+   */
+  default ObjectStore forUnsignedManifests() {
+    return this;
+  }
+
   /** Reads the whole object, and verifies that it is intact. */
   void check(StoredObject object, Encoding encoding, LongConsumer progress);
 

@@ -47,12 +47,14 @@ public final class S3Store implements ObjectStore {
   private final StoreLocation location;
   private final Path mover;
   private final boolean fastChecksums;
+  private final String manifestKind;
 
   public S3Store(EngineBox box, StoreLocation location) {
-    this(box, location, /* fastChecksums= */ false);
+    this(box, location, /* fastChecksums= */ false, /* manifestKind= */ "");
   }
 
-  private S3Store(EngineBox box, StoreLocation location, boolean fastChecksums) {
+  private S3Store(EngineBox box, StoreLocation location, boolean fastChecksums, String manifestKind) {
+ this.manifestKind = manifestKind;
     this.fastChecksums = fastChecksums;
     this.box = box;
     this.location = location;
@@ -79,7 +81,17 @@ public final class S3Store implements ObjectStore {
 
   @Override
   public ObjectStore withFastChecksums() {
-    return new S3Store(box, location, /* fastChecksums= */ true);
+    return new S3Store(box, location, /* fastChecksums= */ true, manifestKind);
+  }
+
+  @Override
+  public ObjectStore forSignedManifests() {
+    return new S3Store(box, location, fastChecksums, "signed");
+  }
+
+  @Override
+  public ObjectStore forUnsignedManifests() {
+    return new S3Store(box, location, fastChecksums, "unsigned");
   }
 
   @Override
@@ -185,7 +197,8 @@ public final class S3Store implements ObjectStore {
     task.putObject("encoding")
         .put("compression", encoding.compression().name().toLowerCase(Locale.ROOT))
         .put("key", encoding.key().map(EncryptionKey::bytes).orElse(null))
-        .put("context", encoding.context());
+        .put("manifest", manifestKind)
+.put("context", encoding.context());
     return task;
   }
 

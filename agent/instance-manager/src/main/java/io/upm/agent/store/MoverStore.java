@@ -1,5 +1,6 @@
 package io.upm.agent.store;
 
+import org.jspecify.annotations.Nullable;
 import io.upm.host.document.BackupStoreSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
@@ -27,9 +28,11 @@ public final class MoverStore implements ObjectStore {
 
   private final Mover mover;
   private final MoverTask.Store store;
+  private final @Nullable String manifestKind;
 
   MoverStore(Mover mover, StoreLocation location, String options) {
     this.mover = mover;
+    this.manifestKind = null;
     this.store =
         new MoverTask.Store(
             location.endpoint(),
@@ -45,14 +48,25 @@ public final class MoverStore implements ObjectStore {
             /* attempts= */ 0);
   }
 
-  private MoverStore(Mover mover, MoverTask.Store store) {
+  private MoverStore(Mover mover, MoverTask.Store store, @Nullable String manifestKind) {
+    this.manifestKind = manifestKind;
     this.mover = mover;
     this.store = store;
   }
 
   @Override
   public ObjectStore withFastChecksums() {
-    return new MoverStore(mover, store.withFastChecksums());
+    return new MoverStore(mover, store.withFastChecksums(), manifestKind);
+  }
+
+  @Override
+  public ObjectStore forSignedManifests() {
+    return new MoverStore(mover, store, "signed");
+  }
+
+  @Override
+  public ObjectStore forUnsignedManifests() {
+    return new MoverStore(mover, store, "unsigned");
   }
 
   /**
@@ -195,11 +209,11 @@ public final class MoverStore implements ObjectStore {
                 object.storedBytes(), object.storedSha256(), object.bytes(), object.sha256()));
   }
 
-  private static MoverTask.Codec codec(Encoding encoding) {
+  private MoverTask.Codec codec(Encoding encoding) {
     return new MoverTask.Codec(
         encoding.compression().name().toLowerCase(Locale.ROOT),
         encoding.key().map(EncryptionKey::bytes).orElse(null),
-        encoding.context());
+        encoding.context(), manifestKind);
   }
 
   private static MoverTask.Program program(Feed feed) {

@@ -63,7 +63,7 @@ record MoverTask(
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Codec(String compression, byte @Nullable [] key, String context) {
+  record Codec(String compression, byte @Nullable [] key, String context, @Nullable String manifest) {
     @Override
     public String toString() {
       return compression;

@@ -33,7 +33,10 @@ final class StoredManifests {
     try {
       manifest = JSON.readValue(content == null ? new byte[0] : content, BackupManifest.class);
     } catch (IOException e) {
-      throw PluginException.user("%s is damaged: it is not a valid manifest".formatted(key), e);
+      throw PluginException.user(damaged(key), e);
+    }
+    if (manifest == null) {
+      throw PluginException.user(damaged(key));
     }
     if (manifest.format() != BackupManifest.FORMAT) {
       throw PluginException.user(
@@ -41,5 +44,9 @@ final class StoredManifests {
               .formatted(key, manifest.format(), BackupManifest.FORMAT));
     }
     return manifest;
+  }
+
+  private static String damaged(String key) {
+    return key + " is damaged: it is not a valid manifest. Put back its original version, or delete it.";
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.archive;
 
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
@@ -89,8 +90,8 @@ public record LogArchiveSettings(Map<String, String> variables, Instance instanc
   /** Returns the bucket of another location, with this set's endpoint and Secret. */
   public ObjectStore store(AgentContext agent, Place place) {
     try {
-      return agent.store(
-          place.location(value(ENDPOINT), value(REGION), new MountedSecretContext(this, agent)));
+      ActionContext secret = mountedSecret(agent);
+      return AuthenticatedStore.of(agent.store(place.location(value(ENDPOINT), value(REGION), secret)), place.bucket(), secret);
     } catch (NoSuchMethodError agentTooOld) {
       throw PluginException.user("this unit's agent is too old; see its condition AgentCurrent");
     }

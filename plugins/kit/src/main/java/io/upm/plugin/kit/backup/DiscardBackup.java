@@ -57,7 +57,7 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
 
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
-    ObjectStore store = parameters.store(context);
+    ObjectStore store = AuthenticatedStore.forHousekeeping(parameters.store(context));
     Place place = Place.ofBackup("source", parameters.source(), store);
     List<String> keys = store.list(place.prefix());
     if (keys.isEmpty()) {

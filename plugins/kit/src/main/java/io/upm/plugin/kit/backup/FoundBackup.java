@@ -1,5 +1,8 @@
 package io.upm.plugin.kit.backup;
 
+import io.upm.records.manifest.SignedManifests;
+import io.upm.records.manifest.ManifestCheck.Outcome;
+import io.upm.records.manifest.ManifestCheck;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.BackupDescriptor;
@@ -46,16 +49,17 @@ public record FoundBackup(
                     "source",
                     parameters.source(),
                     "a complete backup, which has an object " + BackupManifest.NAME));
-    if (!manifest.engine().equals(engine.engine())) {
+    if (!manifest.engine().equals(engine.engine()) || AuthenticatedStore.isStandbyRecord(place.prefix())) {
       throw refusal(place, manifest, "a backup of " + engine.engine());
     }
-    return of(place, manifest, store, context);
+    FoundBackup found = of(place, manifest, store, context);
+    return ManifestAuthentication.isTrue(BackupDescriptor.AUTHENTICATED_SOURCE, context) ? found.requireAuthenticated() : found;
   }
 
   /**
-   * Opens a backup whose manifest was already read.
+   * Opens a backup whose manifest was already read, from an {@link AuthenticatedStore}.
    *
-   * @throws PluginException of kind USER if the Secret lacks its key
+   * @throws PluginException of kind USER if the Secret lacks its key, or the BackupStore refuses it
    */
   public static FoundBackup of(
       Place place, BackupManifest manifest, ObjectStore store, ActionContext context) {
@@ -74,27 +78,55 @@ public record FoundBackup(
           "spec.secretRef: the backup %s is encrypted with the key %s (add it as %s); %s of the Secret is %s"
               .formatted(place, id, Place.PREVIOUS_KEYS, Place.ENCRYPTION_KEY, current));
     }
-    return new FoundBackup(place, withoutDefinition(manifest), store, key);
+    // Actions report the position in their results, where the set's definition doesn't belong.
+ var found = new FoundBackup(place, SignedManifests.without(BackupDescriptor.DEFINITION, manifest), store, key);
+    if (found.lacksMac() && ManifestAuthentication.isRequired(context)) {
+      throw refusal(place, Outcome.UNSIGNED);
+    }
+    if (found.lacksMac() && store instanceof AuthenticatedStore authenticated) {
+      authenticated.warnUnauthenticated(place, manifest);
+    }
+    return found;
   }
 
-  /** Actions report the position in their results, where the set's definition doesn't belong. */
-  private static BackupManifest withoutDefinition(BackupManifest manifest) {
-    var position = new HashMap<>(manifest.position());
-    position.remove(BackupDescriptor.DEFINITION);
-    return new BackupManifest(
-        manifest.format(),
-        manifest.engine(),
-        manifest.version(),
-        manifest.method(),
-        manifest.namespace(),
-        manifest.set(),
-        manifest.unit(),
-        manifest.began(),
-        manifest.ended(),
-        position,
-        manifest.compression(),
-        manifest.keyId(),
-        manifest.objects());
+  /** Returns the manifest, without the MAC in its position. */
+  @Override
+  public BackupManifest manifest() {
+    return SignedManifests.without(BackupManifest.MAC, manifest);
+  }
+
+  /** Whether a holder of the encryption key wrote this backup for its location. */
+  public boolean isAuthenticated() {
+    return store instanceof AuthenticatedStore && SignedManifests.hasMac(manifest) && !AuthenticatedStore.isStandbyRecord(place.prefix());
+  }
+
+  private boolean lacksMac() {
+    return !SignedManifests.hasMac(manifest) && !AuthenticatedStore.isStandbyRecord(place.prefix());
+  }
+
+  /**
+   * Refuses a backup without a MAC, for a caller who knows that it had one.
+   *
+   * @throws PluginException of kind USER if it isn't {@linkplain #isAuthenticated authenticated}
+   */
+  public FoundBackup requireAuthenticated() {
+    if (!isAuthenticated()) {
+      throw refusal(place, Outcome.CHANGED);
+    }
+    return this;
+  }
+
+  /** The encrypted objects show whether a manifest without a MAC ever had one. */
+  private ObjectStore storeForReading() {
+    try {
+      return lacksMac() && key.isPresent() ? store.forUnsignedManifests() : store;
+    } catch (NoSuchMethodError olderAgent) {
+      return store;
+    }
+  }
+
+  private static PluginException refusal(Place place, Outcome outcome) {
+    return PluginException.user(ManifestCheck.of(place.toString(), outcome).refusal(/* required= */ true).orElseThrow());
   }
 
   /**
@@ -127,7 +159,7 @@ public record FoundBackup(
 
   /** Runs a program with an object as its standard input. */
   public void get(String name, Feed reader, LongConsumer progress) {
-    store.get(object(name), encoding(name), reader, progress);
+    storeForReading().get(object(name), encoding(name), reader, progress);
   }
 
   /**
@@ -136,7 +168,7 @@ public record FoundBackup(
    * @param file a file in an existing directory
    */
   public void getFile(String name, Path file, LongConsumer progress) {
-    StoredFiles.get(store, object(name), encoding(name), file, progress);
+    StoredFiles.get(storeForReading(), object(name), encoding(name), file, progress);
   }
 
   /**
@@ -145,7 +177,7 @@ public record FoundBackup(
    * @param directory an existing, empty directory
    */
   public void unpack(String name, Path directory, LongConsumer progress) {
-    store.unpack(object(name), encoding(name), directory, progress);
+    storeForReading().unpack(object(name), encoding(name), directory, progress);
   }
 
   /** Reads and verifies all objects without keeping them. */
@@ -153,7 +185,7 @@ public record FoundBackup(
     long before = 0;
     for (StoredObject each : manifest.objects()) {
       long sum = before;
-      store.check(object(each.key()), encoding(each.key()), bytes -> progress.accept(sum + bytes));
+      storeForReading().check(object(each.key()), encoding(each.key()), bytes -> progress.accept(sum + bytes));
       before += each.bytes();
     }
   }

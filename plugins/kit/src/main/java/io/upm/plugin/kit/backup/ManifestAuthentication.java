@@ -61,6 +61,10 @@ public final class ManifestAuthentication {
 
   /** Whether the BackupStore has {@code spec.requireAuthentication}. */
   public static boolean isRequired(ActionContext context) {
-    return context.secret(BackupManifest.REQUIRE_AUTHENTICATION).filter(value -> value.reveal().equals("true")).isPresent();
+    return isTrue(BackupManifest.REQUIRE_AUTHENTICATION, context);
+  }
+
+  static boolean isTrue(String secret, ActionContext context) {
+    return context.secret(secret).filter(value -> value.reveal().equals("true")).isPresent();
   }
 }

@@ -55,11 +55,14 @@ public final class NewBackup implements AutoCloseable {
     this.origin = origin;
     this.context = context;
     this.encoding = WantedEncoding.of(parameters.compression(), parameters.encryption(), context);
+    if (!isAuthenticated() && ManifestAuthentication.isRequired(context)) {
+      throw Place.wrong("encryption", parameters.encryption(), "AES256, because the BackupStore has spec.requireAuthentication");
+    }
     this.startedAt = origin.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Instance.Identity identity = context.instance().identity();
     Place destination = Place.of("destination", parameters.destination());
     this.store =
-        context.store(destination.location(parameters.endpoint(), parameters.region(), context));
+        destination.openStore(parameters.endpoint(), parameters.region(), context);
     Place folder =
         below.apply(Place.ofSet("destination", parameters.destination(), identity, store));
     this.place = findUnusedLocation(folder, startedAt, identity, store);
@@ -86,6 +89,11 @@ public final class NewBackup implements AutoCloseable {
   /** Returns the backup's location. The set's other backups are in the same parent folder. */
   public Place place() {
     return place;
+  }
+
+  /** Whether its manifest gets a MAC, as that of every encrypted backup does. */
+  public boolean isAuthenticated() {
+    return encoding.key().isPresent();
   }
 
   /** Uploads further objects {@link ObjectStore#withFastChecksums}. */
@@ -225,6 +233,9 @@ public final class NewBackup implements AutoCloseable {
     all.put(BackupDescriptor.LOCATION, place.toString());
     all.put(BackupDescriptor.BYTES, sum(StoredObject::bytes));
     all.put(BackupDescriptor.STORED_BYTES, sum(StoredObject::storedBytes));
+    if (isAuthenticated()) {
+      all.put(BackupDescriptor.AUTHENTICATED, "true");
+    }
     return new ActionResult(message, all);
   }
 

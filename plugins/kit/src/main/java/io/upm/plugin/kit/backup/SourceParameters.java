@@ -28,6 +28,6 @@ public record SourceParameters(
 
   /** Returns the object store that holds the backup. */
   public ObjectStore store(ActionContext context) {
-    return context.store(Place.of("source", source).location(endpoint, region, context));
+    return Place.of("source", source).openStore(endpoint, region, context);
   }
 }

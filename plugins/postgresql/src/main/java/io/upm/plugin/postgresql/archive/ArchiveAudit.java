@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.action.ActionContext;
@@ -58,7 +59,7 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
             .orElse("");
     return new Result(
         advice,
-        gaps.describe(BaseBackups.of(setLocation, generation, store)),
+        gaps.describe(BaseBackups.of(setLocation, generation, AuthenticatedStore.forHousekeeping(store))),
         /* hasBaseBackup= */ true);
   }
 

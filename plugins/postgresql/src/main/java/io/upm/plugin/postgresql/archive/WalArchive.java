@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
@@ -87,7 +88,7 @@ public final class WalArchive {
     long primaryTimeline = highestTimeline(PRIMARY_TIMELINES);
     listedGroup = null;
     WalReplayPath path =
-        WalReplayPath.find(base, histories(primaryTimeline), newest, name -> variants(name).size());
+        WalReplayPath.find(base, historiesAfter(base, primaryTimeline), newest, name -> variants(name).size());
     long followed = Math.max(primaryTimeline, base.timeline());
     return highest > followed && !newest.isEmpty() && LocalWal.timeline(newest) > followed
         ? new WalReplayPath(
@@ -105,7 +106,7 @@ public final class WalArchive {
   public WalReplayPath replayPath(BasePoint base, Instant target) {
     WalReplayPath path = replayPath(base);
     List<String> names = published(place.below(PRIMARY_TIMELINES), "");
-    for (int index = names.size() - 1; index >= 0; index--) {
+    for (int index = names.size() - 1; index >= 0 && LocalWal.timeline(names.get(index)) > base.timeline(); index--) {
       BackupManifest later = manifest(place.below(PRIMARY_TIMELINES).below(names.get(index)));
       String promoted = later.position().get(PROMOTED);
       if (promoted == null || !Instant.parse(promoted).isAfter(target)) {
@@ -114,7 +115,7 @@ public final class WalArchive {
       long previous = index == 0 ? 0 : LocalWal.timeline(names.get(index - 1));
       WalReplayPath earlier =
           WalReplayPath.find(
-              base, histories(previous), /* newest= */ "", name -> variants(name).size());
+              base, historiesAfter(base, previous), /* newest= */ "", name -> variants(name).size());
       if (earlier.isAbandonedBy(
           TimelineHistory.of(names.get(index), later.position().getOrDefault(HISTORY, "")))) {
         path = earlier;
@@ -165,7 +166,11 @@ public final class WalArchive {
   }
 
   /** Returns several histories if two servers have used the same timeline number. */
-  private List<TimelineHistory> histories(long timeline) {
+  private List<TimelineHistory> historiesAfter(BasePoint base, long timeline) {
+    // An earlier history isn't needed, and may be from before manifests were authenticated.
+    if (timeline <= base.timeline()) {
+      return List.of();
+    }
     return published(place.below(TIMELINES), "").stream()
         .filter(folder -> Long.parseLong(folder, 0, 8, 16) == timeline)
         .map(folder -> {
@@ -189,7 +194,7 @@ public final class WalArchive {
     ids.add(manifest(folder(path.name(0))).keyId());
     ids.add(manifest(folder(path.lastName())).keyId());
     for (String id : published(place.below(KEYS), "")) {
-      String lastUse = manifest(place.below(KEYS).below(id)).objects().getFirst().key();
+      String lastUse = manifest(place.below(KEYS).below(id), AuthenticatedStore.forHousekeeping(store)).objects().getFirst().key();
       if (lastUse.compareTo(path.name(0)) >= 0) {
         ids.add(id);
       }
@@ -199,7 +204,7 @@ public final class WalArchive {
   }
 
   RecordedGaps recordedGaps() {
-    return new RecordedGaps(place.below(GAPS), store);
+    return new RecordedGaps(place.below(GAPS), AuthenticatedStore.forHousekeeping(store));
   }
 
   boolean isEmpty() {
@@ -286,6 +291,10 @@ public final class WalArchive {
   }
 
   private BackupManifest manifest(Place location) {
+    return manifest(location, store);
+  }
+
+  private static BackupManifest manifest(Place location, ObjectStore store) {
     return store.manifest(location.prefix()).orElseThrow(() -> removed(location.toString()));
   }
 

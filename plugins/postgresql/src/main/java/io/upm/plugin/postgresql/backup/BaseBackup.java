@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.records.manifest.SignedManifests;
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
@@ -250,13 +252,17 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
     private Optional<Place> tryIncremental(String generation, Instant oldestBase)
         throws IOException {
       Optional<BaseBackups.Entry> full =
-          BaseBackups.of(backup.place().parent(), generation, backup.store())
+          BaseBackups.of(backup.place().parent(), generation, AuthenticatedStore.forHousekeeping(backup.store()))
               .filter(entry -> !entry.manifest().position().containsKey(BackupDescriptor.BASE))
               .findFirst();
       String key = Place.encryptionKey(context).map(EncryptionKey::id).orElse("");
       if (full.isEmpty() || !List.of("", key).contains(full.get().manifest().keyId())) {
         context.log(
             "taking a full backup, because this data has none that this Secret can decrypt");
+        return Optional.empty();
+      }
+      if (backup.isAuthenticated() && !SignedManifests.hasMac(full.get().manifest())) {
+        context.log("taking a full backup, because the previous one is not authenticated");
         return Optional.empty();
       }
       if (Instant.parse(full.get().manifest().began()).isBefore(oldestBase)) {

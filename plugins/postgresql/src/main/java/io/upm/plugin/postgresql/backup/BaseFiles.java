@@ -57,7 +57,8 @@ public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
                           PluginException.user(
                               "backup %s depends on %s, which doesn't exist"
                                   .formatted(backup.place(), location)));
-              return FoundBackup.of(location, manifest, backup.store(), context);
+              FoundBackup base = FoundBackup.of(location, manifest, backup.store(), context);
+              return backup.isAuthenticated() ? base.requireAuthenticated() : base;
             });
     return new BaseFiles(backup, full);
   }

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
@@ -42,7 +43,7 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
 
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
-    ObjectStore store = parameters.store(context);
+    ObjectStore store = AuthenticatedStore.forHousekeeping(parameters.store(context));
     Place place = Place.ofBackup("source", parameters.source(), store);
     Optional<BackupManifest> base =
         store.manifest(place.prefix()).filter(entry -> entry.method().equals(BaseBackups.METHOD));

@@ -139,7 +139,9 @@ record BinlogArchive(Place set, ObjectStore store) {
 
   /** Returns a day's complete links in order. A link has two objects: the file and the manifest. */
   private List<Place> linksOf(Day day) {
-    return store.list(root().prefix() + day.folder()).stream()
+    String prefix = root().prefix() + day.folder();
+    return store.list(prefix).stream()
+        .filter(key -> key.indexOf('/', prefix.length()) == key.lastIndexOf('/'))
         .collect(
             Collectors.groupingBy(
                 key -> key.substring(0, key.lastIndexOf('/') + 1), Collectors.counting()))

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
@@ -31,7 +32,7 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
     ActionResult result = discard.run(parameters, context);
-    new BinlogArchive(Place.of("source", parameters.source()).parent(), parameters.store(context))
+    new BinlogArchive(Place.of("source", parameters.source()).parent(), AuthenticatedStore.forHousekeeping(parameters.store(context)))
         .prune(context.instance(), clock.instant());
     return result;
   }
