@@ -1,5 +1,7 @@
 package io.upm.acceptance.node.support;
 
+import io.upm.testkit.engine.StoreRuleProxy;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.testkit.scenario.BackupBucket;
@@ -30,6 +32,7 @@ public final class HostStore implements AutoCloseable {
   private final String secretKey;
   private final Path folder;
   private final HostProgram program;
+  private Optional<StoreRuleProxy> proxy = Optional.empty();
 
   private HostStore(String address, String secretKey, Path folder, HostProgram program) {
     this.address = address;
@@ -162,7 +165,16 @@ public final class HostStore implements AutoCloseable {
   }
 
   public String endpoint() {
-    return "http://" + address;
+    return "http://" + proxy.map(one -> address.replaceFirst(":\\d+", ":" + one.port())).orElse(address);
+  }
+
+  /** Returns the proxy before this server. From the first call on, {@link #endpoint} is the proxy's. */
+  public StoreRuleProxy proxy() {
+    if (proxy.isEmpty()) {
+      URI server = URI.create(endpoint());
+      proxy = Optional.of(new StoreRuleProxy(server.getHost(), server.getPort()));
+    }
+    return proxy.orElseThrow();
   }
 
   /** Creates the BackupStore {@code s3}, which encrypts. */
@@ -231,6 +243,7 @@ public final class HostStore implements AutoCloseable {
 
   @Override
   public void close() {
+    proxy.ifPresent(StoreRuleProxy::close);
     program.close();
   }
 }
