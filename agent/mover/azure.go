@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -100,17 +101,57 @@ func (b *azureBackend) deleteObject(ctx context.Context, key string) error {
 }
 
 func (b *azureBackend) listObjects(ctx context.Context, prefix string, onPage func([]string) error) error {
-	pages := b.container.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{Prefix: &prefix, MaxResults: new(int32(1000))})
+	return b.listBlobs(ctx, prefix, func(keys, _ []string) error { return onPage(keys) })
+}
+
+// deleteDirectories deletes the empty directories with a prefix, including the one that it names, deepest first.
+func (b *azureBackend) deleteDirectories(ctx context.Context, prefix string) error {
+	var found []string
+	err := b.listBlobs(ctx, strings.TrimSuffix(prefix, "/"), func(_, directories []string) error {
+		found = append(found, slices.DeleteFunc(directories, func(name string) bool { return !strings.HasPrefix(name+"/", prefix) })...)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	slices.Sort(found)
+	for _, name := range slices.Backward(found) {
+		// An archiver may have written into it again.
+		if err := b.deleteObject(ctx, name); err != nil && errorCode(err) != "DirectoryIsNotEmpty" {
+			return err
+		}
+	}
+	return nil
+}
+
+// isDirectory recognizes the blobs that stand for directories in an account with a hierarchical namespace.
+func isDirectory(item *container.BlobItem) bool {
+	for name, value := range item.Metadata {
+		if strings.EqualFold(name, "hdi_isfolder") && value != nil {
+			return strings.EqualFold(*value, "true")
+		}
+	}
+	return false
+}
+
+func (b *azureBackend) listBlobs(ctx context.Context, prefix string, onPage func(keys, directories []string) error) error {
+	pages := b.container.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{
+		Prefix: &prefix, MaxResults: new(int32(1000)), Include: container.ListBlobsInclude{Metadata: true},
+	})
 	for pages.More() {
 		page, err := pages.NextPage(ctx)
 		if err != nil {
 			return err
 		}
-		var keys []string
+		var keys, directories []string
 		for _, one := range page.Segment.BlobItems {
-			keys = append(keys, *one.Name)
+			if isDirectory(one) {
+				directories = append(directories, *one.Name)
+			} else {
+				keys = append(keys, *one.Name)
+			}
 		}
-		if err := onPage(keys); err != nil {
+		if err := onPage(keys, directories); err != nil {
 			return err
 		}
 	}

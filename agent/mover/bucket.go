@@ -98,6 +98,9 @@ func (b *bucket) remove(ctx context.Context, prefix string) error {
 	if err == nil {
 		err = b.backend.listObjects(ctx, prefix, func(page []string) error { return b.deleteAll(ctx, page) })
 	}
+	if azure, ok := b.backend.(*azureBackend); ok && err == nil {
+		err = azure.deleteDirectories(ctx, prefix)
+	}
 	return explain(err, b.where(prefix))
 }
 

@@ -49,6 +49,9 @@ func isTransient(err error) bool {
 	return errors.As(err, &network) || errors.As(err, &lost) || errors.Is(err, errAbandoned) || errors.Is(err, context.Canceled)
 }
 
+// isRefusal reports whether the object store has answered that it doesn't allow a request.
+func isRefusal(err error) bool { return errorStatus(err) >= http.StatusBadRequest && !isTransient(err) }
+
 // errorStatus returns the HTTP status of the object store's refusal, or 0.
 func errorStatus(err error) int {
 	if refused, ok := errors.AsType[*smithyhttp.ResponseError](err); ok {

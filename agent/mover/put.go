@@ -147,7 +147,16 @@ func (p *parts) push() error {
 		}
 		p.series = series
 	}
-	if p.series.last.isFull() {
+	isFull := p.series.last.isFull()
+	if p.series.last.isAtLowerLimit() {
+		// An object ends here only if it must, because 0.3.0 expects a continuation only after mostParts.
+		err := p.series.last.tryPart(p.ctx, p.now)
+		if isFull = isRefusal(err); !isFull {
+			p.now = p.now[:0]
+			return err
+		}
+	}
+	if isFull {
 		if err := p.wait(); err != nil {
 			return err
 		}

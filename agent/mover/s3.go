@@ -74,18 +74,25 @@ func (s *store) openS3(ctx context.Context, transport *http.Transport) (backend,
 }
 
 func (b *s3Backend) putObject(ctx context.Context, key string, content []byte, storageClass string) error {
-	_, err := b.client.PutObject(ctx, &s3.PutObjectInput{
+	_, err := b.putWithResponse(ctx, key, content, storageClass)
+	return err
+}
+
+func (b *s3Backend) putWithResponse(ctx context.Context, key string, content []byte, storageClass string) (*s3.PutObjectOutput, error) {
+	return b.client.PutObject(ctx, &s3.PutObjectInput{
 		Bucket: b.bucket, Key: &key, Body: bytes.NewReader(content), ContentMD5: digest(content),
 		ServerSideEncryption: b.encryption, SSEKMSKeyId: b.kmsKey, StorageClass: types.StorageClass(storageClass),
 	}, withoutContinue)
-	return err
 }
 
 // withoutContinue saves the round trip of "Expect: 100-continue".
 func withoutContinue(options *s3.Options) { options.ContinueHeaderThresholdBytes = -1 }
 
 func (b *s3Backend) getObject(ctx context.Context, key string, offset, length int64, tag *string) (download, error) {
-	request := &s3.GetObjectInput{Bucket: b.bucket, Key: &key, IfMatch: tag}
+	return b.getRange(ctx, &s3.GetObjectInput{Bucket: b.bucket, Key: &key, IfMatch: tag}, offset, length)
+}
+
+func (b *s3Backend) getRange(ctx context.Context, request *s3.GetObjectInput, offset, length int64) (download, error) {
 	if length > 0 {
 		request.Range = aws.String(fmt.Sprintf("bytes=%d-%d", offset, offset+length-1))
 	} else if offset > 0 {

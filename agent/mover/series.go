@@ -127,9 +127,10 @@ func (j *joined) Read(into []byte) (int, error) {
 	}
 }
 
-// hasNextObject reports whether a continuation object follows a full object.
+// hasNextObject reports whether a continuation object follows. A full object has only whole parts, whose number
+// depends on the object store.
 func (j *joined) hasNextObject() bool {
-	return j.at < j.size && j.at == int64(j.count)*int64(j.bucket.parts)*partBytes
+	return j.at < j.size && j.at%partBytes == 0
 }
 
 func (j *joined) Close() error { return j.now.Close() }

@@ -2,10 +2,14 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"maps"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -108,4 +112,27 @@ func TestManifestsAreTakenWhereObjectsAreLocked(t *testing.T) {
 	server := startMock(t)
 	_, err := run(t, task{Verb: "write", Store: server.store(), Key: "manifest.json", Content: []byte("{}")})
 	must(t, err)
+}
+
+func TestAnObjectEndsAtTheLowerPartLimitOnlyIfTheStoreHasIt(t *testing.T) {
+	// A limit of 20 parts stands for Amazon's 10,000, and one of 2 for Scaleway's 1,000.
+	for limit, objects := range map[int]int32{20: 1, 2: 3} {
+		var begun atomic.Int32
+		settings := intercepted(t, func(w http.ResponseWriter, r *http.Request) bool {
+			if r.URL.Query().Has("uploads") {
+				begun.Add(1)
+			}
+			number, _ := strconv.Atoi(r.URL.Query().Get("partNumber"))
+			if number > limit {
+				_, _ = io.Copy(io.Discard, r.Body)
+				refuse(w, http.StatusBadRequest, "InvalidArgument", "The part number is too high.")
+			}
+			return number > limit
+		})
+		settings.parts = 20
+		roundTrip(t, settings, "data", 4*partBytes+1)
+		if begun.Load() != objects {
+			t.Errorf("With a limit of %d parts, the data are in %d objects.", limit, begun.Load())
+		}
+	}
 }

@@ -72,6 +72,8 @@ type options struct {
 	Proxy        string `json:"proxy"`
 	// MetadataServer is the host that issues tokens for GKE Workload Identity.
 	MetadataServer string `json:"metadataServer"`
+	// AsOf is a time in RFC 3339. It makes the store a read-only view of the bucket at that time.
+	AsOf string `json:"asOf"`
 }
 
 func (s *store) open(ctx context.Context) (*bucket, error) {
@@ -87,6 +89,9 @@ func (s *store) open(ctx context.Context) (*bucket, error) {
 		opened.backend, err = s.openAzure(transport)
 	} else {
 		opened.backend, err = s.openS3(ctx, transport)
+	}
+	if err == nil && s.Options.AsOf != "" {
+		opened.backend, err = viewAsOf(opened.backend, s.Options.AsOf)
 	}
 	return opened, err
 }

@@ -36,6 +36,20 @@ type upload struct {
 
 func (u *upload) isFull() bool { return len(u.sent) == cap(u.sent) }
 
+// isAtLowerLimit reports whether the next part is the first that some object stores refuse. Scaleway allows a tenth
+// of Amazon's parts.
+func (u *upload) isAtLowerLimit() bool { return len(u.sent) > 0 && len(u.sent) == u.bucket.parts/10 }
+
+// tryPart uploads the next part, and leaves the upload unchanged if that fails.
+func (u *upload) tryPart(ctx context.Context, content []byte) error {
+	sent, err := u.part(ctx, int32(len(u.sent)+1), content)
+	if err == nil {
+		_, place := u.reserve(len(content))
+		*place = sent
+	}
+	return err
+}
+
 // reserve returns the next part's number, and a slot for the object store's response.
 func (u *upload) reserve(size int) (int32, *string) {
 	u.sent = append(u.sent, "")

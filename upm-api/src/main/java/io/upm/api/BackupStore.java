@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
     name = "DELETABLE",
     jsonPath = ".status.conditions[?(@.type==\"Deletable\")].status")
 @AdditionalPrinterColumn(
+    name = "VERSIONED",
+    jsonPath = ".status.conditions[?(@.type==\"Versioned\")].status")
+@AdditionalPrinterColumn(
     name = "AGE",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)

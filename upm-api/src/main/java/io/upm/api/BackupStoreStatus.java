@@ -1,5 +1,6 @@
 package io.upm.api;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -9,9 +10,25 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupStoreStatus(
     @JsonPropertyDescription(
-            "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not.")
+            "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not. Overwritable, LifecycleSafe, Versioned and Locked: the bucket's rules.")
         List<Condition> conditions) {
+  public static final String WRITABLE = "Writable";
+  public static final String READABLE = "Readable";
+  public static final String DELETABLE = "Deletable";
+  public static final String OVERWRITABLE = "Overwritable";
+  public static final String LIFECYCLE_SAFE = "LifecycleSafe";
+  public static final String VERSIONED = "Versioned";
+  public static final String LOCKED = "Locked";
+
   public BackupStoreStatus {
     conditions = Lists.copy(conditions);
+  }
+
+  /** Returns the messages of those of these conditions that are false, in the given order. */
+  public Stream<String> failures(String... types) {
+    return Stream.of(types)
+        .flatMap(type -> Conditions.find(conditions, type).stream())
+        .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
+        .map(Condition::getMessage);
   }
 }

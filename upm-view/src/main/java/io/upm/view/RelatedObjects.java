@@ -1,5 +1,6 @@
 package io.upm.view;
 
+import io.upm.api.BackupStore;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.Database;
@@ -7,15 +8,16 @@ import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
 import java.util.List;
 
-/** The objects that refer to a UnitSet or to one of its units. */
+/** The objects that refer to a UnitSet or to one of its units, and the stores of its schedules. */
 public record RelatedObjects(
     List<Backup> backups,
     List<BackupSchedule> schedules,
     List<Database> databases,
     List<DatabaseUser> users,
-    List<GrpcCall> calls) {
+    List<GrpcCall> calls,
+    List<BackupStore> stores) {
   public static final RelatedObjects NONE =
-      new RelatedObjects(List.of(), List.of(), List.of(), List.of(), List.of());
+      new RelatedObjects(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   public RelatedObjects {
     backups = List.copyOf(backups);
@@ -23,5 +25,6 @@ public record RelatedObjects(
     databases = List.copyOf(databases);
     users = List.copyOf(users);
     calls = List.copyOf(calls);
+    stores = List.copyOf(stores);
   }
 }

@@ -142,17 +142,15 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
             .toList();
   }
 
-  /** Returns the names of the sets with scheduled backups in a store. */
-  Set<String> setsUsing(BackupStore store) {
+  /** Returns the schedules whose backups go to a store. */
+  List<BackupSchedule> using(BackupStore store) {
     IndexerResourceCache<BackupSchedule> cache = schedules;
     return cache == null
-        ? Set.of()
+        ? List.of()
         : cache
             .list(store.getMetadata().getNamespace(), one -> one.getSpec() != null)
-            .map(one -> one.getSpec().backup())
-            .filter(backup -> store.getMetadata().getName().equals(backup.store()))
-            .flatMap(backup -> Stream.ofNullable(backup.unitSet()))
-            .collect(Collectors.toSet());
+            .filter(one -> store.getMetadata().getName().equals(one.getSpec().backup().store()))
+            .toList();
   }
 
   /** Returns the recovery windows of the sets with {@code spec.backup}, from the caches. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class SetBackupRules {
   static final String STORE = "spec.backup.store";
 
-  private static final String PERIOD = "[1-9][0-9]{0,4}[hdw]";
+  static final String PERIOD = "[1-9][0-9]{0,4}[hdw]";
   private static final String ACCESS_KEY = "accessKey";
   private static final String SECRET_KEY = "secretKey";
   private static final String ENCRYPTION_KEY = "encryptionKey";

@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import java.util.stream.Stream;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -30,14 +31,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reports whether a BackupStore can be written, read and cleaned up. An agent tests that, because
+ * Reports whether a BackupStore can be written, read and cleaned up, and its bucket's rules. An agent tests that, because
  * only a database's Pod has the identity and the network that backups use. The test runs in the
  * background, so an unreachable object store delays no other reconciliation.
  */
 @ControllerConfiguration(name = "backupstore", fieldManager = "upm-backupstore")
 public final class StoreReconciler implements Reconciler<BackupStore> {
-  private static final Map<String, String> STEPS =
-      new TreeMap<>(Map.of("Writable", "write", "Readable", "read", "Deletable", "delete"));
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -67,7 +66,7 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
             environment.clock(),
             BackupStore::new,
             BackupStoreStatus::conditions,
-            STEPS.keySet(),
+            Set.of(BackupStoreStatus.WRITABLE, BackupStoreStatus.READABLE, BackupStoreStatus.DELETABLE),
             _ -> true);
   }
 
@@ -94,9 +93,7 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
         store,
         status,
         Optional.of(
-            found.stream().allMatch(one -> one.status().equals(Conditions.TRUE))
-                ? CHECK_INTERVAL
-                : RETRY_INTERVAL));
+            StoreConditions.needsRetry(found) ? RETRY_INTERVAL : CHECK_INTERVAL));
   }
 
   /**
@@ -105,7 +102,10 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
    */
   private List<DesiredCondition> probe(BackupStore store) {
     String namespace = store.getMetadata().getNamespace();
-    Set<String> sets = schedules.setsUsing(store);
+    if (store.getSpec().asOf() != null) {
+      return StoreConditions.allUnknown("ReadOnly", "A store with asOf is only read by restores, and is not checked.");
+    }
+    List<String> sets = schedules.using(store).stream().flatMap(one -> Stream.ofNullable(one.getSpec().backup().unitSet())).toList();
     List<Unit> users =
         units
             .in(namespace)
@@ -115,7 +115,7 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
             .sorted(Comparator.comparing(unit -> unit.getMetadata().getName()))
             .toList();
     if (users.isEmpty()) {
-      return unknown("NotInUse", "The store is checked once a running set has it in spec.backup.");
+      return StoreConditions.allUnknown(StoreConditions.NOT_IN_USE, "The store is checked once a running set has it in spec.backup.");
     }
     for (Unit unit : users) {
       var key = new UnitKey(namespace, unit.getMetadata().getName());
@@ -128,26 +128,10 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
 
   private List<DesiredCondition> probe(BackupStore store, UnitKey unit, String set) {
     try {
-      Map<String, String> errors = agents.probeStore(unit, request(store, set));
-      return STEPS.entrySet().stream()
-          .map(step -> {
-            String error = errors.getOrDefault(step.getValue(), "");
-            return error.isEmpty()
-                ? DesiredCondition.is(
-                    step.getKey(), "Checked", "A unit can %s objects.".formatted(step.getValue()))
-                : DesiredCondition.not(
-                    step.getKey(),
-                    "Failed",
-                    "Unit %s can't %s objects: %s"
-                        .formatted(
-                            unit.name(),
-                            step.getValue(),
-                            error.substring(0, Math.min(error.length(), 500))));
-          })
-          .toList();
+      return new StoreConditions(unit.name(), agents.probeStore(unit, request(store, set))).of(schedules.using(store));
     } catch (PluginException e) {
-      return unknown(
-          "NotChecked", "Unit %s can't check the store: %s".formatted(unit.name(), e.getMessage()));
+      return StoreConditions.allUnknown(
+          StoreConditions.NOT_CHECKED, "Unit %s can't check the store: %s".formatted(unit.name(), e.getMessage()));
     }
   }
 
@@ -175,11 +159,5 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
                         key,
                         new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))));
     return request.build();
-  }
-
-  private static List<DesiredCondition> unknown(String reason, String message) {
-    return STEPS.keySet().stream()
-        .map(type -> new DesiredCondition(type, Conditions.UNKNOWN, reason, message))
-        .toList();
   }
 }

@@ -1,5 +1,7 @@
 package io.upm.view.status;
 
+import java.util.stream.Stream;
+import io.upm.api.BackupStore;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -123,7 +125,24 @@ public final class ClusterReader {
             .toList(),
         listIfInstalled(installed, GrpcCall.class, namespace).stream()
             .filter(call -> isAmong(units, call.getSpec().targetUnit()))
-            .toList());
+            .toList(),
+        storesOf(namespace, schedules.getOrDefault(true, List.of())));
+  }
+
+  /** A role that was written for 0.3.0 may not allow reading stores. */
+  private List<BackupStore> storesOf(String namespace, List<BackupSchedule> schedules) {
+    try {
+      return schedules.stream()
+          .flatMap(schedule -> Stream.ofNullable(schedule.getSpec().backup().store()))
+          .distinct()
+          .flatMap(name -> Stream.ofNullable(client.resources(BackupStore.class).inNamespace(namespace).withName(name).get()))
+          .toList();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return List.of();
+    }
   }
 
   /**

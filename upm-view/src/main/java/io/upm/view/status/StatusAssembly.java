@@ -1,5 +1,6 @@
 package io.upm.view.status;
 
+import io.upm.api.BackupStoreStatus;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.BackupSchedule;
@@ -232,12 +233,23 @@ public final class StatusAssembly {
                     !Set.of(StandbyReasons.SOURCE, StandbyReasons.FOLLOWING)
                         .contains(role.getReason()))
                 .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
+            storeRules(),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),
             snapshot.set().flatMap(WaitingRollout::ofDeletion),
             snapshot.set().flatMap(WaitingRollout::message))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private Optional<String> storeRules() {
+    return snapshot.related().stores().stream()
+        .filter(store -> store.getStatus() != null)
+        .flatMap(store ->
+            store.getStatus()
+                .failures(BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE)
+                .map(message -> "BackupStore %s: %s".formatted(store.getMetadata().getName(), message)))
+        .reduce((first, next) -> first + " " + next);
   }
 
   private Optional<String> warningOf(String type) {
