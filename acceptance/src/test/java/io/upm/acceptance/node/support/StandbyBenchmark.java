@@ -66,7 +66,7 @@ class StandbyBenchmark {
   /**
    * Returns the longest time from a row's acknowledgement until a client of the standby sees it.
    */
-  private static Duration largestLag(StandbySite source, StandbySite standby, Duration period)
+  static Duration largestLag(StandbySite source, StandbySite standby, Duration period)
       throws IOException {
     var pending = new TreeMap<Long, Instant>();
     Duration largest = Duration.ZERO;
@@ -106,12 +106,7 @@ class StandbyBenchmark {
     }
   }
 
-  private void report(String what, Duration time) throws IOException {
-    Files.writeString(
-        Path.of(System.getProperty("upm.standby.results")),
-        String.format(
-            Locale.ROOT, "| %s | %s | %.1f s |%n", engine, what, time.toMillis() / 1000.0),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
-  }
+  static void report(String what, Duration time) throws IOException { report(what, String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0)); }
+
+static void report(String what, String value) throws IOException { Files.writeString(Path.of(System.getProperty("upm.standby.results")), "| %s | %s | %s |%n".formatted(System.getProperty("upm.standby.engine"), what, value), StandardOpenOption.CREATE, StandardOpenOption.APPEND); }
 }

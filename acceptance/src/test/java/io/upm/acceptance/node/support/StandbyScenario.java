@@ -1,5 +1,7 @@
 package io.upm.acceptance.node.support;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.testkit.DataSafety;
@@ -124,7 +126,19 @@ public abstract class StandbyScenario extends StandbyFixture {
     standby.awaitRole("Following");
   }
 
-  @Test
+  @Test @Order(4) public void aForgedClaimIsReportedAndFencesNothing() throws IOException {
+ Path records = store.file(source.folder().replaceFirst("/$", "_standby/"), "");
+ var claim = (ObjectNode) new JsonMapper().readTree(records.resolve("source/manifest.json").toFile());
+ claim.putObject("position").put("claimEpoch", "1").put("claimPrimary", standby.folder());
+ Path file = Files.createDirectories(records.resolve("claims/0000000001-peer-0")).resolve("manifest.json");
+ Files.writeString(file, claim.toString());
+ source.cluster.await("the refusal", () -> source.standby("message").contains("0000000001-peer-0/ is ignored"));
+ source.writeRows();
+ assertThat(standby.standby("reason")).isEqualTo("Following");
+ Files.delete(file);
+}
+
+@Test
   @Order(5)
   public void aSwitchoverAndASwitchBackKeepAllData() {
     var awkward = new AwkwardScripts(engine);

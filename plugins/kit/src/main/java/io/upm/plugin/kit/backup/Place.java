@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.backup;
 
+import java.util.ArrayList;
 import java.util.stream.IntStream;
 import java.util.List;
 import io.upm.spi.Password;
@@ -228,8 +229,11 @@ public record Place(String bucket, String prefix) {
     return key(ENCRYPTION_KEY, context);
   }
 
-  /** Returns the Secret's {@link #PREVIOUS_KEYS}. */
-public static List<EncryptionKey> previousKeys(ActionContext context) { return IntStream.rangeClosed(1, MAX_PREVIOUS_KEYS).boxed().flatMap(number -> key(ENCRYPTION_KEY + "." + number, context).stream()).toList(); }
+  /** Returns the Secret's current key, and those of its {@link #PREVIOUS_KEYS} that are well-formed. */
+public static List<EncryptionKey> allKeys(ActionContext context) { var keys = new ArrayList<EncryptionKey>(); encryptionKey(context).ifPresent(keys::add);
+for (int number = 1; number <= MAX_PREVIOUS_KEYS; number++) { try { context.secret(ENCRYPTION_KEY + "." + number).map(EncryptionKey::of).ifPresent(keys::add); } catch (IllegalArgumentException malformed) {
+// The restore that needs this key reports it.
+} } return keys; }
 
 /** Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}. */
   public static Optional<EncryptionKey> decryptionKey(String id, ActionContext context) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.List;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
-import io.upm.plugin.mysql.client.MessageText;
+
 import io.upm.records.standby.PrimaryClaim;
 /**
  * Reads the {@link StandbyRecords} that a unit may act on. It skips a damaged or unauthenticated record as if it didn't exist, and keeps a message about the first one. An instance serves one round.
@@ -66,6 +66,6 @@ final class RecordReader {
 
   private String unauthenticated(Place folder) {
     return "The record %s is ignored, because no key of this set's BackupStore authenticates it. If the other set has another key, add it as %s. If it runs UPM 0.3.0, %s. Otherwise delete the record, and replace the bucket's access key."
-      .formatted(MessageText.truncate(folder.toString()), Place.PREVIOUS_KEYS, ManifestAuthentication.isRequired(unit.context()) ? "upgrade it" : "upgrade it, or set spec.backup.allowStandbys to Any");
+      .formatted(folder, Place.PREVIOUS_KEYS, ManifestAuthentication.isRequired(unit.context()) ? "upgrade it" : "upgrade it, or set spec.backup.allowStandbys to Any");
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.manifest.SignedManifests;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
@@ -22,19 +23,14 @@ final class StandbyManifests {
 
   private StandbyManifests() {}
 
-  static BackupManifest seal(Place folder, BackupManifest manifest, ActionContext secret) {
-    BackupManifest content = with(manifest, Map.of(ANNOUNCES, "true"));
-    var macs = new HashMap<String, String>();
-    Stream.concat(Place.encryptionKey(secret).stream(), Place.previousKeys(secret).stream()).forEach(key -> macs.put(BackupManifest.MAC + "." + key.id(),
-        Objects.requireNonNull(ManifestAuthentication.sign(folder, content, key).position().get(BackupManifest.MAC))));
-    return with(content, macs);
-  }
+  static BackupManifest seal(Place folder, BackupManifest manifest, ActionContext secret) { return ManifestAuthentication.sign(folder, manifest, Place.allKeys(secret)); }
+
+/** Adds what every record says about its writer. */
+static Map<String, String> withWriter(Map<String, String> values) { var all = new HashMap<>(values); all.put(ANNOUNCES, "true"); return all; }
 
   /** Whether a holder of one of the Secret's keys has written this record to this folder. */
   static boolean isAuthentic(Place folder, BackupManifest manifest, ActionContext secret) {
-    BackupManifest content = withoutMacs(manifest);
-    return StandbyCodec.withPrefix(manifest.position(), BackupManifest.MAC).values().stream().map(mac -> with(content, Map.of(BackupManifest.MAC, mac)))
-      .anyMatch(signed -> ManifestAuthentication.verify(folder, signed, secret) == ManifestAuthentication.Verdict.AUTHENTIC);
+    return ManifestAuthentication.verify(folder, manifest, secret) == ManifestAuthentication.Verdict.AUTHENTIC;
   }
 
   /** Whether the record's writer {@linkplain StandbyRecords#announce announces} its claims. */
@@ -45,7 +41,7 @@ final class StandbyManifests {
   }
 
   static SourceReport decodeReport(BackupManifest manifest) {
-    var report = new SourceReport(withoutMacs(manifest));
+    var report = new SourceReport(SignedManifests.without(BackupManifest.MAC, manifest));
     // A damaged value must fail here, and not at its first use.
     var _ = List.of(report.epoch(), report.time(), EngineVersion.parse(manifest.version()));
     return report;
@@ -60,15 +56,5 @@ final class StandbyManifests {
     return Map.of("set", heartbeat.set(), "position", heartbeat.position(), "dataUntil", heartbeat.dataUntil().toString(), "epoch", Long.toString(heartbeat.epoch()), "requestedAt", Long.toString(heartbeat.requestedAt()), "obstacle", heartbeat.obstacle());
   }
 
-  private static BackupManifest withoutMacs(BackupManifest manifest) {
-    var position = new HashMap<>(manifest.position());
-    position.keySet().removeIf(key -> key.startsWith(BackupManifest.MAC));
-    return ManifestAuthentication.withPosition(manifest, position);
-  }
-
-  private static BackupManifest with(BackupManifest manifest, Map<String, String> values) {
-    var position = new HashMap<>(manifest.position());
-    position.putAll(values);
-    return ManifestAuthentication.withPosition(manifest, position);
-  }
+  
 }

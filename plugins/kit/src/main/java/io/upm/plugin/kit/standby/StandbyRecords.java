@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import java.util.UUID;
 import java.util.Map;
 import io.upm.records.standby.StandbyCodec;
 import java.util.function.Function;

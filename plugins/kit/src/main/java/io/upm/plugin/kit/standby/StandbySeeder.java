@@ -102,7 +102,7 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
               });
           var _ = FoundBackup.of(newest, manifest, store, unit.context());
 // A source that doesn't authenticate its backups doesn't authenticate its reports.
-if (ManifestAuthentication.verifyInAnyStore(newest, manifest, unit.context()) != ManifestAuthentication.Verdict.AUTHENTIC) { unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit); }
+if (!ManifestAuthentication.check(newest, manifest, unit.context()).isAuthentic()) { unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit); }
         });
   }
 }

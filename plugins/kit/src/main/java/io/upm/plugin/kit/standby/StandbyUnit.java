@@ -93,8 +93,7 @@ Place folder() {
         identity.unit(),
         time.toString(),
         time.toString(),
-        values,
-        Encoding.Compression.NONE,
+        StandbyManifests.withWriter(values), Encoding.Compression.NONE,
         keyId,
         objects);
   }

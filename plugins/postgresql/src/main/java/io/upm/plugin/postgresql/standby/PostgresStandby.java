@@ -114,7 +114,7 @@ public final class PostgresStandby implements StandbyEngine {
     Map<String, String> row =
         query(
             instance,
-            "SELECT %s AS snapshot, pg_walfile_name(pg_current_wal_lsn()) AS file, last_archived_wal FROM pg_stat_archiver"
+            "SELECT %s AS snapshot, pg_walfile_name(pg_current_wal_insert_lsn()) AS file"
                 .formatted(FollowingServer.SNAPSHOT));
     return Map.of(
         PostgresFollower.GENERATION,
@@ -124,7 +124,7 @@ public final class PostgresStandby implements StandbyEngine {
         PostgresFollower.TIMELINE,
         Long.toString(Long.parseLong(row.getOrDefault("file", ""), 0, 8, 16)),
 // A long transaction writes WAL without changing the snapshot.
-"archived", row.getOrDefault("last_archived_wal", ""));
+"walFile", row.getOrDefault("file", ""));
   }
 
   @Override

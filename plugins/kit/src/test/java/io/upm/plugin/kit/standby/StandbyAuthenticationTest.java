@@ -1,0 +1,209 @@
+package io.upm.plugin.kit.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.upm.spi.topology.StandbyProtocol;
+import org.junit.jupiter.api.io.TempDir;
+import io.upm.spi.store.StoredObject;
+import java.util.HashSet;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.upm.spi.PluginException;
+import java.util.Set;
+import io.upm.records.manifest.SignedManifests;
+import io.upm.spi.store.BackupManifest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import io.upm.records.standby.PrimaryClaim;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import io.upm.spi.store.ObjectStore;
+import io.upm.plugin.kit.backup.MemoryBucket;
+import java.time.Instant;
+import java.util.HashMap;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.upm.plugin.kit.backup.Place;
+import java.util.List;
+import io.upm.records.standby.StandbyCodec;
+import java.util.Optional;
+import io.upm.records.standby.AllowedStandbys;
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import java.lang.reflect.Method;
+/** Tests which records of an encrypted bucket a source and its standby act on, and how often they read it. */
+class StandbyAuthenticationTest {
+  private static final String CLAIM = "east/db_standby/claims/0000000001-peer-0/";
+  private static final String REPORT = "east/db_standby/source/";
+  private static final int DAY = 86_400;
+
+  private final MemoryBucket bucket = new MemoryBucket();
+  private final Set<String> olderSets = new HashSet<>();
+  private final Map<String, Integer> requests = new HashMap<>();
+  private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+  private SimulatedUnit east;
+  private SimulatedUnit west;
+  @TempDir Path volumes;
+
+  @BeforeEach void createUnits() throws IOException { east = unit("east"); west = unit("west"); east.writable = true; }
+
+  @Test void aForgedHeartbeatAndClaimFenceNoSetEvenAfterItsUpgrade() throws IOException {
+    run(1, east); upgrade(east, "east"); run(40, east);
+    bucket.publish("east/db_standby/standbys/0/", west.unit().manifest(StandbyManifests.encode(new StandbyHeartbeat(west.folder(), now, "", now, 0, -1, ""))));
+    run(40, east); forgeClaim(); east.restartAgent(); run(70, east);
+    assertThat(east.writable).isTrue();
+    assertThat(east.refusal).contains(CLAIM + " is ignored");
+    bucket.remove("east/db_standby/"); run(40, east);
+    assertThat(east.refusal).isEmpty();
+  }
+
+  @Test void aForgedClaimPromotesNoStandbyAndHidesNoRealClaim() {
+    pair(); bucket.publish("east/db_standby/claims/0000000009-peer-0/", claim(9)); run(70, east, west); run(70, west);
+    assertThat(west.state().isSource()).isFalse();
+    assertPromotionFences();
+  }
+
+  @Test void aClaimThatWasSignedForAnotherSetIsIgnored() {
+    pair(); bucket.publish(CLAIM, StandbyManifests.seal(new Place("bucket", "staging/" + CLAIM), claim(1), west.unit().context())); run(70, east);
+    assertThat(east.writable).isTrue();
+  }
+
+  @Test void aDamagedClaimGetsOneMessageAndChangesNothing() {
+    east.settings.remove("encryption"); pair();
+    bucket.publish(CLAIM, west.unit().manifest(Map.of("claimEpoch", "one"))); run(70, east, west);
+    assertThat(east.writable).isTrue();
+    assertThat(east.refusal).isEqualTo("The record s3://bucket/%s is damaged. Restore its previous version, or delete it.", CLAIM);
+    assertThat(west.status).doesNotContainKey(StandbyProtocol.PROBLEM);
+  }
+
+  @Test void aStandbyTakesNeitherAForgedNorAReplayedReport() {
+    pair(); BackupManifest old = bucket.manifest(REPORT).orElseThrow(); run(90, east, west);
+    bucket.publish(REPORT, east.unit().manifest(SourceReport.values(0, "", Optional.of("foreign"), false))); run(5, west);
+    assertThat(west.followed.flatMap(Upstream::report).orElseThrow().ca()).isEmpty();
+    assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains(REPORT + " is ignored");
+    bucket.publish(REPORT, old); west.restartAgent(); run(5, west);
+    assertThat(west.refusal).contains("it is older");
+    run(15, east, west);
+    assertThat(west.status).doesNotContainKey(StandbyProtocol.PROBLEM);
+  }
+
+  @Test void aStandbyWithAnotherKeyIsAcceptedOnceTheSourceHasThatKey() throws IOException {
+    west.addKey("encryptionKey", 2); pair();
+    assertThat(east.refusal).contains("add it as one of encryptionKey.1");
+    east.addKey("encryptionKey.1", 2); run(40, east, west);
+    assertThat(east.refusal + west.refusal).isEmpty();
+    assertPromotionFences();
+  }
+
+  @ParameterizedTest @ValueSource(strings = {"east", "west"})
+  void aPairKeepsWorkingWhileOnlyOneClusterIsUpgraded(String first) throws IOException {
+    pairOlderSets(); upgrade(first.equals("east") ? east : west, first); run(70, east, west);
+    now = now.plusSeconds(2 * DAY); run(70, east, west);
+    assertThat(east.refusal + west.refusal).isEmpty();
+    assertThat(west.status).doesNotContainKey(StandbyProtocol.PROBLEM);
+    assertPromotionFences();
+  }
+
+  @Test void aDayAfterBothUpgradesOnlyAuthenticatedRecordsCount() throws IOException {
+    pairOlderSets(); upgrade(east, "east"); run(70, east, west);
+    assertThat(east.status.get(StandbyProtocol.NOTICE)).contains("not authenticated");
+    upgrade(west, "west"); run(70, east, west); now = now.plusSeconds(DAY); run(70, east, west);
+    forgeClaim(); run(70, east);
+    assertThat(east.writable).isTrue();
+    assertThat(west.unit().acceptsUnauthenticated()).isFalse();
+  }
+
+  @Test void aNewVolumeLearnsOfAnOlderStandbyFromItsPrimary() throws IOException {
+    pairOlderSets(); upgrade(east, "east"); run(70, east, west);
+    east = unit("new/east"); east.writable = true; run(5, east, west);
+    assertPromotionFences();
+  }
+
+  @Test void aNewVolumeDoubtsItsRoleUntilTheUserAcceptsAnUnauthenticatedClaim() {
+    forgeClaim(); run(1, east);
+    assertThat(east.doubtsRole()).isTrue();
+    assertThat(east.refusal).contains("set spec.backup.allowStandbys to Any");
+    east.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.ANY)); run(40, east);
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test void aSetThatAllowsNoStandbysIsNotFencedAndItsStandbySaysSo() {
+    pair(); east.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.NONE)); run(10, east, west);
+    assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains("spec.backup.allowStandbys");
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0"); run(70, east, west);
+    assertThat(east.writable).isTrue();
+  }
+
+  @Test void expiredPasswordsBlockNoLogsAndAreWrittenAgain() {
+    pair(); bucket.remove(REPORT + "passwords"); west.restartAgent(); west.archived = 9; run(5, west);
+    assertThat(west.applied).isEqualTo(9);
+    assertThat(west.status.get(StandbyProtocol.NOTICE)).contains("passwords can't be read");
+    run(80, east, west);
+    assertThat(west.status).doesNotContainKey(StandbyProtocol.NOTICE);
+  }
+
+  @Test void theFencingClaimIsRenewedUntilAUserDeletesIt() {
+    pair(); assertPromotionFences(); run(15, west); west.writable = true; now = now.plusSeconds(DAY); run(1, west);
+    String claim = bucket.list("east/db_standby/claims/").getLast().replace(BackupManifest.NAME, "");
+    assertThat(bucket.manifest(claim).orElseThrow().began()).isEqualTo(now.toString());
+    bucket.remove("east/db_standby/"); now = now.plusSeconds(DAY); run(1, west);
+    assertThat(bucket.list("east/")).isEmpty();
+  }
+
+  @Test void anIdlePairRarelyListsAndStillFindsNewLogsAndClaims() {
+    pair(); run(90, east, west); requests.clear(); west.archiveReads = 0; run(600, east, west);
+    assertThat(requests.get("list")).isLessThanOrEqualTo(12);
+    assertThat(requests.get("publish")).isLessThanOrEqualTo(65);
+    assertThat(west.archiveReads).isEqualTo(1);
+    east.description = Map.of("position", "9"); west.archived = 9; run(13, east, west);
+    assertThat(west.applied).isEqualTo(9);
+    assertPromotionFences();
+  }
+
+  private void assertPromotionFences() {
+    assertThat(east.writable).isTrue();
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0"); west.nextRound = now; run(5, west, east);
+    assertThat(east.writable).isFalse();
+  }
+
+  private void pair() { west.seedFrom(east); run(40, west, east); }
+
+  private void pairOlderSets() {
+    olderSets.addAll(List.of("east", "west"));
+    Stream.of(east, west).forEach(one -> one.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.ANY)));
+    pair();
+  }
+
+  /** Starts this version on a volume that has only the files of 0.3.0. */
+  private void upgrade(SimulatedUnit unit, String name) throws IOException {
+    olderSets.remove(name); Files.delete(volumes.resolve(name).resolve("standby-peers.properties"));
+    unit.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.AUTHENTICATED)); unit.restartAgent();
+  }
+
+  private void forgeClaim() { bucket.publish(CLAIM, claim(1)); }
+
+  private BackupManifest claim(long epoch) { return west.unit().manifest(StandbyCodec.encodeClaim(PrimaryClaim.withoutHandover(epoch, west.folder()))); }
+
+  private SimulatedUnit unit(String name) throws IOException {
+    var store = (ObjectStore) java.lang.reflect.Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (_, method, arguments) -> request(method, arguments));
+    var unit = new SimulatedUnit(volumes.resolve(name), store); unit.addKey("encryptionKey", 1); return unit;
+  }
+
+  /** Counts a request, and stores the records of an older set as 0.3.0 writes them. */
+  private Object request(Method method, Object[] arguments) throws ReflectiveOperationException, IOException {
+    requests.merge(method.getName(), 1, Integer::sum);
+    if (method.getName().equals("getFile")) {
+      if (bucket.list(((StoredObject) arguments[0]).key()).isEmpty()) { throw PluginException.user("The object is missing."); }
+      return Files.createFile((Path) arguments[2]);
+    }
+    if (method.getName().equals("publish") && arguments[1] instanceof BackupManifest manifest && olderSets.contains(manifest.namespace())) {
+      if (arguments[0].toString().endsWith("/changed/")) { return manifest; }
+      arguments[1] = SignedManifests.without("upm:announces", SignedManifests.without(BackupManifest.MAC, manifest));
+    }
+    return method.invoke(bucket, arguments);
+  }
+
+  /** Runs each unit's rounds at the intervals that it asks for. */
+  private void run(int seconds, SimulatedUnit... running) {
+    for (int second = 0; second < seconds; second++) { now = now.plusSeconds(1);
+      for (SimulatedUnit one : running) { one.now = now; if (!one.nextRound.isAfter(now)) { one.runRound(); one.nextRound = now.plus(one.pause); } } }
+  }
+}
