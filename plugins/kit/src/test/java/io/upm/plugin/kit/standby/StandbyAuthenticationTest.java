@@ -183,7 +183,7 @@ class StandbyAuthenticationTest {
   private BackupManifest claim(long epoch) { return west.unit().manifest(StandbyCodec.encodeClaim(PrimaryClaim.withoutHandover(epoch, west.folder()))); }
 
   private SimulatedUnit unit(String name) throws IOException {
-    var store = (ObjectStore) java.lang.reflect.Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (_, method, arguments) -> request(method, arguments));
+    var store = (ObjectStore) java.lang.reflect.Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (self, method, arguments) -> method.getReturnType() == ObjectStore.class ? self : request(method, arguments));
     var unit = new SimulatedUnit(volumes.resolve(name), store); unit.addKey("encryptionKey", 1); return unit;
   }
 
