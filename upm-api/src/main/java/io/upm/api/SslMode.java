@@ -10,7 +10,7 @@ public final class SslMode {
   private SslMode() {}
 
   /**
-   * Whether the variable requires TLS, in MySQL's or PostgreSQL's words, and the parameter is
+   * Whether the variable requires TLS, in any of its usual spellings, and the parameter is
    * omitted.
    */
   public static boolean requiresTls(UnitSetSpec spec) {

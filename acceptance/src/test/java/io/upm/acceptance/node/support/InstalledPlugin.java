@@ -79,7 +79,10 @@ public record InstalledPlugin(Cluster cluster, String id) {
     awaitPhase(version, "Active");
   }
 
-  void awaitPhase(String version, String phase) {
+  /** Ends the probation first, during which the old version may be loaded for comparisons. */
+void awaitReclaimed(String old, String current) { wantForGood(current); awaitPhase(old, "Reclaimed"); }
+
+private void awaitPhase(String version, String phase) {
     cluster.await("version %s is %s".formatted(version, phase), () -> phase.equals(phase(version)));
   }
 

@@ -40,7 +40,7 @@ public final class PluginExchange {
       plugin.want(after);
       awaitEverywhere(after);
       Duration everywhere = Duration.ofNanos(System.nanoTime() - began);
-      plugin.awaitPhase(before, "Reclaimed");
+      plugin.awaitReclaimed(before, after);
       Duration reclaimed = Duration.ofNanos(System.nanoTime() - began);
       System.out.printf(
           "%s %s -> %s: in all agents after %d ms, old one reclaimed after %d ms, %d rows"

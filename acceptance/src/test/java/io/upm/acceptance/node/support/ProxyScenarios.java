@@ -253,7 +253,7 @@ public abstract class ProxyScenarios {
         set.awaitHealthy();
         set.switchOver();
       }
-      plugin.awaitPhase(versions.getFirst(), "Reclaimed");
+      plugin.awaitReclaimed(versions.getFirst(), versions.getLast());
       assertThat(clients.awaitWrites().errors()).isEmpty();
       clients.verifyRows();
     } finally {
