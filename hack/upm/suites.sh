@@ -87,6 +87,7 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [MysqlAwkwardRestoreIT]=plugins/mysql/src/test/resources/awkward [PostgresAwkwardRestoreIT]=plugins/postgresql/src/test/resources/awkward
   [MysqlScenariosIT]=plugins/mysql/src/test/resources/awkward [PostgresScenariosIT]=plugins/postgresql/src/test/resources/awkward
   [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward
+  [BucketAuthenticationIT]="acceptance/released/bucket plugins/mysql/src/main plugins/postgresql/src/main"
   [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.

@@ -114,6 +114,7 @@ final class Controllers implements AutoCloseable {
   private void registerCallDependents(KubernetesClient client, Scope scope) {
     if (isCrdInstalled(client, Names.BACKUP_VERSION, BACKUPS)) {
       register(reconcilers.backups(), settings(scope));
+      reconcilers.calls().setBackupLookup(reconcilers.backups()::backupsIn);
       if (isCrdInstalled(client, Names.BACKUP_VERSION, SCHEDULES)) {
         register(reconcilers.schedules(), settings(scope));
         if (isCrdInstalled(client, Names.BACKUP_VERSION, "backupstores/status")) {

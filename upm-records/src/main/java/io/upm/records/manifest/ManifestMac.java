@@ -2,6 +2,8 @@ package io.upm.records.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.StoredObject;
@@ -50,12 +52,16 @@ record ManifestMac(String keyId, String digest, String ended, String location) {
         text().getBytes(UTF_8), of(location, manifest, key).text().getBytes(UTF_8));
   }
 
-  /** Returns the end of the location that stays the same when a store is copied elsewhere. */
+  /**
+   * Returns the end of the location that stays the same when a store is copied elsewhere. It starts
+   * at the first folder that can be a set's, because the folders within an archive may be named
+   * after values of an unauthenticated manifest.
+   */
   String pathInStore(BackupManifest manifest) {
     String path = location.replaceAll("/+", "/");
-    String set = "/" + manifest.namespace() + "/" + manifest.set();
-    return path.substring(
-        Math.max(0, Math.max(path.lastIndexOf(set + "/"), path.lastIndexOf(set + "_"))));
+    String set = Pattern.quote("/" + manifest.namespace() + "/" + manifest.set() + "/");
+    Matcher start = Pattern.compile(set + "|/[^/]+/[^/_]+_(wal|logs|standby)/").matcher(path);
+    return start.find() ? path.substring(start.start()) : path;
   }
 
   /**

@@ -110,7 +110,8 @@ public final class BackupReconciler implements Reconciler<Backup> {
     this.testRestores = new TestRestores(environment, engines, applier, this::backupsIn);
   }
 
-  private Stream<Backup> backupsIn(String namespace) {
+  /** Returns a namespace's Backups from the cache. */
+  public Stream<Backup> backupsIn(String namespace) {
     IndexerResourceCache<Backup> cache = backups;
     return cache == null ? Stream.empty() : cache.list(namespace);
   }

@@ -1,5 +1,8 @@
 package io.upm.runtime.call;
 
+import java.util.stream.Stream;
+import java.util.function.Function;
+import io.upm.api.Backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -83,6 +86,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private final ReconcileTrigger<GrpcCall> trigger = new ReconcileTrigger<>("grpccall-nudges");
   private volatile @Nullable CallQueue queue;
   private volatile boolean stopping;
+  private volatile Function<String, Stream<Backup>> backupsIn = _ -> Stream.empty();
 
   /**
    * @param units who knows Units and what serves them
@@ -125,6 +129,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   public UpdateControl<GrpcCall> reconcile(GrpcCall call, Context<GrpcCall> context) {
     return metrics.reconciliation(
         "GrpcCall", () -> ErrorBarrier.wrapErrors(call, () -> reconcileOnce(call, context)));
+  }
+
+  /** Sets where a namespace's Backups are found. Must be called before the informers start. */
+  public void setBackupLookup(Function<String, Stream<Backup>> lookup) {
+    backupsIn = lookup;
   }
 
   /** Must be called before the informers stop. */
@@ -400,7 +409,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   }
 
   /** Agents of every version pass secrets on, and no key of a Secret has a colon. */
-  private static Map<String, ByteString> withHostValues(
+  private Map<String, ByteString> withHostValues(
       Map<String, ByteString> secrets, GrpcCall call, Optional<BackupStoreSpec> store) {
     var all = new HashMap<>(secrets);
     Optional.ofNullable(call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))
@@ -408,6 +417,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     store
         .flatMap(BackupStoreSpec::agentOptions)
         .ifPresent(text -> all.put(BackupStoreSettings.SECRET_KEY, ByteString.copyFromUtf8(text)));
+    StoreCalls.authenticationFlags(call.getSpec(), store, backupsIn.apply(call.getMetadata().getNamespace()))
+        .forEach(flag -> all.put(flag, ByteString.copyFromUtf8("true")));
     return all;
   }
 

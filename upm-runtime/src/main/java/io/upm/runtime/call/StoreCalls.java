@@ -1,5 +1,12 @@
 package io.upm.runtime.call;
 
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.action.BackupDescriptor;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.List;
+import io.upm.api.BackupStatus;
+import io.upm.api.Backup;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.BackupStoreSpec;
@@ -33,6 +40,26 @@ public final class StoreCalls {
         call.retries(),
         call.cancel(),
         call.stopEngine());
+  }
+
+  /**
+   * Returns the names of the secrets that make an action refuse manifests without a MAC. A Backup
+   * records that its manifest had one, where no writer of the bucket can change that.
+   */
+  static List<String> authenticationFlags(GrpcCallSpec call, Optional<BackupStoreSpec> store, Stream<Backup> backups) {
+    if (store.filter(BackupStoreSpec::requiresAuthentication).isPresent()) {
+      return List.of(BackupManifest.REQUIRE_AUTHENTICATION);
+    }
+    String source = call.parameterTree().path(BackupDescriptor.SOURCE).asText();
+    return !source.isEmpty() && backups.anyMatch(backup -> isAuthenticatedAt(source, backup.getStatus()))
+        ? List.of(BackupDescriptor.AUTHENTICATED_SOURCE)
+        : List.of();
+  }
+
+  private static boolean isAuthenticatedAt(String source, @Nullable BackupStatus backup) {
+    return backup != null
+        && backup.values().containsKey(BackupDescriptor.AUTHENTICATED)
+        && (backup.location() + "/").replaceAll("/+", "/").equals((source.strip() + "/").replaceAll("/+", "/"));
   }
 
   /**

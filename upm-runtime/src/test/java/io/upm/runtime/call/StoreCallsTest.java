@@ -2,6 +2,11 @@ package io.upm.runtime.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.api.BackupStatus;
+import io.upm.api.Backup;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.List;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallSpec.SecretReference;
@@ -50,6 +55,22 @@ class StoreCallsTest {
                 "spec.store", "s3", STORE, Set.of("destination", "encryption")))
         .isEmpty();
     assertThat(StoreCalls.checkEncryption("spec.store", "s3", STORE, Set.of("source"))).isEmpty();
+  }
+
+  @Test
+  void anActionLearnsWhichManifestsMustBeAuthenticated() {
+    var strict = TestManifests.SERIALIZATION.convertValue(TestManifests.tree("{bucket: b-1, requireAuthentication: true}"), BackupStoreSpec.class);
+
+    assertThat(flags(STORE, "s3://b-1//a", "authenticated: 'true'")).containsExactly("upm:authenticated-source");
+    assertThat(flags(STORE, "s3://b-1/other/", "authenticated: 'true'")).isEmpty();
+    assertThat(flags(STORE, "s3://b-1/a/", "lsn: '1'")).isEmpty();
+    assertThat(flags(strict, "s3://b-1/a/", "lsn: '1'")).containsExactly("upm:require-authentication");
+  }
+
+  private static List<String> flags(BackupStoreSpec store, String source, String backupValues) {
+    var backup = new Backup();
+    backup.setStatus(TestManifests.SERIALIZATION.convertValue(TestManifests.tree("{location: 's3://b-1/a/', values: {%s}}".formatted(backupValues)), BackupStatus.class));
+    return StoreCalls.authenticationFlags(call("{source: '%s'}".formatted(source), null), Optional.of(store), Stream.of(new Backup(), backup));
   }
 
   private static GrpcCallSpec call(String parameters, @Nullable SecretReference secret) {

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  */
 public final class AuthenticatedStore implements ObjectStore {
   private static final Pattern STANDBY_RECORD =
-      Pattern.compile("(.*/)?[-a-z0-9.]+_standby/(source|(claims|standbys)/[^/]+)/");
+      Pattern.compile("(.*/)?[-a-z0-9.]+_standby/(source(/[a-z]+)?|(claims|standbys)/[^/]+)/");
 
   private final ObjectStore store;
   private final String bucket;
@@ -45,7 +45,7 @@ public final class AuthenticatedStore implements ObjectStore {
   /** Wraps an agent's store for a bucket, with the keys of a context's Secret. */
   public static ObjectStore of(ObjectStore store, String bucket, ActionContext context) {
     return new AuthenticatedStore(
-        markingUploads(store), bucket, context, ManifestAuthentication.isRequired(context));
+        store, bucket, context, ManifestAuthentication.isRequired(context));
   }
 
   /**
@@ -59,9 +59,9 @@ public final class AuthenticatedStore implements ObjectStore {
         : store;
   }
 
-  private static ObjectStore markingUploads(ObjectStore store) {
+  private ObjectStore storeForUpload(Encoding encoding) {
     try {
-      return store.forSignedManifests();
+      return encoding.key().isPresent() ? store.forSignedManifests() : store;
     } catch (NoSuchMethodError olderAgent) {
       return store;
     }
@@ -123,7 +123,7 @@ public final class AuthenticatedStore implements ObjectStore {
 
   @Override
   public Stored put(String key, Encoding encoding, Feed writer, LongConsumer progress) {
-    return store.put(key, encoding, writer, progress);
+    return storeForUpload(encoding).put(key, encoding, writer, progress);
   }
 
   @Override
@@ -133,7 +133,7 @@ public final class AuthenticatedStore implements ObjectStore {
 
   @Override
   public StoredObject pack(String key, Encoding encoding, Path directory, LongConsumer progress) {
-    return store.pack(key, encoding, directory, progress);
+    return storeForUpload(encoding).pack(key, encoding, directory, progress);
   }
 
   @Override
@@ -143,7 +143,7 @@ public final class AuthenticatedStore implements ObjectStore {
 
   @Override
   public StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
-    return store.putFile(key, encoding, file, progress);
+    return storeForUpload(encoding).putFile(key, encoding, file, progress);
   }
 
   @Override
@@ -153,7 +153,7 @@ public final class AuthenticatedStore implements ObjectStore {
 
   @Override
   public Optional<StoredObject> putTar(String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
-    return store.putTar(key, encoding, writer, member, progress);
+    return storeForUpload(encoding).putTar(key, encoding, writer, member, progress);
   }
 
   @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.spi.store.BackupManifest;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.archive.WalArchiver;
@@ -97,6 +98,31 @@ class PostgresRecoveryIT {
       bench.restore(unit, full, "latest");
 
       assertRestoredRows(unit.start(), "the crash", "1,2");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aChangedWalManifestStopsARestoreBeforeAnyDataIsReplaced(String image) throws Exception {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
+      PostgresUnit unit = bench.archiving(bench.unit()).start();
+      bench.setSecret(unit, BackupManifest.REQUIRE_AUTHENTICATION, "true");
+      unit.sql("CREATE TABLE t (n int)");
+      Map<String, String> full = bench.backUp(unit, "full");
+      unit.sql("INSERT INTO t VALUES (1)");
+      String wal = switchWal(unit);
+      awaitArchived(unit);
+      Path manifest = bench.files(requireNonNull(full.get("archive")), ".*/" + wal + "-.*/manifest.json").getFirst();
+      String original = Files.readString(manifest);
+      Files.delete(manifest);
+      Files.writeString(manifest, original.replace("backlog", "changed"));
+
+      assertThatThrownBy(() -> bench.restore(unit, full, "latest")).hasMessageContainingAll(wal, "fails authentication");
+      assertRestoredRows(unit.start(), "the refused restore", "1");
+
+      Files.writeString(manifest, original);
+      bench.restore(unit, full, "latest");
+      assertRestoredRows(unit.start(), "the repaired archive", "1");
     }
   }
 

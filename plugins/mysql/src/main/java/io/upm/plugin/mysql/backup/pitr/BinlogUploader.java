@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
@@ -245,6 +246,10 @@ final class BinlogUploader {
   private BackupManifest manifest(
       String method, Map<String, String> position, Instant began, List<StoredObject> objects) {
     Instance.Identity identity = instance.identity();
+    // The position may continue an unauthenticated head, and must not be signed as a full backup's.
+    var values = new HashMap<>(position);
+    values.remove(BackupDescriptor.DEFINITION);
+    values.putIfAbsent(BinlogBackup.BASE, archive.set().toString());
     return new BackupManifest(
         BackupManifest.FORMAT,
         MysqlEngine.DESCRIPTOR.engine(),
@@ -255,8 +260,7 @@ final class BinlogUploader {
         identity.unit(),
         began.toString(),
         clock.instant().toString(),
-        position,
-        encoding.compression(),
+        values, encoding.compression(),
         encoding.keyId(),
         objects);
   }

@@ -3,6 +3,13 @@ package io.upm.plugin.mysql.backup.pitr;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.store.BackupManifest;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.HashMap;
 import io.upm.plugin.mysql.client.FakeSessions;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.spi.PluginException;
@@ -115,6 +122,36 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
 
     assertThatThrownBy(() -> runRounds(5)).hasMessage("unreachable");
     assertThatThrownBy(this::runRound).hasMessage("unreachable");
+  }
+
+  @Test
+  void anOldHeadIsSignedOnlyAsAHeadAndAChangedOneIsLeftAsItIs(@TempDir Path secret) throws IOException {
+    Files.writeString(secret.resolve("encryptionKey"), "A".repeat(43) + "=");
+    var settings = BinlogArchiver.settingsOf(unit(Map.of("BINLOG_ARCHIVE_DESTINATION", "s3://backups/", "BINLOG_ARCHIVE_ENCRYPTION", "AES256", "BINLOG_ARCHIVE_SECRET_MOUNT", secret.toString())));
+    addDefinitionToHead();
+
+    archiver.runRound(settings);
+
+    assertThat(new BinlogArchive(SET, settings.store(this)).head().orElseThrow().manifest().position())
+        .containsKeys(BackupManifest.MAC, BinlogBackup.BASE).doesNotContainKey(BackupDescriptor.DEFINITION);
+
+    addDefinitionToHead();
+    var before = Map.copyOf(objects);
+    now = now.plus(Duration.ofHours(1));
+    assertThatThrownBy(() -> archiver.runRound(settings)).hasMessageContainingAll("fails authentication", "delete it");
+    assertThat(objects).isEqualTo(before);
+
+    store.remove(archive.head().orElseThrow().place().prefix());
+    full(1);
+    archiver.runRound(settings);
+    assertThat(new BinlogArchive(SET, settings.store(this)).head()).isPresent();
+  }
+
+  private void addDefinitionToHead() {
+    ArchivedBackup head = archive.head().orElseThrow();
+    var position = new HashMap<>(head.manifest().position());
+    position.put(BackupDescriptor.DEFINITION, "{}");
+    store.publish(head.place().prefix(), manifest(BinlogArchive.METHOD, head.manifest().ended(), position));
   }
 
   private static void refuse() {
