@@ -1,5 +1,6 @@
 package io.upm.view.bucket;
 
+import java.util.Optional;
 import io.upm.view.ViewException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -25,6 +26,11 @@ public record AzureSigner(String account, String key) {
   private static final int STANDARD_HEADERS = 11;
 
   public Map<String, String> headers(String method, URI uri, Instant now) {
+    return headers(method, uri, Optional.empty(), now);
+  }
+
+  /** Signs a request that may have the header Range, which is the last of the standard ones. */
+  Map<String, String> headers(String method, URI uri, Optional<String> range, Instant now) {
     String date = DATE.format(now);
     String parameters =
         Stream.ofNullable(uri.getRawQuery())
@@ -35,7 +41,7 @@ public record AzureSigner(String account, String key) {
             .collect(Collectors.joining());
     String signed =
         method
-            + "\n".repeat(1 + STANDARD_HEADERS)
+            + "\n".repeat(STANDARD_HEADERS) + range.orElse("") + "\n"
             + "x-ms-date:%s\nx-ms-version:%s\n/%s%s%s"
                 .formatted(date, VERSION, account, uri.getRawPath(), parameters);
     return Map.of(

@@ -52,6 +52,7 @@ public final class BucketReader implements AutoCloseable {
   private static final int OK = 200;
   private static final int ACCEPTED = 202;
   private static final int NO_CONTENT = 204;
+  private static final int PARTIAL_CONTENT = 206;
   private static final int NOT_FOUND = 404;
   private static final int FIRST_SERVER_ERROR = 500;
 
@@ -84,7 +85,7 @@ public final class BucketReader implements AutoCloseable {
       Map<String, String> environment,
       BucketLimits limits) {
     this.limits = limits;
-    this.verifier = ManifestVerifier.of(store, secret);
+    this.verifier = ManifestVerifier.of(store, secret, this::readStart);
     this.store = store;
     this.endpoint = endpoint.strip().replaceFirst("/+$", "");
     this.region = store.actionParameters().getOrDefault("region", "us-east-1");
@@ -217,12 +218,12 @@ public final class BucketReader implements AutoCloseable {
     return limits;
   }
 
-  private Map<String, String> authorization(String method, URI uri, String signedFor) {
+  private Map<String, String> authorization(String method, URI uri, Optional<String> range, String signedFor) {
     if (!accessToken.isEmpty()) {
       return Map.of("Authorization", "Bearer " + accessToken, "x-ms-version", AzureSigner.VERSION);
     }
     return store.usesAzure()
-        ? azureSigner.headers(method, uri, Instant.now())
+        ? azureSigner.headers(method, uri, range, Instant.now())
         : signer.headers(method, uri, signedFor, Instant.now());
   }
 
@@ -239,15 +240,27 @@ public final class BucketReader implements AutoCloseable {
 
   /** Returns an object, or empty if it doesn't exist. */
   public Optional<byte[]> read(String key) {
-    HttpResponse<byte[]> response = send("GET", pathOf(key));
+    return read(key, Optional.empty());
+  }
+
+  private Optional<byte[]> readStart(String url) {
+    return read(url.substring(location("").length()), Optional.of("bytes=0-" + (ManifestVerifier.MARK_BYTES - 1)));
+  }
+
+  private Optional<byte[]> read(String key, Optional<String> range) {
+    HttpResponse<byte[]> response = send("GET", pathOf(key), range);
     return switch (response.statusCode()) {
-      case OK -> Optional.of(response.body());
+      case OK, PARTIAL_CONTENT -> Optional.of(response.body());
       case NOT_FOUND -> Optional.empty();
       default -> throw refusal(key, response);
     };
   }
 
   private HttpResponse<byte[]> send(String method, String path) {
+    return send(method, path, Optional.empty());
+  }
+
+  private HttpResponse<byte[]> send(String method, String path, Optional<String> range) {
     for (int attempt = 1; ; attempt++) {
       String signedFor = region;
       String url = bucketUrl(endpoint, store.bucket(), signedFor) + path;
@@ -256,7 +269,8 @@ public final class BucketReader implements AutoCloseable {
           HttpRequest.newBuilder(uri)
               .method(method, HttpRequest.BodyPublishers.noBody())
               .timeout(REQUEST_TIMEOUT);
-      authorization(method, uri, signedFor).forEach(request::header);
+      range.ifPresent(bytes -> request.header("Range", bytes));
+      authorization(method, uri, range, signedFor).forEach(request::header);
       proxy.ifPresent(one -> one.authorize(request::header));
       try {
         HttpResponse<byte[]> response = exchange(request.build());

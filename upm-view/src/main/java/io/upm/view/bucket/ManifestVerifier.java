@@ -1,5 +1,10 @@
 package io.upm.view.bucket;
 
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.CatalogCodec;
+import io.upm.view.ViewException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,10 +26,13 @@ import java.util.stream.Stream;
  *
  * @param keys the current and previous encryption keys of the store's Secret
  * @param required whether the store has {@code spec.requireAuthentication}
+ * @param startOfObject reads the first {@link #MARK_BYTES} of an object, given its URL
  */
-public record ManifestVerifier(List<EncryptionKey> keys, boolean required) {
-  public static final ManifestVerifier WITHOUT_KEYS =
-      new ManifestVerifier(List.of(), /* required= */ false);
+record ManifestVerifier(List<EncryptionKey> keys, boolean required, Function<String, Optional<byte[]>> startOfObject) {
+  /** Follows the first byte of a signed manifest's objects. See {@code agent/mover/mark.go}. */
+  private static final String MARK = "upm:mac1";
+
+  static final int MARK_BYTES = 1 + MARK.length();
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -37,15 +45,15 @@ public record ManifestVerifier(List<EncryptionKey> keys, boolean required) {
    *
    * @param refusal the message for a manifest that must not be used
    */
-  public record Verification(boolean authenticated, Optional<String> refusal) {}
+  record Verification(boolean authenticated, Optional<String> refusal) {}
 
-  static ManifestVerifier of(BackupStoreSpec store, Map<String, String> secret) {
+  static ManifestVerifier of(BackupStoreSpec store, Map<String, String> secret, Function<String, Optional<byte[]>> startOfObject) {
     return new ManifestVerifier(
         secret.entrySet().stream()
             .filter(entry -> entry.getKey().matches("encryptionKey(\\.[1-9]\\d?)?"))
             .flatMap(entry -> parseKey(entry.getValue()))
             .toList(),
-        store.requiresAuthentication());
+        store.requiresAuthentication(), startOfObject);
   }
 
   /** A listing needs no key. The actions that need a malformed one report it. */
@@ -62,8 +70,12 @@ public record ManifestVerifier(List<EncryptionKey> keys, boolean required) {
    *
    * @param folder where it was read, as {@code s3://bucket/folder/}
    */
-  public Verification verify(String folder, JsonNode manifest) {
+  Verification verify(String folder, JsonNode manifest) {
     ManifestCheck check = check(folder, manifest);
+    boolean lacksOnlyTheKey = check.outcome() == Outcome.UNKNOWN_KEY && key(manifest.path("keyId").asText()).isEmpty();
+    if (!check.isAuthentic() && check.refusal(required).isEmpty() && !lacksOnlyTheKey && hasMarkedData(folder, manifest)) {
+      check = ManifestCheck.of(folder, Outcome.CHANGED);
+    }
     return new Verification(check.isAuthentic(), check.refusal(required));
   }
 
@@ -75,6 +87,27 @@ public record ManifestVerifier(List<EncryptionKey> keys, boolean required) {
       return ManifestCheck.of(folder, JSON.treeToValue(manifest, BackupManifest.class), this::key);
     } catch (JsonProcessingException notAManifest) {
       return ManifestCheck.of(folder, Outcome.CHANGED);
+    }
+  }
+
+  /**
+   * Recognises a removed MAC before a Pod is created. The agent checks every object that it reads,
+   * so this saves the requests for the thousands of log backups.
+   */
+  private boolean hasMarkedData(String folder, JsonNode manifest) {
+    String object = manifest.path("objects").path(0).path("key").asText();
+    return !manifest.path("keyId").asText().isEmpty()
+        && object.matches("\\w[-\\w.]*")
+        && CatalogCodec.fromManifest(object, folder, manifest, /* authenticated= */ false).filter(StoredBackup::startsSet).isPresent()
+        && startsWithMark(folder + object);
+  }
+
+  private boolean startsWithMark(String url) {
+    try {
+      return startOfObject.apply(url).filter(start -> new String(start, StandardCharsets.ISO_8859_1).startsWith(MARK, 1)).isPresent();
+    } catch (ViewException unreadable) {
+      // Data in an offline storage class must still be listed. It stays unauthenticated.
+      return false;
     }
   }
 
