@@ -78,7 +78,7 @@ function RestoreDialog({
           required
           help={t('deleted.untilHelp', {
             from: range?.restorableFrom ?? '',
-            until: range?.restorableUntil ?? t('deleted.archiveEnd'),
+            until: (range?.endUnknown ? undefined : range?.restorableUntil) ?? t('deleted.archiveEnd'),
           })}
         />
       )}

@@ -2263,6 +2263,19 @@ components:
         backups: {type: integer}
         newest: {type: string, format: date-time}
         pointInTime: {type: boolean}
+        recoveryWindow: {$ref: '#/components/schemas/RecoveryWindow'}
+        warnings: {type: array, items: {type: string}, description: One message for each manifest that can't be used.}
+    RecoveryWindow:
+      type: object
+      description: The times that a set can be restored to, if it archives logs.
+      required: [from, failing, gaps]
+      properties:
+        from: {type: string, format: date-time}
+        until: {type: string, format: date-time, description: Absent while continuous archiving keeps up.}
+        failing: {type: boolean, description: Whether the window has stopped growing.}
+        gaps: {$ref: '#/components/schemas/RecoveryGaps'}
+        unknown: {type: boolean, description: Whether the archive's end is unknown. The field until is then the last known time.}
+        observed: {type: string, format: date-time, description: When a window with an unknown end was last reported.}
     ObjectReference:
       type: object
       description: A Kubernetes object.
@@ -3026,15 +3039,7 @@ components:
         connectionSecrets:
           type: array
           items: {type: string}
-        recoveryWindow:
-          type: object
-          description: The times that the set can be restored to, if it archives logs.
-          required: [from, failing, gaps]
-          properties:
-            from: {type: string, format: date-time}
-            until: {type: string, format: date-time, description: Absent while continuous archiving keeps up.}
-            failing: {type: boolean, description: Whether the window has stopped growing.}
-            gaps: {$ref: '#/components/schemas/RecoveryGaps'}
+        recoveryWindow: {$ref: '#/components/schemas/RecoveryWindow'}
         proxy: {$ref: '#/components/schemas/Status'}
     StatusSubject:
       type: object
@@ -3395,6 +3400,8 @@ components:
         restorableUntil: {type: string, format: date-time, description: 'Its end. Absent while archiving keeps up, when it is close to now.'}
         verifiable: {type: boolean, description: False if the engine has no test restores.}
         archivingFails: {type: boolean, description: Whether the range has stopped growing.}
+        endUnknown: {type: boolean, description: Whether the archive's end is unknown. The field restorableUntil is then the last known time.}
+        lastObserved: {type: string, format: date-time, description: When a range with an unknown end was last reported.}
         gaps: {$ref: '#/components/schemas/RecoveryGaps'}
         pointInTime: {type: boolean}
         actions:

@@ -20,6 +20,7 @@ import { useDatabase, useDenial } from '../context';
 import { Duration, PhaseLabel } from '../controls';
 import { BackupDialog } from './BackupDialog';
 import { firstWholeSecond } from './pointInTime';
+import { useRecoveryEnd } from './useRecoveryEnd';
 import { RestoreDialog } from './RestoreDialog';
 import { ScheduleSection } from './ScheduleSection';
 import './backups.css';
@@ -111,7 +112,8 @@ function Figures({ list }: { list: BackupList }) {
   const { t } = useTranslation('database');
   const { row } = useDatabase().detail;
   const last = row.lastBackup ?? list.items.find((backup) => backup.phase === 'Succeeded')?.ended;
-  const figure = (title: string, value: ReactNode, note: ReactNode) => (
+  const end = useRecoveryEnd(list, exact);
+const figure = (title: string, value: ReactNode, note: ReactNode) => (
     <div className="upm-card">
       <dt>{title}</dt>
       <dd className="upm-db-figure">{value}</dd>
@@ -132,11 +134,12 @@ function Figures({ list }: { list: BackupList }) {
             t('backups.range'),
             <>
               <Time value={list.restorableFrom} /> –{' '}
-              {list.restorableUntil ? <Time value={list.restorableUntil} /> : t('backups.untilNow')}
+              {list.restorableUntil && !list.endUnknown ? <Time value={list.restorableUntil} /> : end.text}
             </>,
             <>
               {exact(firstWholeSecond(list.restorableFrom))} –{' '}
-              {list.restorableUntil ? exact(list.restorableUntil) : t('backups.untilNow')}
+              {end.text}
+{end.note && <div>{end.note}</div>}
               {list.gaps?.map((gap) => (
                 <div key={gap.from}>
                   {t('backups.gap')} {exact(gap.from)} – {exact(gap.until)}

@@ -11,6 +11,7 @@ import { databasePath } from '../../shared/paths';
 import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { firstWholeSecond, localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
+import { useRecoveryEnd } from './useRecoveryEnd';
 
 type Target = 'latest' | 'backup' | 'time';
 
@@ -112,7 +113,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
 }
 
 function usePointInTime(list: BackupList) {
-  const { restorableUntil } = list;
+  const restorableUntil = list.endUnknown && !list.lastObserved ? undefined : list.restorableUntil;
   const restorableFrom = list.restorableFrom && firstWholeSecond(list.restorableFrom);
   const { t } = useTranslation('database');
   const [opened] = useState(() => new Date());
@@ -130,11 +131,12 @@ function usePointInTime(list: BackupList) {
     ? tooEarly || undefined
     : t('restore.invalidTime', { value: text, example: toWallClock(opened, zone) });
   const until = instant && toRfc3339(instant);
-  const range =
+  const end = useRecoveryEnd(list, shown);
+const range =
     restorableFrom &&
     t('restore.range', {
       from: shown(restorableFrom),
-      until: restorableUntil ? shown(restorableUntil) : t('backups.untilNow'),
+      until: end.text,
     });
   const fields = (
     <div className="upm-fields">
@@ -142,7 +144,7 @@ function usePointInTime(list: BackupList) {
         name="until"
         label={t('restore.timeField')}
         required
-        help={range}
+        help={[range, end.note].join(' ').trim()}
         error={error}
         value={text}
         onChange={setText}

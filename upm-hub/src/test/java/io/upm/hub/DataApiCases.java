@@ -29,7 +29,7 @@ abstract class DataApiCases extends OnRecordedHub {
   void listsBackupsWithoutLogBackups() {
     Answer orders = viewer.get(ORDERS + "/backups");
     assertHas(
-        orders.ok(), "{'total':2,'pointInTime':true,'restorableUntil':null,'lastVerified':null}");
+        orders.ok(), "{'total':2,'pointInTime':true,'endUnknown':true,'lastObserved':null,'lastVerified':null}");
     assertHas(
         named(orders, "orders-backup-202612290215"),
         "{'content':'full','phase':'Succeeded','scheduled':true,'restorable':true,'storedBytes':3801923}");
@@ -111,7 +111,9 @@ abstract class DataApiCases extends OnRecordedHub {
     try {
       assertHas(
           viewer.get(ORDERS + "/backups").ok(),
-          "{'restorableUntil':'%s','archivingFails':true}".formatted(end));
+          "{'restorableUntil':'%s','archivingFails':true,'endUnknown':false}".formatted(end));
+patch(status, "{'status':{'conditions':[{'type':'LastRestorableUntil','status':'True','reason':'Observed','message':'now','lastTransitionTime':'%s'}]}}".formatted(end));
+assertHas(viewer.get(ORDERS + "/backups").ok(), "{'restorableUntil':'%1$s','lastObserved':'%1$s','endUnknown':true}".formatted(end));
     } finally {
       server
           .patch(pathOf(status), "{\"status\":{\"conditions\":%s}}".formatted(conditions))

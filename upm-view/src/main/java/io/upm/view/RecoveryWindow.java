@@ -1,8 +1,9 @@
 package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.upm.view.backup.ArchiveReport;
-import io.upm.view.backup.ArchiveReport.State;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReport.State;
 import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
@@ -28,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RecoveryWindow(Instant from, @Nullable Instant until, boolean failing, List<Gap> gaps, boolean unknown, @Nullable Instant observed) {
-  /** A period that can't be restored. */
-  public record Gap(Instant from, Instant until) {}
+  
 
   /** Returns empty without a full backup, and if the set archives no logs. */
   public static Optional<RecoveryWindow> of(StoredSet set) {

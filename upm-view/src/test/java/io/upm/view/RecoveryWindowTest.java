@@ -6,7 +6,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Unit;
-import io.upm.view.backup.ArchiveReportCodec;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.view.backup.ArchiveConditions;
 import io.upm.view.backup.CatalogCodec;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +32,7 @@ class RecoveryWindowTest {
                 .formatted(hour(4)));
     Instant oldest = Instant.parse(hour(1));
     assertThat(window(units, backups).orElseThrow().gapsSince(oldest))
-        .containsExactly(new RecoveryWindow.Gap(oldest, Instant.parse(hour(4))));
+        .containsExactly(new ArchiveReport.Gap(oldest, Instant.parse(hour(4))));
   }
 
   @Test
@@ -102,7 +103,7 @@ class RecoveryWindowTest {
   }
 
   private static Unit lostAt(int hour, String report) {
-    Condition kept = ArchiveReportCodec.keepLast(primary(report).getFirst().getStatus().conditions(), Optional.of(Instant.parse(hour(hour)))).orElseThrow();
+    Condition kept = ArchiveConditions.keepLast(primary(report).getFirst().getStatus().conditions(), Optional.of(Instant.parse(hour(hour)))).orElseThrow();
     return Serialization.unmarshal("status: {conditions: [%s]}".formatted(Serialization.asJson(kept)), Unit.class);
   }
 

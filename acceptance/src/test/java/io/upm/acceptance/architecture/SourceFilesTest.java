@@ -27,7 +27,7 @@ class SourceFilesTest {
     assertThat(byName.values()).isNotEmpty().filteredOn(files -> files.size() > 1).isEmpty();
   }
 
-  private static List<Path> sources(String... folders) throws IOException {
+  static List<Path> sources(String... folders) throws IOException {
     Path root = EngineNamesTest.repository();
     var sources = new ArrayList<Path>();
     for (var module :

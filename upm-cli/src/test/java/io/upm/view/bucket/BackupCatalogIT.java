@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStoreSpec;
 import io.upm.cli.status.StatusCommand;
+import io.upm.cli.text.BackupText;
+import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.testkit.engine.S3Server;
+import io.upm.view.RecoveryWindow;
+import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;
 import io.upm.view.backup.StoredSet;
@@ -80,6 +84,71 @@ class BackupCatalogIT {
     assertThat(StatusCommand.json(sets))
         .contains("\"time\" : \"2026-11-22T02:00:09.500Z\"", "\"content\" : \"full\"");
     assertThat(Serialization.asYaml(sets)).contains("s3://backups/" + PREFIX + "shop/orders/");
+  }
+
+  @Test
+  void findsTheGapsAndTheEndOfAnArchiveInTheBucketAlone() throws IOException {
+    putBase("ledger", "old", 1);
+    putLogFile("ledger", "old", "01", "\"recoverableUntil\":\"%s\"".formatted(hour(2)));
+    putBase("ledger", "new", 3);
+    putBase("ledger", "new", 5);
+    put("bank/ledger_wal/new/gaps/%d/manifest.json".formatted(hour(3).toEpochMilli()), manifest(""));
+    putLogFile("ledger", "new", "01", "\"backlog\":\"1\"");
+    assertThat(BackupText.lines(List.of(readSet("ledger")))).anyMatch(line -> line.contains("logs is unknown"));
+
+    putLogFile("ledger", "new", "02", "\"backlog\":\"0\"");
+    StoredSet set = readSet("ledger");
+    RecoveryWindow window = RecoveryWindow.of(set).orElseThrow();
+    assertThat(window.until()).isEqualTo(hour(7));
+    assertThat(window.gaps()).containsExactly(new Gap(hour(2), hour(3)), new Gap(hour(3), hour(5)));
+    assertThat(warningsAt(set, 4)).singleElement().asString().contains("missing between " + hour(3));
+    assertThat(warningsAt(set, 6)).isEmpty();
+    assertThat(warningsAt(set, 8)).singleElement().asString().contains("to " + hour(7), "fails unless");
+    assertThat(StatusCommand.json(List.of(set))).contains("\"until\" : \"%s\"".formatted(hour(7)));
+    assertThat(Serialization.asYaml(List.of(set))).contains("recoveryWindow", hour(7).toString());
+
+    put("bank/ledger_wal/new/gaps/%d/manifest.json".formatted(hour(5).toEpochMilli()), manifest(""));
+    assertThat(RecoveryWindow.of(readSet("ledger")).orElseThrow().until()).isEqualTo(hour(5));
+  }
+
+  @Test
+  void aDamagedManifestGetsOneMessageAndHidesNoOtherBackup() throws IOException {
+    putBase("cards", "one", 1);
+    String id = "20261122T020000Z-cards-0";
+    for (String damaged : List.of("", "null", "[]", "{}", "{\"engine\":", manifest("\"recoverableFrom\":\"+1000000000-12-31T23:59:59Z\""))) {
+      put("bank/cards/" + id + "/manifest.json", damaged);
+      StoredSet set = readSet("cards");
+
+      assertThat(RestoreChoice.of(set, "", "", hour(9)).warnings(set)).singleElement().asString().contains(id, "damaged");
+      assertThatThrownBy(() -> RestoreChoice.of(set, id, "", hour(9))).hasMessageContainingAll(id, "damaged");
+    }
+    assertThat(messages.toString()).doesNotContain("damaged");
+
+    put("bank/cards/00000000T000000Z-logs/manifest.json", "{");
+    assertThat(RecoveryWindow.of(readSet("cards")).orElseThrow().unknown()).isTrue();
+  }
+
+  private static List<String> warningsAt(StoredSet set, int hour) {
+    return RestoreChoice.of(set, "", hour(hour).toString(), hour(9)).warnings(set);
+  }
+
+  private StoredSet readSet(String name) {
+    return read("backups", endpoint(), S3Server.KEYS, "bank/" + name).getFirst();
+  }
+
+  private void putBase(String set, String generation, int hour) throws IOException {
+    put("bank/%s/20261122T0%d0000Z-a-0/manifest.json".formatted(set, hour),
+        manifest("\"life\":\"%s\",\"recoverableFrom\":\"%s\"".formatted(generation, hour(hour))));
+  }
+
+  private void putLogFile(String set, String generation, String name, String position) throws IOException {
+    String folder = "bank/%s_wal/%s/".formatted(set, generation);
+    put(folder + "index/00/manifest.json", manifest(""));
+    put(folder + "00/" + name + "-abc/manifest.json", manifest(position));
+  }
+
+  private static Instant hour(int hour) {
+    return Instant.parse("2026-11-22T0%d:00:00Z".formatted(hour));
   }
 
   @Test

@@ -15,7 +15,7 @@ import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.spi.instance.Health;
 import io.upm.view.Fields;
-import io.upm.view.backup.ArchiveReportCodec;
+import io.upm.view.backup.ArchiveConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class UnitReport {
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
-    Optional<DesiredCondition> archive = view.currentReport().flatMap(report -> ArchiveReportCodec.toCondition(report.health()));
+    Optional<DesiredCondition> archive = view.currentReport().flatMap(report -> ArchiveConditions.toCondition(report.health()));
     archive.ifPresent(desired::add);
 List<Condition> conditions =
         new ArrayList<>(
@@ -102,9 +102,9 @@ List<Condition> conditions =
         .findFirst()
         .map(one -> Fields.time(one.getLastTransitionTime()))
         .or(() -> view.agent().filter(agent -> agent.report().isPresent()).map(agent -> agent.connected() ? view.now() : agent.since()));
-    return ArchiveReportCodec.findCurrent(previous)
+    return ArchiveConditions.findCurrent(previous)
         .filter(_ -> agentState == AgentState.CONNECTING)
-        .or(() -> ArchiveReportCodec.keepLast(previous, lostAt));
+        .or(() -> ArchiveConditions.keepLast(previous, lostAt));
   }
 
   private @Nullable String failureCause() {

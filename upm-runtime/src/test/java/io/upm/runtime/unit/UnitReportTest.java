@@ -52,6 +52,28 @@ class UnitReportTest {
   }
 
   @Test
+  void keepsTheLastRecoveryWindowWhereOlderToolsDoNotTakeItForCurrent() {
+    var views = ready();
+    Health archiving = Health.notReady("").withFact(Health.RESTORABLE_UNTIL, "now");
+    views.agentReports(archiving);
+    views.unit.setStatus(views.status());
+    views.agent = Optional.empty();
+    assertThat(Conditions.find(views.status().conditions(), "RestorableUntil")).as("The runtime has restarted.").isPresent();
+
+    views.now = UnitViews.NOW.plusSeconds(60);
+    views.agentReports(Health.down("the probe timed out"));
+    views.unit.setStatus(views.status());
+    views.now = UnitViews.NOW.plusSeconds(600);
+    assertThat(views.status().conditions())
+        .filteredOn(one -> one.getType().endsWith("RestorableUntil"))
+        .map(one -> List.of(one.getType(), one.getMessage(), one.getLastTransitionTime()))
+        .containsExactly(List.of("LastRestorableUntil", "now", UnitViews.NOW.plusSeconds(60).toString()));
+
+    views.agentReports(archiving);
+    assertThat(Conditions.find(views.status().conditions(), "LastRestorableUntil")).isEmpty();
+  }
+
+  @Test
   void isWrittenAgainOnlyWhenSomethingChanged() {
     var views = ready();
     UnitStatus first = views.status();

@@ -1,6 +1,6 @@
 package io.upm.view.backup;
 
-import static io.upm.view.backup.ArchiveReportCodec.time;
+import static io.upm.records.catalog.ArchiveReportCodec.time;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,11 +9,13 @@ import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.BackupDescriptor;
-import io.upm.spi.store.CatalogKeys;
 import io.upm.view.Fields;
-import io.upm.view.RecoveryWindow.Gap;
-import io.upm.view.backup.ArchiveReport.State;
 import io.upm.view.backup.StoredBackup.Content;
 import java.io.IOException;
 import java.time.Instant;
@@ -39,15 +41,18 @@ public final class CatalogCodec {
 
   private CatalogCodec() {}
 
-  /** Parses a manifest. Returns empty if it is damaged. */
-  public static Optional<StoredBackup> fromManifest(String id, String location, byte[] bytes, boolean authenticated) {
-    JsonNode manifest;
+  /** Returns a missing node if the bytes aren't JSON. */
+  public static JsonNode parse(byte[] manifest) {
     try {
-      manifest = JSON.readTree(bytes);
+      return JSON.readTree(manifest);
     } catch (IOException e) {
-      return Optional.empty();
+      return JSON.missingNode();
     }
-    JsonNode position = manifest.path("position");
+  }
+
+  /** Returns empty if the manifest is damaged. */
+  public static Optional<StoredBackup> fromManifest(String id, String location, JsonNode manifest, boolean authenticated) {
+JsonNode position = manifest.path("position");
     Map<String, String> values = position.propertyStream()
         .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText()));
     Content content = id.contains("/") ? Content.PARTIAL : contentOf(values);
@@ -86,7 +91,7 @@ public final class CatalogCodec {
         .flatMap(one -> Stream.ofNullable(one.getStatus()))
         .filter(status -> status.completionTime() != null)
         .max(Comparator.comparing(status -> Fields.text(status.completionTime())));
-    Optional<ArchiveReport> report = ArchiveReportCodec.fromUnits(units)
+    Optional<ArchiveReport> report = ArchiveConditions.fromUnits(units)
         .filter(one -> one.lastObserved() == null || set.logsUntil().filter(one.lastObserved()::isBefore).isEmpty())
         .or(() -> lastLogBackup.filter(status -> status.phase() == BackupStatus.Phase.FAILED)
             .map(_ -> new ArchiveReport(State.FAILING, set.logsUntil().orElse(Instant.EPOCH), List.of())));

@@ -3,6 +3,7 @@ package io.upm.view.backup;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.upm.records.catalog.ArchiveReport;
 import io.upm.view.RecoveryWindow;
 import java.time.Instant;
 import java.util.Comparator;

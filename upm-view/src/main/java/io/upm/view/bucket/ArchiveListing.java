@@ -1,9 +1,9 @@
 package io.upm.view.bucket;
 
-import io.upm.spi.store.CatalogKeys;
-import io.upm.view.RecoveryWindow.Gap;
-import io.upm.view.backup.ArchiveReport;
-import io.upm.view.backup.ArchiveReport.State;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import java.time.Instant;

@@ -1,10 +1,11 @@
 package io.upm.view.bucket;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.store.BackupManifest;
-import io.upm.spi.store.CatalogKeys;
 import io.upm.view.ViewException;
-import io.upm.view.backup.ArchiveReport;
-import io.upm.view.backup.ArchiveReport.State;
 import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
@@ -129,13 +130,19 @@ public final class BackupCatalog {
   /** A folder without a manifest is a backup that is still running, or has failed. */
   private Optional<StoredBackup> backup(String setPrefix, String id, Set<Skipped> skipped) {
     String folder = setPrefix + id + "/";
-    Optional<byte[]> manifest = bucket.read(folder + BackupManifest.NAME);
+    Optional<JsonNode> manifest = bucket.read(folder + BackupManifest.NAME).map(CatalogCodec::parse);
+    if (manifest.isEmpty()) {
+      return Optional.empty();
+    }
     String location = bucket.location(folder);
-    Optional<StoredBackup> backup = manifest.flatMap(bytes -> CatalogCodec.fromManifest(id, location, bytes, /* authenticated= */ false));
-    if (manifest.isPresent() && backup.isEmpty()) {
-      String message = "%s is skipped, because its manifest is damaged. Use another backup, or put back an earlier version of its manifest.json.".formatted(location);
-      bucket.limits().admitText(message);
-      skipped.add(new Skipped(id, location, message));
+    var verification = bucket.verifier().verify(location, manifest.get());
+    Optional<StoredBackup> backup = CatalogCodec.fromManifest(id, location, manifest.get(), verification.authenticated());
+    Optional<String> problem = backup.isPresent() ? verification.refusal()
+        : Optional.of(location + " is skipped, because its manifest is damaged. Use another backup, or put back an earlier version of its manifest.json.");
+    if (problem.isPresent()) {
+      bucket.limits().admitText(problem.get());
+      skipped.add(new Skipped(id, location, problem.get()));
+      return Optional.empty();
     }
 backup.stream().flatMap(BackupCatalog::textsOf).forEach(bucket.limits()::admitText);
     return backup;

@@ -123,7 +123,7 @@ public abstract class AwkwardDataScenario {
     archiveLogs(cluster, SET);
     cluster.await(
         "a growing window",
-        () -> status().contains("Recovery window") && !status().contains(warning));
+        () -> status().contains("Recovery window: A restore can") && !status().contains(warning));
     cluster.await("a growing metric", () -> exportedWindowEnd() >= outage);
   }
 

@@ -29,6 +29,7 @@ import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.records.catalog.ArchiveReport;
 import io.upm.view.RecoveryWindow;
 import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
@@ -79,7 +80,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       boolean pointInTime,
       boolean archivingFails, boolean endUnknown, @Nullable Instant lastObserved,
       boolean verifiable,
-      List<RecoveryWindow.Gap> gaps,
+      List<ArchiveReport.Gap> gaps,
       List<EngineSpec.Action> actions) {}
 
   private record ScheduleItem(

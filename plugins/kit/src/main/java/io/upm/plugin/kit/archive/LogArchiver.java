@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.archive;
 
 import io.upm.plugin.kit.Futures;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.Objects;
@@ -25,7 +26,7 @@ public final class LogArchiver implements AutoCloseable {
    * The value of {@link io.upm.spi.instance.Health#RESTORABLE_UNTIL} if archiving fails before the
    * archive was checked for gaps.
    */
-  public static final String UNKNOWN_WINDOW = "unknown";
+  public static final String UNKNOWN_WINDOW = ArchiveReportCodec.UNKNOWN;
 
   private final Round round;
   private final AtomicLong failures = new AtomicLong();

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding.Compression;
 import java.time.Instant;
@@ -32,8 +33,8 @@ public final class MysqlBackups {
     var position = new HashMap<String, String>();
     position.put(ArchivedBackup.GTID_BASE, base);
     position.put(LogicalBackup.GTID_SET, gtids);
-    position.put(ArchivedBackup.FROM, BEGAN.toString());
-    position.put(ArchivedBackup.UNTIL, minute(made).toString());
+    position.put(CatalogKeys.FROM, BEGAN.toString());
+    position.put(CatalogKeys.UNTIL, minute(made).toString());
     if (!base.equals(gtids)) {
       position.put(ArchivedBackup.LAST, minute(made - 1).toString());
     }

@@ -2,9 +2,11 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.store.ObjectStore;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,9 +24,9 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
    * What an audit has found.
    *
    * @param advice what is wrong and what to do, or an empty string
-   * @param earlierGaps see {@link RecordedGaps#describe}
+   * @param earlierGaps see {@link RecordedGaps#read}
    */
-  record Result(String advice, String earlierGaps, boolean hasBaseBackup) {}
+  record Result(String advice, List<Gap> earlierGaps, boolean hasBaseBackup) {}
 
   Result run(ReadyWal ready) {
     ReleasedWal released = ReleasedWal.of(ready);
@@ -35,7 +37,7 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
     if (newest.isEmpty()) {
       return new Result(
           NOT_RESTORABLE.formatted(setLocation + " has no base backup of this data", BACK_UP),
-          /* earlierGaps= */ "",
+          /* earlierGaps= */ List.of(),
           /* hasBaseBackup= */ false);
     }
     var archive = new WalArchive(setLocation, generation, store);
@@ -58,7 +60,7 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
             .orElse("");
     return new Result(
         advice,
-        gaps.describe(BaseBackups.of(setLocation, generation, store)),
+        gaps.read(BaseBackups.readable(setLocation, generation, store)),
         /* hasBaseBackup= */ true);
   }
 

@@ -54,6 +54,16 @@ public final class ArchiveGeneration {
   }
 
   /**
+   * Starts a new generation for the data of a standalone server, which may be running. The name
+   * still starts with that of the last restore, which the timeline history has too.
+   */
+  static void branch(Path data) throws IOException {
+    Path file = data.resolve(RESTORE_ID_FILE);
+    String restore = Files.exists(file) ? Files.readString(file).strip().split("-", 2)[0] + "-" : "";
+    Directories.write(file, restore + UUID.randomUUID().toString().substring(0, 8) + "\n");
+  }
+
+  /**
    * Reads the first field of ControlFileData (pg_control.h), which is the same in every major
    * version.
    */

@@ -1,15 +1,14 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.topology.Node;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +20,9 @@ public final class ArchivedTimeline {
   private static final String FACT = "archivedTimeline";
   private static final String READING = "reading";
 
-  /** An unreachable object store delays the first primary of a recreated set by this much. */
-  public static final Duration TIMEOUT = Duration.ofSeconds(30);
-
   private final AgentContext agent;
   private volatile @Nullable Long highest;
-  private volatile @Nullable Instant deadline;
+  
 
   ArchivedTimeline(AgentContext agent) {
     this.agent = agent;
@@ -54,13 +50,14 @@ public final class ArchivedTimeline {
     }
   }
 
-  Health addTo(Health health) {
+  /**
+   * There is no timeout, because a guess could mix two histories in the archive. Data that was just
+   * created, restored or seeded has an empty archive, so it doesn't wait for the object store.
+   */
+  Health addTo(Health health, Instance instance) {
     if (highest != null) {
       return health.withFact(FACT, String.valueOf(highest));
     }
-    Instant now = agent.clock().instant();
-    Instant end = Objects.requireNonNullElse(deadline, now.plus(TIMEOUT));
-    deadline = end;
-    return now.isBefore(end) ? health.withFact(FACT, READING) : health;
+    return StandbyStart.hasServedInTopology(ReadyWal.of(instance).data()) ? health.withFact(FACT, READING) : health;
   }
 }

@@ -1,9 +1,13 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.catalog.CatalogKeys;
+import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +30,28 @@ public final class BaseBackups {
 
   /** Returns the backups of an archive generation, newest first. Manifests are read lazily. */
   public static Stream<Entry> of(Place set, String generation, ObjectStore store) {
+    return read(set, generation, store, store::manifest);
+  }
+
+  /** Skips damaged manifests. Nothing may be deleted because of this result. */
+  public static Stream<Entry> readable(Place set, String generation, ObjectStore store) {
+    return read(set, generation, store, prefix -> {
+      try {
+        return store.manifest(prefix);
+      } catch (PluginException e) {
+        if (e.kind() != PluginException.Kind.USER) { throw e; }
+        return Optional.empty();
+      }
+    });
+  }
+
+  private static Stream<Entry> read(Place set, String generation, ObjectStore store, Function<String, Optional<BackupManifest>> manifests) {
     return foldersWithManifest(set, store.list(set.prefix())).reversed().stream()
         .map(set::below)
         .flatMap(location ->
-            store.manifest(location.prefix()).map(found -> new Entry(location, found)).stream())
+            manifests.apply(location.prefix()).map(found -> new Entry(location, found)).stream())
         .filter(entry -> entry.manifest().method().equals(METHOD))
-        .filter(entry -> generation.equals(entry.manifest().position().get("life")));
+        .filter(entry -> generation.equals(entry.manifest().position().get(CatalogKeys.GENERATION)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.records.catalog.CatalogKeys;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -16,28 +17,22 @@ import java.util.Objects;
  */
 public record BasePoint(
     String generation, long timeline, long lsn, Instant time, long segmentBytes) {
-  /**
-   * The key of a time up to which a backup has every commit. A standby's lag and a slow upload put
-   * it before {@link #time}.
-   */
-  public static final String COMPLETE_UNTIL = "completeUntil";
-
   /** Parses the position in a manifest. */
   public static BasePoint of(Map<String, String> position) {
     return new BasePoint(
-        Objects.requireNonNull(position.get("life")),
+        Objects.requireNonNull(position.get(CatalogKeys.GENERATION)),
         Long.parseLong(position.get("timeline")),
         lsn(Objects.requireNonNull(position.get("lsn"))),
-        Instant.parse(position.get("recoverableFrom")),
+        Instant.parse(position.get(CatalogKeys.FROM)),
         Long.parseLong(position.get("segmentBytes")));
   }
 
   public Map<String, String> position() {
     return Map.of(
-        "life", generation,
+        CatalogKeys.GENERATION, generation,
         "timeline", String.valueOf(timeline),
         "lsn", formatLsn(lsn),
-        "recoverableFrom", time.toString(),
+        CatalogKeys.FROM, time.toString(),
         "segmentBytes", String.valueOf(segmentBytes));
   }
 

@@ -1,14 +1,15 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
-import io.upm.spi.instance.Health;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,27 +40,22 @@ record RecordedGaps(Place folder, ObjectStore store) {
   }
 
   /**
-   * Returns the periods from each marked backup to the next one, in the form of {@link
-   * Health#RESTORABLE_UNTIL}.
+   * Returns the periods from each marked backup to the next one.
    *
    * @param backups read only if there is a mark
    */
-  String describe(Stream<BaseBackups.Entry> backups) {
+  List<Gap> read(Stream<BaseBackups.Entry> backups) {
     List<String> marks = BaseBackups.foldersWithManifest(folder, store.list(folder.prefix()));
     if (marks.isEmpty()) {
-      return "";
+      return List.of();
     }
     var times = new TreeSet<Instant>(backups.map(backup -> backup.point().time()).toList());
     return marks.stream()
         .flatMap(mark -> store.manifest(folder.below(mark).prefix()).stream())
         .filter(marked -> times.floor(endOf(marked)) != null && times.higher(endOf(marked)) != null)
         .map(marked ->
-            " %s/%s"
-                .formatted(
-                    marked.position().getOrDefault(BasePoint.COMPLETE_UNTIL, marked.began()),
-                    times.higher(endOf(marked))))
-        .collect(Collectors.joining());
-  }
+            new Gap(Instant.parse(marked.position().getOrDefault(CatalogKeys.COMPLETE_UNTIL, marked.began())), Objects.requireNonNull(times.higher(endOf(marked))))).toList();
+}
 
   private static Instant endOf(BackupManifest backup) {
     return BasePoint.of(backup.position()).time();

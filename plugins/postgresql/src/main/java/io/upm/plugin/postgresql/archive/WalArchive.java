@@ -3,10 +3,12 @@ package io.upm.plugin.postgresql.archive;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoredObject;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -30,9 +32,6 @@ public final class WalArchive {
   /** The key of the time at which a history file was written, in its manifest's position. */
   static final String PROMOTED = "promoted";
 
-  /** The key of the {@link #backlog} in the position of a WAL file's manifest. */
-  static final String BACKLOG = "backlog";
-
   /**
    * The end of the message for a gap that no new backup closes while the primary is on a lower
    * timeline.
@@ -43,8 +42,6 @@ public final class WalArchive {
   private static final int GROUP_DIGITS = 16;
   private static final String TIMELINES = "timelines";
   private static final String PRIMARY_TIMELINES = "opened";
-  private static final String INDEX = "index";
-  private static final String GAPS = "gaps";
   private static final String KEYS = "keys";
 
   private final Place place;
@@ -68,7 +65,7 @@ public final class WalArchive {
 
   /** Returns the folder with all archives of a set. */
   static Place archives(Place set) {
-    return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_wal/"));
+    return new Place(set.bucket(), set.prefix().replaceFirst("/$", CatalogKeys.ARCHIVE_SUFFIX + "/"));
   }
 
   public Place place() {
@@ -125,7 +122,7 @@ public final class WalArchive {
 
   /** Returns the highest name of the WAL files, or an empty string. */
   String newestFile() {
-    return published(place.below(INDEX), "").reversed().stream()
+    return published(place.below(CatalogKeys.INDEX), "").reversed().stream()
         .flatMap(group -> published(place.below(group), "").reversed().stream().limit(1))
         .map(folder -> folder.substring(0, folder.indexOf('-')))
         .findFirst()
@@ -177,7 +174,7 @@ public final class WalArchive {
 
   /** Returns how many later files were waiting to be archived when this file was archived. */
   public long backlog(String name) {
-    return Long.parseLong(manifest(folder(name)).position().getOrDefault(BACKLOG, "0"));
+    return Long.parseLong(manifest(folder(name)).position().getOrDefault(CatalogKeys.BACKLOG, "0"));
   }
 
   /** Returns the ids of the keys that the files of a replay path are encrypted with. */
@@ -199,18 +196,18 @@ public final class WalArchive {
   }
 
   RecordedGaps recordedGaps() {
-    return new RecordedGaps(place.below(GAPS), store);
+    return new RecordedGaps(place.below(CatalogKeys.GAPS), store);
   }
 
   boolean isEmpty() {
-    return published(place.below(INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
+    return published(place.below(CatalogKeys.INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
   }
 
   /** Returns when a server last started to archive WAL files here. */
   public Optional<Instant> lastWrite() {
-    return published(place.below(INDEX), "").reversed().stream()
+    return published(place.below(CatalogKeys.INDEX), "").reversed().stream()
         .findFirst()
-        .map(group -> Instant.parse(manifest(place.below(INDEX).below(group)).ended()));
+        .map(group -> Instant.parse(manifest(place.below(CatalogKeys.INDEX).below(group)).ended()));
   }
 
   private Place folder(String name) {
@@ -224,10 +221,10 @@ public final class WalArchive {
 
   /** Removes the groups that end before a position. */
   public void removeBefore(long lsn) {
-    for (String group : published(place.below(INDEX), "")) {
+    for (String group : published(place.below(CatalogKeys.INDEX), "")) {
       if (Long.parseLong(group, 8, GROUP_DIGITS, 16) < lsn >>> 32) {
         store.remove(place.below(group).prefix());
-        store.remove(place.below(INDEX).below(group).prefix());
+        store.remove(place.below(CatalogKeys.INDEX).below(group).prefix());
       }
     }
   }
@@ -238,10 +235,15 @@ public final class WalArchive {
         .anyMatch(folder -> folder.startsWith(name + "-"));
   }
 
+  /** Whether the archive has a file of that name with the content of this upload. */
+  boolean hasSame(String name, StoredObject upload) {
+    return published(group(name), name).contains(name + "-" + StoredFiles.checksum(upload).substring(0, 16));
+  }
+
   /** Publishes an object that was uploaded to its group as an archived file. */
   void publish(String name, BackupManifest manifest) {
     if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
-      store.publish(place.below(INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
+      store.publish(place.below(CatalogKeys.INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
       indexedGroup = group(name);
     }
     if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {

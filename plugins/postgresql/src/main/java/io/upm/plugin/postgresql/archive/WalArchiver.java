@@ -7,6 +7,10 @@ import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
@@ -54,6 +58,7 @@ public final class WalArchiver implements AutoCloseable {
 
   private final AgentContext agent;
   private final ArchivedTimeline archivedTimeline;
+private final RollbackGuard rollback;
   private final ExecutorService auditor = Executors.newVirtualThreadPerTaskExecutor();
   private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
   private volatile @Nullable Instance instance;
@@ -61,7 +66,7 @@ public final class WalArchiver implements AutoCloseable {
   /** The result of the last audit; null before the first one, and on a standby. */
   private volatile @Nullable String auditResult;
 
-  private volatile String earlierGaps = "";
+  private volatile List<Gap> earlierGaps = List.of();
 
   /** When the segment that is being uploaded was completed; null if there is none. */
   private volatile @Nullable Instant pendingSince;
@@ -78,6 +83,7 @@ public final class WalArchiver implements AutoCloseable {
   public WalArchiver(AgentContext agent) {
     this.agent = agent;
     this.archivedTimeline = new ArchivedTimeline(agent);
+this.rollback = new RollbackGuard(agent);
   }
 
   /** Records the current instance, and starts archiving if it is enabled. */
@@ -108,7 +114,8 @@ public final class WalArchiver implements AutoCloseable {
    * Uploads files in parallel, but publishes them in order, so that the archive never has a gap.
    */
   private boolean uploadAll(LogArchiveSettings settings, ReadyWal ready) {
-    List<String> names = ready.names();
+rollback.checkEndOfArchive(settings, ready);
+List<String> names = ready.names();
     if (names.isEmpty()) {
       return true;
     }
@@ -123,7 +130,7 @@ public final class WalArchiver implements AutoCloseable {
         Instant completed = now.minus(ready.waitingTime(name, now));
         pendingSince = completed;
         Optional<WalUploader.Upload> upload = uploads.next();
-        if (upload.isEmpty()) {
+        if (upload.isEmpty() || !rollback.allows(settings, ready, upload.get())) {
           return false;
         }
         FileWork.run(UNREADABLE, () -> uploader.publishAndRelease(upload.get()));
@@ -204,19 +211,19 @@ public final class WalArchiver implements AutoCloseable {
   public Health report(Health health) {
     String failure = lastFailure();
     String problem = failure.isEmpty() ? Objects.requireNonNullElse(auditResult, "") : failure;
-    Optional<String> end = restorableUntil();
+    Optional<ArchiveReport> end = archiveReport();
     if (problem.isEmpty() && end.isPresent() && isDelayed()) {
       problem =
           "Archiving of WAL is more than a minute behind. Check the BackupStore's status and the network.";
     }
     Health reported =
-        end.map(time -> health.withFact(Health.RESTORABLE_UNTIL, time + earlierGaps))
+        end.map(report -> ArchiveReportCodec.addTo(health, report))
             .orElse(health);
     Instance current = instance;
     if (current != null
         && ArchiveSettings.of(current).isEnabled()
         && ReadyWal.of(current).isStandby()) {
-      reported = archivedTimeline.addTo(reported);
+      reported = archivedTimeline.addTo(reported, current);
     }
     return problem.isEmpty() ? reported : reported.withFact(FACT, problem);
   }
@@ -227,24 +234,18 @@ public final class WalArchiver implements AutoCloseable {
   }
 
   /** Returns empty on a standby, and before the first contact with the object store has ended. */
-  private Optional<String> restorableUntil() {
+  private Optional<ArchiveReport> archiveReport() {
     Instance current = instance;
     String audit = auditResult;
     boolean isBehind = !lastFailure().isEmpty() || isDelayed();
     if (current == null || (audit == null && !isBehind) || ReadyWal.of(current).isStandby()) {
       return Optional.empty();
     }
-    if (audit == null) {
-      return Optional.of(LogArchiver.UNKNOWN_WINDOW);
-    }
-    if (!audit.isEmpty()) {
-      return Optional.of("backup");
-    }
-    return Optional.of(
-        isBehind
-            ? new ArchivedTime(current).read().map(Instant::toString).orElse("backup")
-            : "now");
-  }
+    boolean isComplete = "".equals(audit);
+    State state = audit == null ? State.UNCHECKED : isComplete && !isBehind ? State.CURRENT : State.FAILING;
+    Instant end = isComplete && isBehind ? new ArchivedTime(current).read().orElse(null) : null;
+    return Optional.of(new ArchiveReport(state, end, earlierGaps));
+}
 
   /**
    * Returns the values for metrics, or none if archiving is off. They keep changing while the

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
@@ -102,7 +103,7 @@ final class WalUploader {
         .history(LocalWal.timeline(name))
         .map(history ->
             !(name.equals(history.name()) && history.forks().isEmpty())
-                && history.restoredGeneration().orElse(generation).equals(generation))
+                && generation.startsWith(history.restoredGeneration().orElse(generation)))
         .orElse(true);
   }
 
@@ -137,7 +138,7 @@ final class WalUploader {
                 Files.readString(ready.file(name)),
                 WalArchive.PROMOTED,
                 Files.getLastModifiedTime(ready.file(name)).toInstant().toString())
-            : Map.of(WalArchive.BACKLOG, String.valueOf(backlog(name)));
+            : Map.of(CatalogKeys.BACKLOG, String.valueOf(backlog(name)), CatalogKeys.UNTIL, Files.getLastModifiedTime(ready.file(name)).toInstant().toString());
     boolean fromPrimary = name.endsWith(TimelineHistory.SUFFIX) && isLegitimatePrimary();
     checkGenerationUnchanged();
     BackupManifest manifest = manifest(position, stored);

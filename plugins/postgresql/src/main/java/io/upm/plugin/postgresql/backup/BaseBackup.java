@@ -21,6 +21,7 @@ import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -235,8 +236,11 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
       }
       backup.putFile(PG_MANIFEST, staging.resolve(PG_MANIFEST), bytes -> {});
       Map<String, String> position = new HashMap<>(endPoint(generation, segmentBytes).position());
-      position.put(BasePoint.COMPLETE_UNTIL, completeUntil.toString());
+      position.put(CatalogKeys.COMPLETE_UNTIL, completeUntil.toString());
       base.ifPresent(full -> position.put(BackupDescriptor.BASE, full.toString()));
+      if (!generation.equals(ArchiveGeneration.of(PostgresLayout.of(context.instance()).data()))) {
+        throw PluginException.retryable("a new WAL archive was started during the backup", null);
+      }
       backup.publish(position);
       position.put("backupType", base.isPresent() ? "incremental" : "full");
       position.put("archive", archiveLocation(generation));
@@ -250,7 +254,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
     private Optional<Place> tryIncremental(String generation, Instant oldestBase)
         throws IOException {
       Optional<BaseBackups.Entry> full =
-          BaseBackups.of(backup.place().parent(), generation, backup.store())
+          BaseBackups.readable(backup.place().parent(), generation, backup.store())
               .filter(entry -> !entry.manifest().position().containsKey(BackupDescriptor.BASE))
               .findFirst();
       String key = Place.encryptionKey(context).map(EncryptionKey::id).orElse("");

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.postgresql.archive.ArchivePruner;
 import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -50,7 +51,7 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
     var usage = new ArchiveUsage(place.parent(), store, context, clock.instant());
     var pruner = new ArchivePruner(place.parent(), store, usage::isInUse, clock.instant());
     pruner.pruneKept();
-    return base.filter(entry -> entry.position().containsKey("life"))
+    return base.filter(entry -> entry.position().containsKey(CatalogKeys.GENERATION))
             .map(pruner::afterRemoving)
             .orElse(false)
         ? new ActionResult(
@@ -81,7 +82,7 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
   }
 
   private static Optional<String> generation(Place place, ObjectStore store) {
-    return store.manifest(place.prefix()).map(manifest -> manifest.position().get("life"));
+    return store.manifest(place.prefix()).map(manifest -> manifest.position().get(CatalogKeys.GENERATION));
   }
 
   private static Optional<Place> completedIncrement(Place full, ObjectStore store) {

@@ -14,6 +14,7 @@ import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -161,7 +162,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
   private static Map<String, String> values(RestoredData.Outcome outcome, Path newData) {
     var values = new HashMap<String, String>();
     values.put("lsn", BasePoint.formatLsn(outcome.reached().lsn()));
-    values.put("life", ArchiveGeneration.of(newData));
+    values.put(CatalogKeys.GENERATION, ArchiveGeneration.of(newData));
     outcome.reached().lastCommit().ifPresent(time -> values.put("lastCommit", time));
     if (!outcome.invalidDatabases().isEmpty()) {
       values.put("invalidDatabases", String.join(", ", outcome.invalidDatabases()));

@@ -1,7 +1,6 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.SourceWish;
-import io.upm.plugin.postgresql.archive.ArchivedTimeline;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
@@ -170,9 +169,9 @@ record PostgresDecide(PostgresSituation situation) {
       if (archived.isEmpty()) {
         return situation.waitFor(
             "the agents have reported the timelines of the WAL archive",
-            "if that takes more than %d s, check that the runtime can reach the agents"
-                .formatted(ArchivedTimeline.TIMEOUT.toSeconds()));
-      }
+            "check that the runtime can reach the agents, and that they can reach the bucket."
+ + " If the bucket is lost, set spec.backup.store of the UnitSet to another BackupStore");
+}
       if (archived.getAsInt() > Math.max(situation.timeline(), best.wal().timeline())) {
         memory = memory.with(PostgresSituation.TIMELINE, Integer.toString(archived.getAsInt()));
       }

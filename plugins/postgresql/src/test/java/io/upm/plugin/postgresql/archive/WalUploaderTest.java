@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Accounts;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +42,8 @@ class WalUploaderTest implements AgentContext {
 
   private final List<String> asked = new ArrayList<>();
   private Runnable whileStoring = () -> {};
-  private ReadyWal ready;
+  private Duration elapsed = Duration.ZERO;
+private ReadyWal ready;
   private WalUploader shipment;
   private Path rewinding;
   private Instance instance;
@@ -234,6 +237,18 @@ class WalUploaderTest implements AgentContext {
     }
   }
 
+  @Test
+  void anUnreadArchiveNeverCountsAsOneWithoutTimelines() {
+    var timeline = new ArchivedTimeline(this);
+    StandbyStart.markData(ready.data(), StandbyStart.inSyncMarker("pg-0"));
+    timeline.addTo(Health.notReady(""), instance);
+    elapsed = Duration.ofDays(1);
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts()).containsEntry("archivedTimeline", "reading");
+
+    StandbyStart.markData(ready.data(), "");
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts()).as("Restored data has a new archive.").isEmpty();
+  }
+
   @Override
   public ObjectStore store(StoreLocation location) {
     return (ObjectStore)
@@ -251,7 +266,7 @@ class WalUploaderTest implements AgentContext {
 
   @Override
   public Clock clock() {
-    return Clock.systemUTC();
+    return Clock.offset(Clock.systemUTC(), elapsed);
   }
 
   @Override

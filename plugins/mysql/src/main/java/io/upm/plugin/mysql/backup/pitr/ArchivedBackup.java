@@ -7,8 +7,12 @@ import io.upm.plugin.mysql.backup.DumpScope;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.store.BackupManifest;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,12 +30,6 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
 
   /** The position key for the commit time of its last transaction. */
   public static final String LAST = "lastTransaction";
-
-  /** The position key for the start of the recovery window. */
-  public static final String FROM = "recoverableFrom";
-
-  /** The position key for the end of the recovery window. */
-  public static final String UNTIL = "recoverableUntil";
 
   public static ArchivedBackup of(FoundBackup found) {
     return new ArchivedBackup(found.place(), found.manifest());
@@ -84,15 +82,17 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
 
   /** Returns the start of the recovery window. */
   Instant from() {
-    return Instant.parse(isFull() ? manifest.ended() : position(FROM));
+    return Instant.parse(isFull() ? manifest.ended() : position(CatalogKeys.FROM));
   }
 
   /** Returns the time up to which it contains every commit. */
   Instant until() {
-    return Instant.parse(isFull() ? manifest.ended() : position(UNTIL));
+    return Instant.parse(isFull() ? manifest.ended() : position(CatalogKeys.UNTIL));
   }
 
-  String position(String name) {
+  List<Gap> gaps() { return ArchiveReportCodec.parseGaps(position(CatalogKeys.GAPS)); }
+
+String position(String name) {
     return manifest.position().getOrDefault(name, "");
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The stored backups of one UnitSet. The object store's listing is the only catalog. */
 public final class BackupArchive {
@@ -150,12 +151,14 @@ public final class BackupArchive {
       String text,
       Optional<ArchivedBackup> archiveEnd) {
     List<ArchivedBackup> later = new ArrayList<>();
-    List<ArchivedBackup> earlier = earlierBinlogBackups(full);
+    var damaged = new ArrayList<PluginException>();
+List<ArchivedBackup> earlier = earlierBinlogBackups(full, damaged);
     for (Place place : locations) {
       if (place.prefix().compareTo(full.place().prefix()) <= 0) {
         continue;
       }
-      ArchivedBackup one = read(place);
+      ArchivedBackup one = readUnlessDamaged(place, damaged);
+if (one == null) { continue; }
       later.add(one);
       if (passesTarget(one, until)) {
         Optional<BackupChain.Route> route = chain(full, later, earlier).routeTo(until);
@@ -165,7 +168,8 @@ public final class BackupArchive {
       }
     }
     BackupChain chain = chain(full, later, earlier);
-    BackupChain longest =
+    if (!damaged.isEmpty() && chain.routeTo(until).isEmpty()) { throw damaged.getLast(); }
+BackupChain longest =
         archiveEnd
             .filter(end -> end.until().isAfter(chain.tip().until()))
             .map(end -> new BackupChain(full, List.of(end)))
@@ -192,13 +196,14 @@ public final class BackupArchive {
    * A full backup may come from a lagging replica, so binary logs archived shortly before it may
    * contain later transactions.
    */
-  private List<ArchivedBackup> earlierBinlogBackups(ArchivedBackup full) {
+  private List<ArchivedBackup> earlierBinlogBackups(ArchivedBackup full, List<PluginException> damaged) {
     var found = new ArrayList<ArchivedBackup>();
     for (Place place : locations.reversed()) {
       if (place.prefix().compareTo(full.place().prefix()) >= 0) {
         continue;
       }
-      ArchivedBackup one = read(place);
+      ArchivedBackup one = readUnlessDamaged(place, damaged);
+if (one == null) { continue; }
       if (!one.isBinlogBackup()) {
         break;
       }
@@ -231,6 +236,17 @@ public final class BackupArchive {
           });
     }
     return route;
+  }
+
+  /** A chain checks its transactions itself, so only a restore that needs this backup fails. */
+  private @Nullable ArchivedBackup readUnlessDamaged(Place place, List<PluginException> damaged) {
+    try {
+      return read(place);
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER) { throw e; }
+      damaged.add(e);
+      return null;
+    }
   }
 
   private ArchivedBackup read(Place place) {

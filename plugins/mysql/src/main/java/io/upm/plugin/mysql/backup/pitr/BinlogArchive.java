@@ -4,6 +4,9 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
@@ -42,18 +45,7 @@ record BinlogArchive(Place set, ObjectStore store) {
   static final String GENERATION = "generation";
   static final String SEQUENCE = "sequence";
 
-  /**
-   * The position key for the last periods that can't be restored, each as {@code " FROM/UNTIL"}.
-   */
-  static final String GAPS = "gaps";
-
-  /** The position key for the start of a gap that no full backup has closed yet. */
-  static final String INCOMPLETE_SINCE = "incompleteSince";
-
   private static final int MAX_RECORDED_GAPS = 20;
-
-  /** It has the form of a backup's name, and sorts before all of them. */
-  private static final String HEAD = "00000000T000000Z-logs";
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -81,7 +73,7 @@ record BinlogArchive(Place set, ObjectStore store) {
   }
 
   Optional<ArchivedBackup> head() {
-    return find(set.below(HEAD));
+    return find(set.below(CatalogKeys.LOG_HEAD));
   }
 
   Place newLink(String generation, long sequence, Instant now) {
@@ -94,7 +86,7 @@ record BinlogArchive(Place set, ObjectStore store) {
   }
 
   ArchivedBackup publishHead(BackupManifest manifest) {
-    var head = new ArchivedBackup(set.below(HEAD), manifest);
+    var head = new ArchivedBackup(set.below(CatalogKeys.LOG_HEAD), manifest);
     // A link that was started before midnight needs the entry of its own day.
     Stream.of(manifest.began(), manifest.ended())
         .map(time -> new Day(head.position(GENERATION), dateOf(Instant.parse(time))))
@@ -203,16 +195,16 @@ record BinlogArchive(Place set, ObjectStore store) {
   }
 
   /**
-   * Returns a head's {@link #GAPS} with one more, which starts earlier if the archive was already
+   * Returns a head's gaps with one more, which starts earlier if the archive was already
    * incomplete.
    */
   static String withGap(ArchivedBackup head, Instant until) {
     String from =
-        head.manifest().position().getOrDefault(INCOMPLETE_SINCE, head.until().toString());
-    return "%s %s/%s"
-        .formatted(head.position(GAPS), from, until)
-        .replaceFirst("^.*((?: \\S+){%d})$".formatted(MAX_RECORDED_GAPS), "$1");
-  }
+        head.manifest().position().getOrDefault(CatalogKeys.INCOMPLETE_SINCE, head.until().toString());
+    var gaps = new ArrayList<>(head.gaps());
+    gaps.add(new Gap(Instant.parse(from), until));
+    return ArchiveReportCodec.formatGaps(gaps.subList(Math.max(0, gaps.size() - MAX_RECORDED_GAPS), gaps.size()));
+}
 
   /**
    * Checks that the newest full backup leads to the current state, and returns the head's position
@@ -223,10 +215,10 @@ record BinlogArchive(Place set, ObjectStore store) {
   Map<String, String> audit(ArchivedBackup full, ArchivedBackup head, GtidSet executed) {
     var position = new HashMap<>(head.manifest().position());
     if (!executed.contains(full.maxGtids()) || !isComplete(full, head)) {
-      position.putIfAbsent(INCOMPLETE_SINCE, full.until().toString());
-    } else if (position.remove(INCOMPLETE_SINCE) instanceof String since
+      position.putIfAbsent(CatalogKeys.INCOMPLETE_SINCE, full.until().toString());
+    } else if (position.remove(CatalogKeys.INCOMPLETE_SINCE) instanceof String since
         && full.until().isAfter(Instant.parse(since))) {
-      position.put(GAPS, withGap(head, full.until()));
+      position.put(CatalogKeys.GAPS, withGap(head, full.until()));
     }
     return position;
   }
@@ -249,7 +241,7 @@ record BinlogArchive(Place set, ObjectStore store) {
       if (isInUse(unit, now) || BackupArchive.open(set, store).oldestFull().isPresent()) {
         return;
       }
-      store.remove(set.below(HEAD).prefix());
+      store.remove(set.below(CatalogKeys.LOG_HEAD).prefix());
     }
     Optional<String> firstKept = oldest.map(full -> dateOf(earliestNeeded(full, now)));
     for (Day day : days) {

@@ -7,6 +7,10 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.engine.BackgroundWork;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.instance.AgentContext;
@@ -17,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -210,7 +215,7 @@ public final class BinlogArchiver implements BackgroundWork {
     if (!position.equals(current.manifest().position()) && logs.isWritable()) {
       uploader(settings).publishHead(position, agent.clock().instant());
     }
-    return !position.containsKey(BinlogArchive.INCOMPLETE_SINCE);
+    return !position.containsKey(CatalogKeys.INCOMPLETE_SINCE);
   }
 
   private BinlogUploader uploader(LogArchiveSettings settings) {
@@ -282,7 +287,7 @@ public final class BinlogArchiver implements BackgroundWork {
     if (!failure.isEmpty() || since.get().plus(allowedDelay).isBefore(agent.clock().instant())) {
       return withProblem(
           health,
-          verifiedEnd(),
+          isVerified && head.isPresent() ? State.FAILING : State.UNCHECKED,
           failure.isEmpty()
               ? "Archiving of binary logs is behind. Check the BackupStore's status and the network."
               : "Binary logs can't be archived: " + failure);
@@ -291,27 +296,20 @@ public final class BinlogArchiver implements BackgroundWork {
       return health;
     }
     return auditFinding.isEmpty()
-        ? withEnd(health, "now")
-        : withProblem(health, "backup", auditFinding);
+        ? withReport(health, State.CURRENT)
+        : withProblem(health, State.FAILING, auditFinding);
   }
 
-  private String verifiedEnd() {
-    return head.filter(_ -> isVerified)
-        .map(last -> auditFinding.isEmpty() ? last.until().toString() : "backup")
-        .orElse(LogArchiver.UNKNOWN_WINDOW);
+  private Health withProblem(Health health, State state, String problem) {
+    return withReport(health, state).withFact(Health.ADVICE + "binlogArchive", problem);
   }
 
-  private Health withProblem(Health health, String end, String problem) {
-    return withEnd(health, end).withFact(Health.ADVICE + "binlogArchive", problem);
+  private Health withReport(Health health, State state) {
+    Instant end = head.filter(_ -> auditFinding.isEmpty()).map(ArchivedBackup::until).orElse(null);
+    return ArchiveReportCodec.addTo(health, new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of())));
   }
 
-  private Health withEnd(Health health, String end) {
-    return health.withFact(
-        Health.RESTORABLE_UNTIL,
-        end + head.map(last -> last.position(BinlogArchive.GAPS)).orElse(""));
-  }
-
-  @Override
+@Override
   public void close() {
     archiver.close();
   }

@@ -11,6 +11,7 @@ import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -95,8 +96,8 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
               .formatted(
                   pending.count(),
                   backup.place(),
-                  position.get(ArchivedBackup.FROM),
-                  position.get(ArchivedBackup.UNTIL)),
+                  position.get(CatalogKeys.FROM),
+                  position.get(CatalogKeys.UNTIL)),
           position);
     }
   }
@@ -180,10 +181,10 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
     position.put(LogicalBackup.GTID_SET, pending.reached().toString());
     times.first().ifPresent(time -> position.put("firstTransaction", time.toString()));
     times.last().ifPresent(time -> position.put(ArchivedBackup.LAST, time.toString()));
-    position.put(ArchivedBackup.FROM, base.from().toString());
+    position.put(CatalogKeys.FROM, base.from().toString());
     Instant last = notBeforeBase(base, times.last().orElse(Instant.EPOCH));
     position.put(
-        ArchivedBackup.UNTIL, (pending.until().isAfter(last) ? pending.until() : last).toString());
+        CatalogKeys.UNTIL, (pending.until().isAfter(last) ? pending.until() : last).toString());
     return position;
   }
 }

@@ -9,6 +9,7 @@ import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
@@ -120,17 +121,17 @@ final class BinlogUploader {
                 "0",
                 LogicalBackup.GTID_SET,
                 promoted.get().toString(),
-                ArchivedBackup.UNTIL,
+                CatalogKeys.UNTIL,
                 now.toString(),
                 BinlogBackup.BASE,
                 archive.set().toString()));
     previous.ifPresent(head -> {
-      position.put(BinlogArchive.GAPS, head.position(BinlogArchive.GAPS));
+      position.put(CatalogKeys.GAPS, head.position(CatalogKeys.GAPS));
       position.put(
-          BinlogArchive.INCOMPLETE_SINCE,
+          CatalogKeys.INCOMPLETE_SINCE,
           head.manifest()
               .position()
-              .getOrDefault(BinlogArchive.INCOMPLETE_SINCE, head.until().toString()));
+              .getOrDefault(CatalogKeys.INCOMPLETE_SINCE, head.until().toString()));
     });
     return Optional.of(
         new ArchivedBackup(
@@ -165,11 +166,11 @@ final class BinlogUploader {
             BinlogArchive.generationFrom(start),
             BinlogArchive.SEQUENCE,
             "0",
-            BinlogArchive.GAPS,
+            CatalogKeys.GAPS,
             gaps,
             LogicalBackup.GTID_SET,
             full.gtids().toString(),
-            ArchivedBackup.UNTIL,
+            CatalogKeys.UNTIL,
             full.until().toString());
     return Optional.of(
         new ArchivedBackup(
@@ -227,7 +228,7 @@ final class BinlogUploader {
   private static Map<String, String> advanced(ArchivedBackup head, GtidSet reached, Instant until) {
     var position = new HashMap<>(head.manifest().position());
     position.put(LogicalBackup.GTID_SET, head.gtids().plus(reached).toString());
-    position.put(ArchivedBackup.UNTIL, later(until, head.until()).toString());
+    position.put(CatalogKeys.UNTIL, later(until, head.until()).toString());
     return position;
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -33,6 +34,6 @@ public record FlushBinlogs(Supplier<BinlogArchiver> archiver)
     Instant until = archiver.get().flush(context.instance());
     return new ActionResult(
         "the binary logs are archived up to " + until,
-        Map.of(ArchivedBackup.UNTIL, until.toString()));
+        Map.of(CatalogKeys.UNTIL, until.toString()));
   }
 }

@@ -2,6 +2,8 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.records.catalog.CatalogKeys;
+import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Instance;
@@ -16,8 +18,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A set's backups and binary logs in an in-memory object store. */
 abstract class BinlogArchiveFixture {
@@ -26,7 +30,8 @@ abstract class BinlogArchiveFixture {
   private static final String GENERATION = BinlogArchive.generationFrom(START);
 
   final SortedMap<String, BackupManifest> objects = new TreeMap<>();
-  final ObjectStore store =
+  final Set<String> damaged = new TreeSet<>();
+final ObjectStore store =
       (ObjectStore)
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
@@ -36,7 +41,7 @@ abstract class BinlogArchiveFixture {
                     case "publish" ->
                         objects.put(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
                     case "manifest" ->
-                        Optional.ofNullable(objects.get(given[0] + BackupManifest.NAME));
+                        read(given[0] + BackupManifest.NAME);
                     case "list" ->
                         objects.keySet().stream()
                             .filter(key -> key.startsWith((String) given[0]))
@@ -47,7 +52,12 @@ abstract class BinlogArchiveFixture {
                   });
   final BinlogArchive archive = new BinlogArchive(SET, store);
 
-  ArchivedBackup full(int day) {
+  private Optional<BackupManifest> read(String key) {
+ if (damaged.contains(key)) { throw PluginException.user(key + " is damaged"); }
+ return Optional.ofNullable(objects.get(key));
+}
+
+ArchivedBackup full(int day) {
     return archive.read(
         put(SET.below("2026110" + day), LogicalBackup.DATA, manifest(LogicalBackup.NAME, day)));
   }
@@ -74,7 +84,7 @@ abstract class BinlogArchiveFixture {
         method,
         time,
         Map.of(
-            ArchivedBackup.UNTIL,
+            CatalogKeys.UNTIL,
             time,
             BinlogArchive.GENERATION,
             GENERATION,

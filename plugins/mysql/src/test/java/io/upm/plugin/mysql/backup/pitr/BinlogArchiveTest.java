@@ -1,16 +1,33 @@
 package io.upm.plugin.mysql.backup.pitr;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.catalog.CatalogKeys;
+import io.upm.spi.store.BackupManifest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class BinlogArchiveTest extends BinlogArchiveFixture {
   private static final Instant MUCH_LATER = START.plus(Duration.ofDays(30));
+
+  @Test
+  void aDamagedBackupDoesNotBlockTheRestoreOfAnother() {
+    damaged.add(full(1).place().prefix() + BackupManifest.NAME);
+    ArchivedBackup intact = full(2);
+    store.publish(SET.below("20261103").prefix(), manifest(BinlogBackup.NAME, 3));
+    BackupArchive backups = BackupArchive.open(SET, store);
+    Function<Integer, BackupChain.Route> routeToDay = day -> backups.route(intact, new BinlogRecoveryTarget.Time(START.plus(Duration.ofDays(day))), "", Optional.empty());
+
+    assertThat(routeToDay.apply(3).links()).hasSize(1);
+    assertThatThrownBy(() -> routeToDay.apply(4)).hasMessageContaining("is damaged");
+  }
 
   @Test
   void aMissingFileMattersOnlyToTheBackupsBeforeIt() {
@@ -88,13 +105,13 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
     link(1);
     ArchivedBackup head = archive.head().orElseThrow();
     Map<String, String> failed = archive.audit(full(2), head, head.gtids());
-    assertThat(failed).containsKey(BinlogArchive.INCOMPLETE_SINCE);
+    assertThat(failed).containsKey(CatalogKeys.INCOMPLETE_SINCE);
 
     ArchivedBackup marked =
         archive.publishHead(manifest(BinlogArchive.METHOD, START.toString(), failed));
     assertThat(archive.audit(full(3), marked, full(3).gtids()))
-        .doesNotContainKey(BinlogArchive.INCOMPLETE_SINCE)
-        .containsEntry(BinlogArchive.GAPS, " 2026-11-03T12:00:00Z/2026-11-04T12:00:00Z");
+        .doesNotContainKey(CatalogKeys.INCOMPLETE_SINCE)
+        .containsEntry(CatalogKeys.GAPS, " 2026-11-03T12:00:00Z/2026-11-04T12:00:00Z");
   }
 
   @Test

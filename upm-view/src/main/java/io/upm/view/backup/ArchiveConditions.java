@@ -5,17 +5,15 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Unit;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.instance.Health;
-import io.upm.spi.store.CatalogKeys;
 import io.upm.view.Fields;
-import io.upm.view.RecoveryWindow.Gap;
-import io.upm.view.backup.ArchiveReport.State;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +22,9 @@ import org.jspecify.annotations.Nullable;
  * fields, because 0.2.0 fails on unknown ones. An outdated report has its own type, because 0.3.0
  * would take it for a current one.
  */
-public final class ArchiveReportCodec {
-  private static final Pattern GAP = Pattern.compile("(?<!\\S)([^\\s/]++)/(\\S+)");
+public final class ArchiveConditions {
 
-  private ArchiveReportCodec() {}
+  private ArchiveConditions() {}
 
   /** Returns the condition for what an engine reports, if it reports on an archive. */
   public static Optional<Conditions.DesiredCondition> toCondition(Health health) {
@@ -61,7 +58,7 @@ public final class ArchiveReportCodec {
         .min(Comparator.comparing(ArchiveReport::state).thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
         .or(() -> conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
             .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
-            .flatMap(last -> time(last.getLastTransitionTime()).map(at -> parse(last, at))));
+            .flatMap(last -> ArchiveReportCodec.time(last.getLastTransitionTime()).map(at -> parse(last, at))));
   }
 
   private static Stream<Condition> conditions(List<Unit> units, String type) {
@@ -71,24 +68,6 @@ public final class ArchiveReportCodec {
   }
 
   private static ArchiveReport parse(Condition condition, @Nullable Instant lastObserved) {
-    String text = Fields.text(condition.getMessage());
-    String end = text.split(" ", 2)[0];
-    State state = switch (end) {
-      case CatalogKeys.END_NOW -> State.CURRENT;
-      case CatalogKeys.END_BACKUP -> State.FAILING;
-      default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
-    };
-    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
-  }
-
-  static List<Gap> parseGaps(String text) {
-    return GAP.matcher(text).results()
-        .flatMap(gap -> time(gap.group(1)).flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until))).stream())
-        .toList();
-  }
-
-  /** A year with a sign is refused, because calculations with it may overflow. */
-  static Optional<Instant> time(@Nullable String text) {
-    return Optional.ofNullable(text).filter(one -> one.matches("\\d.*")).map(Fields::time);
-  }
+    return ArchiveReportCodec.parse(Fields.text(condition.getMessage()), lastObserved);
+}
 }

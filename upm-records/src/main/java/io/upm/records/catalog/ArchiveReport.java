@@ -1,6 +1,5 @@
-package io.upm.view.backup;
+package io.upm.records.catalog;
 
-import io.upm.view.RecoveryWindow.Gap;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param lastObserved when the report was last true; null while it is current
  */
 public record ArchiveReport(State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
-  /** The states of an archive, from the worst to the best. */
+  /** A period that can't be restored. */
+ public record Gap(Instant from, Instant until) {}
+
+/** The states of an archive, from the worst to the best. */
   public enum State {
     /** The primary couldn't check it, so it may have gaps anywhere. */
     UNCHECKED,

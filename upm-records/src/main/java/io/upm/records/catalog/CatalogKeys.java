@@ -1,9 +1,8 @@
-package io.upm.spi.store;
+package io.upm.records.catalog;
 
 /**
  * The stored names from which the host learns what can be restored. Keys are those of a manifest's
- * position and of an action's result. Times are in ISO 8601. The compiler copies these constants
- * into a plugin, so it can use them with every agent.
+ * position and of an action's result. Times are in ISO 8601. 
  */
 public final class CatalogKeys {
   /** The key of the earliest time that a backup can be restored to. */
@@ -24,9 +23,6 @@ public final class CatalogKeys {
   /** The key of the gaps in a {@link #LOG_HEAD}, and the folder of a generation's gap marks. */
   public static final String GAPS = "gaps";
 
-  /** The format of one gap, with its start and its end. */
-  public static final String GAP_FORMAT = " %s/%s";
-
   /** The key of the start of a gap that no full backup has closed yet. */
   public static final String INCOMPLETE_SINCE = "incompleteSince";
 
@@ -38,15 +34,6 @@ public final class CatalogKeys {
 
   /** The folder that lists a generation's groups of log files. */
   public static final String INDEX = "index";
-
-  /** The reported end of an archive that keeps up. */
-  public static final String END_NOW = "now";
-
-  /** The reported end of an archive that doesn't continue the newest backup. */
-  public static final String END_BACKUP = "backup";
-
-  /** The reported end of an archive that could not be checked. */
-  public static final String END_UNKNOWN = "unknown";
 
   private CatalogKeys() {}
 }

@@ -1,0 +1,66 @@
+package io.upm.records.catalog;
+
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.spi.instance.Health;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the released text of an {@link ArchiveReport}: its end, and then its gaps. */
+public final class ArchiveReportCodec {
+  public static final String UNKNOWN = "unknown";
+  private static final String NOW = "now";
+  private static final String BACKUP = "backup";
+  private static final Pattern GAP = Pattern.compile("(?<!\\S)([^\\s/]++)/(\\S+)");
+
+  private ArchiveReportCodec() {}
+
+  /** Adds a primary's report to its health. */
+  public static Health addTo(Health health, ArchiveReport report) {
+    String end = switch (report.state()) {
+      case CURRENT -> NOW;
+      case FAILING, STORED -> Objects.toString(report.until(), BACKUP);
+      case UNCHECKED, UNKNOWN -> UNKNOWN;
+    };
+    return health.withFact(Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()));
+  }
+
+  /** A text that can't be read counts as an archive that wasn't checked. */
+  public static ArchiveReport parse(String text, @Nullable Instant lastObserved) {
+    String end = text.split(" ", 2)[0];
+    State state = switch (end) {
+      case NOW -> State.CURRENT;
+      case BACKUP -> State.FAILING;
+      default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
+    };
+    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
+  }
+
+  public static String formatGaps(List<Gap> gaps) {
+    return gaps.stream().map(gap -> " " + gap.from() + "/" + gap.until()).collect(Collectors.joining());
+  }
+
+  public static List<Gap> parseGaps(String text) {
+    var gaps = new ArrayList<Gap>();
+    for (var gap : GAP.matcher(text).results().toList()) {
+      time(gap.group(1)).flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until))).ifPresent(gaps::add);
+    }
+    return gaps;
+  }
+
+  /** Parses a stored time. A year with a sign is refused, because calculations may overflow. */
+  public static Optional<Instant> time(@Nullable String text) {
+    try {
+      return Optional.ofNullable(text).filter(one -> one.matches("\\d.*")).map(Instant::parse);
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
+  }
+}
