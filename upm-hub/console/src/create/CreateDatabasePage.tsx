@@ -109,7 +109,8 @@ function useDraft(cluster: string, projects: string[]) {
   const form = useForm({ ...EMPTY_DRAFT, project: projects.find((name) => name === wanted) ?? '' });
   const project = form.values.project || (projects.length === 1 ? projects[0]! : '');
   const stores = useBackupStores(cluster, project);
-  const values = { ...form.values, project, store: form.values.store || (stores.data?.items[0]?.name ?? '') };
+  const writable = stores.data?.items.find(({ asOf }) => !asOf);
+  const values = { ...form.values, project, store: form.values.store || (writable?.name ?? '') };
   const bind: typeof form.bind = (name) => ({ ...form.bind(name), value: values[name] });
   return { form: { ...form, values, bind }, isLoading: stores.isLoading };
 }

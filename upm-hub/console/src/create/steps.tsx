@@ -158,7 +158,9 @@ export function BackupStep({ cluster, form: { values, bind, update }, engine }: 
                     {...bind('store')}
                     name="backup.store"
                     label={t('create.store')}
-                    options={items.map(({ name, bucket }) => ({ value: name, label: `${name} (${bucket})` }))}
+                    options={items
+                      .filter(({ asOf }) => !asOf)
+                      .map(({ name, bucket }) => ({ value: name, label: `${name} (${bucket})` }))}
                     help={
                       <Button variant="link" isInline onClick={open}>
                         {t('store.create')}

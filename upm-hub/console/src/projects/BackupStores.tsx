@@ -56,6 +56,10 @@ export function BackupStores({ path, cannotOwn }: ProjectSectionProps) {
               { title: t('store.region'), cell: (store) => store.region ?? NONE },
               { title: t('store.encrypted'), cell: (store) => (store.encrypted ? t('common.yes') : t('common.no')) },
               {
+                title: t('store.protection'),
+                cell: (store) => (store.asOf ? t('store.view', { time: store.asOf }) : (store.protection ?? NONE)),
+              },
+              {
                 title: t('common.actions'),
                 kind: 'actions',
                 cell: (store) => (

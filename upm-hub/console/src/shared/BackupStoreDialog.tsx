@@ -24,6 +24,7 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
     secretKey: '',
     caCertificate: '',
     encryptionKey: '',
+    asOf: '',
   });
   const body = {
     name: values.name.trim(),
@@ -35,6 +36,7 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
     secretKey: optional(values.secretKey),
     caCertificate: optional(values.caCertificate),
     encryptionKey: values.encryptionKey || undefined,
+    asOf: optional(values.asOf),
   };
   return (
     <ChangeDialog
@@ -61,6 +63,7 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
           type="password"
           autoComplete="new-password"
         />
+        <TextField {...bind('asOf')} label={t('store.asOf')} help={t('store.asOfHelp')} />
       </div>
       <TextField {...bind('caCertificate')} label={t('store.ca')} help={t('store.caHelp')} rows={2} />
     </ChangeDialog>

@@ -3591,6 +3591,8 @@ components:
         endpoint: {type: string}
         region: {type: string}
         encrypted: {type: boolean}
+        asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
+        protection: {type: string, description: The bucket's versioning and lock period. Absent if they are unknown.}
         problem: {type: string, description: Why the last test from a database's Pod has failed.}
     BackupStoreList:
       type: object
@@ -3612,6 +3614,7 @@ components:
         region: {type: string}
         accessKey: {type: string, format: password}
         secretKey: {type: string, format: password}
+        asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
         caCertificate: {type: string, description: A private CA in PEM format.}
         encryptionKey: {type: string, format: password, description: Turns encryption on.}
       additionalProperties: false

@@ -19,7 +19,7 @@ export function useStoreChoice(preferred?: string) {
   const notOwner = useDenial('own');
   const [chosen, setChosen] = useState(preferred);
   const [creating, setCreating] = useState(false);
-  const stores = data?.items ?? [];
+  const stores = data?.items.filter(({ asOf }) => !asOf) ?? [];
   const store = chosen ?? stores[0]?.name ?? '';
   const options = stores.map(({ name, bucket, prefix }) => ({
     value: name,

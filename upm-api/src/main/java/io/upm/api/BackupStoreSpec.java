@@ -73,6 +73,19 @@ import org.jspecify.annotations.Nullable;
         "!has(self.requireAuthentication) || !self.requireAuthentication || (has(self.encryption) && self.encryption.lowerAscii() == 'aes256')",
     message = "set encryption to AES256, because the encryption key authenticates the records",
     fieldPath = ".requireAuthentication")
+@ValidationRule(
+    value =
+        "!has(self.asOf) || (self.asOf.matches('^[0-9-]{10}T[0-9:]{8}([.][0-9]{1,9})?(Z|[+-][0-9:]{5})$') && timestamp(self.asOf).getFullYear() > 0)",
+    message = "use a time with its zone, such as 2026-11-22T14:00:00Z or 2026-11-22T15:00:00+01:00",
+    fieldPath = ".asOf")
+@ValidationRule(
+    value = "!has(self.asOf) || !has(self.provider) || self.provider.trim().lowerAscii() != 'azure'",
+    message = "this needs an S3 object store; for Azure, bring the blobs back with its own tools",
+    fieldPath = ".asOf")
+@ValidationRule(
+    value = "has(self.asOf) == has(oldSelf.asOf)",
+    message = "it can't be added or removed, so create a second BackupStore for the same bucket",
+    fieldPath = ".asOf")
 public record BackupStoreSpec(
     @Required
         @Size(min = 1, max = 255)
@@ -124,7 +137,11 @@ public record BackupStoreSpec(
         @Nullable String metadataServer,
     @JsonPropertyDescription(
             "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to false.")
-        @Nullable Boolean requireAuthentication) {
+        @Nullable Boolean requireAuthentication,
+    @Size(min = 1, max = 40)
+        @JsonPropertyDescription(
+            "A time such as 2026-11-22T14:00:00Z. Makes this store a read-only view of a versioned S3 bucket as it was then, to restore backups that were deleted or overwritten later.")
+        @Nullable String asOf) {
   /** The action parameter with the URL of the folder that backups are stored below. */
   public static final String DESTINATION = "destination";
 
@@ -167,6 +184,7 @@ public record BackupStoreSpec(
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -189,6 +207,7 @@ public record BackupStoreSpec(
             .put("kmsKey", text(kmsKey))
             .put("storageClass", normalClass)
             .put("proxy", text(proxy))
+            .put("asOf", text(asOf))
             .put("metadataServer", text(metadataServer));
     options.properties().removeIf(entry -> entry.getValue().asText().isEmpty());
     return options.isEmpty() ? Optional.empty() : Optional.of(options.toString());

@@ -1,5 +1,7 @@
 package io.upm.runtime.call;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -238,7 +240,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                 "spec.store",
                 String.valueOf(spec.store()),
                 store,
-                engine.get().actionParameters(spec.action())))
+                engine.get().actionParameters(spec.action()))
+            .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
         .map(List::of)
         .orElseGet(() -> ActionRules.check(engine.get(), spec));
   }
@@ -278,6 +281,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
           "the agent of Unit %s is connected".formatted(spec.targetUnit()),
           "kubectl get unit %s".formatted(spec.targetUnit()));
     }
+    if (hasOutdatedAgent(unit.get()) && store(call).map(BackupStoreSpec::asOf).isPresent()) {
+      return blockedBy(
+          "Unit %s has the current agent, because an older one may ignore the store's asOf".formatted(spec.targetUnit()),
+          "kubectl describe unit %s".formatted(spec.targetUnit()));
+    }
     if (lacksCurrentData(call)) {
       return blockedBy(
           "Unit %s is the primary, or a healthy replica that is not fenced and doesn't lag"
@@ -286,6 +294,10 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
               .formatted(call.getMetadata().getName(), call.getMetadata().getNamespace()));
     }
     return missingReference(call);
+  }
+
+  private static boolean hasOutdatedAgent(Unit unit) {
+    return unit.getStatus() != null && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
   }
 
   private boolean lacksCurrentData(GrpcCall call) {

@@ -1,5 +1,6 @@
 package io.upm.runtime.call;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.BackupStoreSpec;
@@ -50,6 +51,16 @@ class StoreCallsTest {
                 "spec.store", "s3", STORE, Set.of("destination", "encryption")))
         .isEmpty();
     assertThat(StoreCalls.checkEncryption("spec.store", "s3", STORE, Set.of("source"))).isEmpty();
+  }
+
+  @Test
+  void aStoreAsOfATimeIsOnlyRead() {
+    BackupStoreSpec view = new JsonMapper().convertValue(TestManifests.tree("{bucket: b-1, asOf: '2026-11-22T14:00:00Z'}"), BackupStoreSpec.class);
+
+    assertThat(StoreCalls.checkEncryption("spec.store", "s3", view, Set.of("destination", "encryption")))
+        .hasValueSatisfying(problem -> assertThat(problem.allowed()).contains("read-only"));
+    assertThat(StoreCalls.checkEncryption("spec.store", "s3", view, Set.of("source"))).isEmpty();
+    assertThat(view.agentOptions()).contains("{\"asOf\":\"2026-11-22T14:00:00Z\"}");
   }
 
   private static GrpcCallSpec call(String parameters, @Nullable SecretReference secret) {

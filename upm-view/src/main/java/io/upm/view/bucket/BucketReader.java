@@ -1,5 +1,6 @@
 package io.upm.view.bucket;
 
+import java.util.Comparator;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.http.CaBundle;
@@ -126,6 +127,19 @@ public final class BucketReader implements AutoCloseable {
 
   /** Returns the names of the folders directly below a prefix. */
   public List<String> folders(String prefix) {
+    return history().map(past -> past.folders(prefix)).orElseGet(() -> presentFolders(prefix));
+  }
+
+  private Optional<BucketHistory> history() {
+    return Optional.ofNullable(store.asOf())
+        .map(time ->
+            new BucketHistory(
+                BucketHistory.parseTime("the BackupStore's asOf", time),
+                limits,
+                (prefix, query) -> page(prefix, query, "ListVersionsResult")));
+  }
+
+  private List<String> presentFolders(String prefix) {
     return (store.usesAzure()
             ? listBlobs(prefix, "&delimiter=%2F")
             : list(prefix, "delimiter=%2F&list-type=2", "Prefix"))
@@ -137,8 +151,12 @@ public final class BucketReader implements AutoCloseable {
 
   /** Deletes all objects below a prefix that ends with a slash, and aborts their uploads. */
   public void deleteFolder(String prefix) {
+    if (store.asOf() != null) {
+      throw failure("a BackupStore with asOf is read-only");
+    }
     if (store.usesAzure()) {
-      listBlobs(prefix, "").forEach(key -> delete(key, pathOf(key)));
+      // A hierarchical namespace lists directories too, and deletes only empty ones.
+      listBlobs(prefix, "").stream().sorted(Comparator.reverseOrder()).forEach(key -> delete(key, pathOf(key)));
       return;
     }
     for (String key : list(prefix, "list-type=2", "Key")) {
@@ -239,7 +257,14 @@ public final class BucketReader implements AutoCloseable {
 
   /** Returns an object, or empty if it doesn't exist. */
   public Optional<byte[]> read(String key) {
-    HttpResponse<byte[]> response = send("GET", pathOf(key));
+    return history()
+        .map(past -> past.versionOf(key).map(id -> "?versionId=" + RequestSigner.escape(id)))
+        .orElse(Optional.of(""))
+        .flatMap(query -> download(key, query));
+  }
+
+  private Optional<byte[]> download(String key, String query) {
+    HttpResponse<byte[]> response = send("GET", pathOf(key) + query);
     return switch (response.statusCode()) {
       case OK -> Optional.of(response.body());
       case NOT_FOUND -> Optional.empty();
@@ -368,6 +393,8 @@ public final class BucketReader implements AutoCloseable {
         switch (code) {
           case "NoSuchBucket", "ContainerNotFound" -> "Check spec.bucket of the BackupStore.";
           case "" -> "Check that the endpoint is that of an S3 object store.";
+          case String _ when store.asOf() != null ->
+              "Check the keys in the store's Secret. For asOf, they need s3:ListBucketVersions and s3:GetObjectVersion.";
           default ->
               "Check the keys in the store's Secret, and that they may list and %s this folder."
                   .formatted(verb);

@@ -1,5 +1,7 @@
 package io.upm.hub.engines.backup;
 
+import java.util.Objects;
+import io.upm.api.BackupStoreStatus;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -41,6 +43,8 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
       @Nullable String endpoint,
       @Nullable String region,
       boolean encrypted,
+      @Nullable String asOf,
+      @Nullable String protection,
       @Nullable String problem) {}
 
   private record StoredItem(
@@ -68,6 +72,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
 
   private static StoreItem item(BackupStore store) {
     BackupStoreSpec spec = store.getSpec();
+    BackupStoreStatus status = Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
     return new StoreItem(
         store.getMetadata().getName(),
         spec.bucket(),
@@ -75,11 +80,15 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
         spec.endpoint(),
         spec.region(),
         spec.encrypts(),
-        Stream.ofNullable(store.getStatus())
-            .flatMap(status -> status.conditions().stream())
-            .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
-            .findFirst()
+        spec.asOf(),
+        Stream.of(BackupStoreStatus.VERSIONED, BackupStoreStatus.LOCKED)
+            .flatMap(type -> Conditions.find(status.conditions(), type).stream())
+            .filter(condition -> !Conditions.UNKNOWN.equals(condition.getStatus()))
             .map(Condition::getMessage)
+            .reduce((first, next) -> first + " " + next)
+            .orElse(null),
+        status.failures(BackupStoreStatus.WRITABLE, BackupStoreStatus.READABLE, BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE, BackupStoreStatus.DELETABLE)
+            .findFirst()
             .orElse(null));
   }
 
@@ -93,6 +102,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             "region",
             "accessKey",
             "secretKey",
+            "asOf",
             "caCertificate",
             "encryptionKey");
     UserCluster cluster = fleet.of(call);
@@ -111,6 +121,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
         .ifPresent(prefix -> spec.put("prefix", prefix));
     Stream.of("endpoint", "region")
         .forEach(field -> fields.text(field).ifPresent(value -> spec.put(field, value)));
+    fields.time("asOf").ifPresent(time -> spec.put("asOf", time.toString()));
     fields.text("encryptionKey").ifPresent(_ -> spec.put("encryption", "AES256"));
 
     var change =

@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.upm.spi.PluginException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.backup.Place;
@@ -26,6 +28,9 @@ class WalArchiveTest {
   private final WalArchive shelf =
       new WalArchive(Place.of("set", "s3://backups/shop/pg/"), "life", store());
 
+  private boolean isWriteOnce;
+  private Instant writeTime = Instant.EPOCH;
+
   private ObjectStore store() {
     return (ObjectStore)
         Proxy.newProxyInstance(
@@ -34,7 +39,12 @@ class WalArchiveTest {
             (_, method, given) -> {
               String prefix = (String) given[0];
               return switch (method.getName()) {
-                case "publish" -> manifests.put(prefix + BackupManifest.NAME, given[1]);
+                case "publish" -> {
+                  if (isWriteOnce && manifests.containsKey(prefix + BackupManifest.NAME)) {
+                    throw PluginException.user("RetentionPolicyNotMet");
+                  }
+                  yield manifests.put(prefix + BackupManifest.NAME, given[1]);
+                }
                 case "manifest" -> Optional.ofNullable(manifests.get(prefix + BackupManifest.NAME));
                 case "list" ->
                     manifests.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
@@ -49,7 +59,7 @@ class WalArchiveTest {
   }
 
   private BackupManifest archive(String name, String content, Map<String, String> position) {
-    var object = new StoredObject(name, 1, "", 1, content.repeat(64));
+    var object = new StoredObject(name + ".object", 1, "", 1, content.repeat(64));
     var manifest =
         new BackupManifest(
             1,
@@ -60,7 +70,7 @@ class WalArchiveTest {
             "",
             "",
             "",
-            "",
+            writeTime.toString(),
             position,
             Encoding.Compression.ZSTD,
             "",
@@ -279,5 +289,36 @@ class WalArchiveTest {
     assertThat(shelf.replayPath(base, promoted.minusSeconds(1)).lastName())
         .isEqualTo("000000010000000000000004");
     assertThat(shelf.replayPath(base, promoted).lastName()).isEqualTo("000000020000000000000003");
+  }
+
+  @Test
+  void aWriteOnceBucketKeepsAnEarlierCopyOnlyIfItsObjectExists() {
+    isWriteOnce = true;
+    String name = "000000010000000000000003";
+    BackupManifest manifest = archive(name, "a", Map.of());
+    var ofNextBatch = new WalArchive(Place.of("set", "s3://backups/shop/pg/"), "life", store());
+
+    ofNextBatch.publish(name, manifest);
+    assertThat(from("0/3000028").files()).isOne();
+
+    manifests.keySet().removeIf(key -> key.endsWith(".object"));
+    assertThatThrownBy(() -> ofNextBatch.publish(name, manifest)).hasMessage("RetentionPolicyNotMet");
+  }
+
+  @Test
+  void anArchiveWithAnOldIndexEntryIsStillInUse() {
+    archive("000000010000000000000003", "a");
+    writeTime = writeTime.plusSeconds(7200);
+    archive("000000010000000000000004", "a");
+
+    assertThat(shelf.lastWrite()).contains(writeTime);
+  }
+
+  @Test
+  void aTimelineStaysTakenAfterItsHistoryFileHasExpired() {
+    archive("000000030000000000000003", "a");
+
+    assertThat(shelf.highestTimeline()).isEqualTo(3);
+    assertThat(shelf.replayPath(new BasePoint("life", 3, BasePoint.lsn("0/3000028"), Instant.EPOCH, 16 << 20)).gap()).isEmpty();
   }
 }

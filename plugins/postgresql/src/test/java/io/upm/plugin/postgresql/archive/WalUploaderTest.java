@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -39,6 +40,7 @@ class WalUploaderTest implements AgentContext {
   private static final String NAME = "000000010000000000000003";
 
   private final List<String> asked = new ArrayList<>();
+  private final List<String> uploaded = new CopyOnWriteArrayList<>();
   private Runnable whileStoring = () -> {};
   private ReadyWal ready;
   private WalUploader shipment;
@@ -234,15 +236,38 @@ class WalUploaderTest implements AgentContext {
     }
   }
 
+  @Test
+  void aRetryUploadsNoSecondCopy() {
+    whileStoring =
+        () -> {
+          if (asked.getLast().equals("publish")) {
+            throw new IllegalStateException("refused");
+          }
+        };
+    try (var archiver = new WalArchiver(this)) {
+      archiver.update(instance);
+      await().until(() -> !archiver.lastFailure().isEmpty());
+      whileStoring = () -> {};
+    }
+
+    assertThat(ready.names()).isEmpty();
+    assertThat(uploaded).hasSize(1);
+  }
+
   @Override
   public ObjectStore store(StoreLocation location) {
     return (ObjectStore)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {ObjectStore.class},
-            (store, method, _) -> {
+            (store, method, given) -> {
               asked.add(method.getName());
               whileStoring.run();
+              if (method.getName().equals("putFile")) {
+                uploaded.add((String) given[0]);
+              } else if (method.getName().equals("list")) {
+                return uploaded.stream().filter(key -> key.startsWith((String) given[0])).toList();
+              }
               return method.getReturnType() == ObjectStore.class
                   ? store
                   : new StoredObject(NAME, 4, "", 4, "a".repeat(64));

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.spi.PluginException;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.spi.engine.EngineVersion;
@@ -33,8 +34,7 @@ abstract class BinlogArchiveFixture {
               new Class<?>[] {ObjectStore.class},
               (_, method, given) ->
                   switch (method.getName()) {
-                    case "publish" ->
-                        objects.put(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
+                    case "publish" -> write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
                     case "manifest" ->
                         Optional.ofNullable(objects.get(given[0] + BackupManifest.NAME));
                     case "list" ->
@@ -46,6 +46,16 @@ abstract class BinlogArchiveFixture {
                     default -> throw new UnsupportedOperationException(method.getName());
                   });
   final BinlogArchive archive = new BinlogArchive(SET, store);
+
+  boolean isWriteOnce;
+
+  private BackupManifest write(String key, BackupManifest manifest) {
+    if (isWriteOnce && objects.containsKey(key)) {
+      throw PluginException.user("RetentionPolicyNotMet");
+    }
+    objects.put(key, manifest);
+    return manifest;
+  }
 
   ArchivedBackup full(int day) {
     return archive.read(

@@ -117,6 +117,21 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
     assertThatThrownBy(this::runRound).hasMessage("unreachable");
   }
 
+  @Test
+  void aWriteOnceBucketIsNamedBeforeALogIsRotatedOrUploaded() {
+    runRound();
+    isWriteOnce = true;
+    now = now.plus(Duration.ofMinutes(5));
+    assertThatThrownBy(this::runRound).hasMessageContaining("RetentionPolicyNotMet");
+    int before = objects.size();
+    executed += ":4";
+
+    for (int retry = 0; retry < 3; retry++) {
+      assertThatThrownBy(this::runRound).hasMessageContainingAll("write-once", "logSchedule");
+    }
+    assertThat(objects).hasSize(before + 1);
+  }
+
   private static void refuse() {
     throw PluginException.retryable("unreachable", null);
   }
