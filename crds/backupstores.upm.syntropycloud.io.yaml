@@ -40,6 +40,10 @@ spec:
       name: DELETABLE
       priority: 0
       type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Versioned\")].status"
+      name: VERSIONED
+      priority: 0
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       priority: 0
@@ -50,6 +54,11 @@ spec:
         properties:
           spec:
             properties:
+              asOf:
+                description: "A time such as 2026-11-22T14:00:00Z. Makes this store a read-only view of a versioned S3 bucket as it was then, to restore backups that were deleted or overwritten later."
+                maxLength: 40
+                minLength: 1
+                type: string
               bucket:
                 description: "Name of the bucket, which must exist."
                 maxLength: 255
@@ -95,6 +104,9 @@ spec:
                 description: Region of the bucket. Detected for Amazon S3; otherwise defaults to us-east-1.
                 maxLength: 63
                 type: string
+              requireAuthentication:
+                description: "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to false."
+                type: boolean
               secretRef:
                 description: "Secret in the same namespace with the keys accessKey and secretKey and, if needed, sessionToken, ca.crt for a private CA, and encryptionKey. Without an access key, the Pod's role is used."
                 properties:
@@ -151,10 +163,22 @@ spec:
             - fieldPath: .storageClass
               message: "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool"
               rule: '!has(self.storageClass) || !self.storageClass.trim().matches(''^(?i)(glacier|(deep.)?archive)$'')'
+            - fieldPath: .requireAuthentication
+              message: "set encryption to AES256, because the encryption key authenticates the records"
+              rule: '!has(self.requireAuthentication) || !self.requireAuthentication || (has(self.encryption) && self.encryption.lowerAscii() == ''aes256'')'
+            - fieldPath: .asOf
+              message: "use a time with its zone, such as 2026-11-22T14:00:00Z or 2026-11-22T15:00:00+01:00"
+              rule: "!has(self.asOf) || (self.asOf.matches('^[0-9-]{10}T[0-9:]{8}([.][0-9]{1,9})?(Z|[+-][0-9:]{5})$') && timestamp(self.asOf).getFullYear() > 0)"
+            - fieldPath: .asOf
+              message: "this needs an S3 object store; for Azure, bring the blobs back with its own tools"
+              rule: '!has(self.asOf) || !has(self.provider) || self.provider.trim().lowerAscii() != ''azure'''
+            - fieldPath: .asOf
+              message: "it can't be added or removed, so create a second BackupStore for the same bucket"
+              rule: has(self.asOf) == has(oldSelf.asOf)
           status:
             properties:
               conditions:
-                description: "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not."
+                description: "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not. Overwritable, LifecycleSafe, Versioned and Locked: the bucket's rules."
                 items:
                   properties:
                     lastTransitionTime:

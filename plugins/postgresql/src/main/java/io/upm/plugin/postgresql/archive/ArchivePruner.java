@@ -27,7 +27,8 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
   public boolean afterRemoving(BackupManifest backup) {
     String generation = BasePoint.of(backup.position()).generation();
     boolean kept = !prune(generation) && !new WalArchive(set, generation, store).isEmpty();
-    if (kept) {
+    // A write-once bucket would refuse a second entry.
+    if (kept && store.list(withoutBackup().below(generation).prefix()).isEmpty()) {
       store.publish(withoutBackup().below(generation).prefix(), backup);
     }
     return kept;

@@ -1,5 +1,8 @@
 package io.upm.plugin.postgresql.archive;
 
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.Comparator;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
@@ -153,8 +156,9 @@ public final class WalArchive {
     return variants(name).size() == 1;
   }
 
+  /** Also counts the timelines of WAL files, because a lifecycle rule may expire an old history file. */
   public long highestTimeline() {
-    return highestTimeline(TIMELINES);
+    return Math.max(highestTimeline(TIMELINES), highestTimeline(INDEX));
   }
 
   private long highestTimeline(String folder) {
@@ -206,11 +210,16 @@ public final class WalArchive {
     return published(place.below(INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
   }
 
-  /** Returns when a server last started to archive WAL files here. */
+  /** Returns when a server last archived WAL here. A write-once bucket keeps a group's first index entry. */
   public Optional<Instant> lastWrite() {
     return published(place.below(INDEX), "").reversed().stream()
-        .findFirst()
-        .map(group -> Instant.parse(manifest(place.below(INDEX).below(group)).ended()));
+        .limit(1)
+        .flatMap(group ->
+            Stream.concat(
+                Stream.of(place.below(INDEX).below(group)),
+                published(place.below(group), "").reversed().stream().limit(1).map(place.below(group)::below)))
+        .map(folder -> Instant.parse(manifest(folder).ended()))
+        .max(Comparator.naturalOrder());
   }
 
   private Place folder(String name) {
@@ -241,19 +250,34 @@ public final class WalArchive {
   /** Publishes an object that was uploaded to its group as an archived file. */
   void publish(String name, BackupManifest manifest) {
     if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
-      store.publish(place.below(INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
+      publishOrKeep(place.below(INDEX).below(name.substring(0, GROUP_DIGITS)), manifest, _ -> true);
       indexedGroup = group(name);
     }
     if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {
-      store.publish(place.below(KEYS).below(manifest.keyId()).prefix(), manifest);
+      publishOrKeep(place.below(KEYS).below(manifest.keyId()), manifest, _ -> true);
     }
     String content = StoredFiles.checksum(manifest.objects().getFirst()).substring(0, 16);
-    store.publish(group(name).below(name + "-" + content).prefix(), manifest);
+    publishOrKeep(group(name).below(name + "-" + content), manifest,
+        earlier -> !store.list(group(name).prefix() + earlier.objects().getFirst().key()).isEmpty());
+  }
+
+  /**
+   * A write-once bucket refuses to replace a manifest, and the earlier one then serves. Elsewhere it
+   * is replaced, because 0.3.0 reads its time, and a lifecycle rule would expire an old one.
+   */
+  private void publishOrKeep(Place folder, BackupManifest manifest, Predicate<BackupManifest> isUsable) {
+    try {
+      store.publish(folder.prefix(), manifest);
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER || store.manifest(folder.prefix()).filter(isUsable).isEmpty()) {
+        throw e;
+      }
+    }
   }
 
   /** Records that an archived history file comes from a legitimate primary. */
   void markPrimaryTimeline(String name, BackupManifest manifest) {
-    store.publish(place.below(PRIMARY_TIMELINES).below(name).prefix(), manifest);
+    publishOrKeep(place.below(PRIMARY_TIMELINES).below(name), manifest, _ -> true);
   }
 
   Place group(String name) {

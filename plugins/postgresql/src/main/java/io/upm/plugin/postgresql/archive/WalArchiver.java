@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.spi.store.StoredObject;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.Futures;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
@@ -56,6 +58,7 @@ public final class WalArchiver implements AutoCloseable {
   private final ArchivedTimeline archivedTimeline;
   private final ExecutorService auditor = Executors.newVirtualThreadPerTaskExecutor();
   private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
+  private final RecentUploads<StoredObject> recentUploads = new RecentUploads<>(StoredObject::key);
   private volatile @Nullable Instance instance;
 
   /** The result of the last audit; null before the first one, and on a standby. */
@@ -112,7 +115,7 @@ public final class WalArchiver implements AutoCloseable {
     if (names.isEmpty()) {
       return true;
     }
-    var uploader = new WalUploader(settings, ready, agent);
+    var uploader = new WalUploader(settings, ready, agent, recentUploads);
     try (var uploads =
         new ParallelTransfers<>(
             names.iterator(),

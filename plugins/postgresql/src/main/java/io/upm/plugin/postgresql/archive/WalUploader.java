@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
@@ -39,9 +40,11 @@ final class WalUploader {
   private final ObjectStore store;
   private final WantedEncoding encoding;
   private final WalArchive archive;
+  private final RecentUploads<StoredObject> recent;
   private List<String> waiting = List.of();
 
-  WalUploader(LogArchiveSettings settings, ReadyWal ready, AgentContext agent) {
+  WalUploader(LogArchiveSettings settings, ReadyWal ready, AgentContext agent, RecentUploads<StoredObject> recent) {
+    this.recent = recent;
     this.instance = settings.instance();
     this.ready = ready;
     this.clock = agent.clock();
@@ -118,15 +121,15 @@ final class WalUploader {
   private StoredObject storeFile(String name) throws IOException {
     Path file = ready.file(name);
     FileTime written = Files.getLastModifiedTime(file);
+    String folder = archive.group(name).prefix();
     // Concurrent uploads of the same file use different objects, so either manifest is valid.
     String object = name + "." + UUID.randomUUID().toString().substring(0, 8);
     StoredObject stored =
-        StoredFiles.put(
-            store, archive.group(name).prefix() + object, encoding.of(object), file, _ -> {});
+        recent.reuseOrUpload(store, file, encoding, folder, () -> StoredFiles.put(store, folder + object, encoding.of(object), file, _ -> {}));
     if (!Files.getLastModifiedTime(file).equals(written)) {
       throw new IOException(name + " changed during its upload");
     }
-    return stored.at(object);
+    return stored.at(stored.key().substring(folder.length()));
   }
 
   private void publish(String name, StoredObject stored) throws IOException {

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.archive.RecentUploads;
 import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,6 +42,7 @@ class WalUploaderTest implements AgentContext {
 
   private final List<String> asked = new ArrayList<>();
   private final List<String> uploaded = new CopyOnWriteArrayList<>();
+  private final RecentUploads<StoredObject> recent = new RecentUploads<>(StoredObject::key);
   private Runnable whileStoring = () -> {};
   private ReadyWal ready;
   private WalUploader shipment;
@@ -66,7 +68,7 @@ class WalUploaderTest implements AgentContext {
     Files.createFile(
         Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
     Files.writeString(ready.file(NAME), "half");
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent);
   }
 
   @Test
@@ -119,7 +121,7 @@ class WalUploaderTest implements AgentContext {
     assertThat(asked).doesNotContain("withFastChecksums");
 
     ArchiveGeneration.startNew(ready.data());
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent);
 
     assertThat(asked).contains("withFastChecksums");
   }
@@ -254,6 +256,18 @@ class WalUploaderTest implements AgentContext {
     assertThat(uploaded).hasSize(1);
   }
 
+  @Test
+  void aChangedFileAndALostObjectAreUploadedAgain() throws IOException {
+    var first = shipment.upload(NAME);
+    assertThat(shipment.upload(NAME)).isEqualTo(first);
+
+    Files.setLastModifiedTime(ready.file(NAME), FileTime.fromMillis(0));
+    var second = shipment.upload(NAME);
+    uploaded.clear();
+
+    assertThat(List.of(first, second, shipment.upload(NAME))).doesNotHaveDuplicates();
+  }
+
   @Override
   public ObjectStore store(StoreLocation location) {
     return (ObjectStore)
@@ -270,7 +284,7 @@ class WalUploaderTest implements AgentContext {
               }
               return method.getReturnType() == ObjectStore.class
                   ? store
-                  : new StoredObject(NAME, 4, "", 4, "a".repeat(64));
+                  : new StoredObject((String) given[0], 4, "", 4, "a".repeat(64));
             });
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.testkit.engine.StoreRuleProxy;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -38,6 +39,7 @@ final class ObjectStoreFixture implements AutoCloseable {
   private final List<PostgresUnit> units = new ArrayList<>();
   private final String image;
   private final S3Server server;
+  private Optional<StoreRuleProxy> proxy = Optional.empty();
 
   ObjectStoreFixture(String image, Path directory) {
     this.image = image;
@@ -85,7 +87,13 @@ final class ObjectStoreFixture implements AutoCloseable {
   }
 
   String endpoint(PostgresUnit unit) {
-    return server.endpoint(unit.box());
+    return proxy.map(one -> "http://%s:%d".formatted(unit.box().gateway(), one.port())).orElse(server.endpoint(unit.box()));
+  }
+
+  /** Puts a proxy before the object store, for the units that are configured afterwards. */
+  StoreRuleProxy startProxy(PostgresUnit unit) {
+    proxy = Optional.of(new StoreRuleProxy(unit.box().gateway(), server.port()));
+    return proxy.orElseThrow();
   }
 
   ActionContext context(PostgresUnit unit) {
@@ -181,6 +189,7 @@ final class ObjectStoreFixture implements AutoCloseable {
   @Override
   public void close() {
     units.parallelStream().forEach(PostgresUnit::close);
+    proxy.ifPresent(StoreRuleProxy::close);
     server.close();
   }
 }

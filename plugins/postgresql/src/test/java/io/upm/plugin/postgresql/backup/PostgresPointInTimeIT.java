@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.testkit.engine.StoreRuleProxy;
 import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.awaitArchived;
 import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.rows;
 import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.switchWal;
@@ -105,6 +106,32 @@ class PostgresPointInTimeIT {
         assertThat(archiver.report(source.probe()).facts().get(WalArchiver.FACT)).contains(gap);
       }
       aGapOutlastsTheNextBackupAndTheAgent(bench, source, full);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void archivesIntoAWriteOnceBucketWhoseOldObjectsExpire(String image) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
+      PostgresUnit source = bench.unit();
+      StoreRuleProxy bucket = bench.startProxy(source);
+      bucket.makeWriteOnce();
+      bench.archiving(source).start().sql("CREATE TABLE t (n int)");
+      switchWal(source);
+      awaitArchived(source);
+      Instant beforeBackup = Instant.now();
+      Map<String, String> full = bench.backUp(source, "full");
+      for (int row = 0; row < 3; row++) {
+        source.sql("INSERT INTO t VALUES (%d)".formatted(row));
+        String file = switchWal(source);
+        awaitArchived(source);
+        assertThat(bucket.keys()).filteredOn(key -> key.contains(file + ".")).hasSize(1);
+        bucket.expireWrittenBefore(beforeBackup);
+      }
+
+      PostgresUnit copy = bench.unit();
+      bench.restore(copy, full, "latest");
+      assertRestoredRows(copy.start(), "the latest state", "0,1,2");
     }
   }
 

@@ -93,6 +93,29 @@ record BinlogArchive(Place set, ObjectStore store) {
                     TIME.format(now), sequence, UUID.randomUUID().toString().substring(0, 8)));
   }
 
+  /** Writes a manifest twice where nothing reads it, because the head needs overwrites. */
+  void requireOverwrites(BackupManifest manifest, Instance.Identity unit) {
+    String prefix = root().below("overwrite-check").prefix();
+    try {
+      store.publish(prefix, manifest);
+      store.publish(prefix, manifest);
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER || store.list(prefix).isEmpty()) {
+        throw e;
+      }
+      throw PluginException.user(
+          ("the bucket refuses overwrites, which continuous archiving needs. For a write-once bucket, schedule log backups:"
+                  + " kubectl patch unitset %s -n %s --type merge -p '{\"spec\":{\"backup\":{\"logSchedule\":\"*/5 * * * *\"}}}' (%s)")
+              .formatted(unit.set(), unit.namespace(), e.getMessage()),
+          e);
+    }
+    try {
+      store.remove(prefix);
+    } catch (PluginException e) {
+      // Archiving needs no permission to delete.
+    }
+  }
+
   ArchivedBackup publishHead(BackupManifest manifest) {
     var head = new ArchivedBackup(set.below(HEAD), manifest);
     // A link that was started before midnight needs the entry of its own day.

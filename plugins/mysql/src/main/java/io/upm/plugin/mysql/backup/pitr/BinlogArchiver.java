@@ -57,6 +57,7 @@ public final class BinlogArchiver implements BackgroundWork {
   private final AgentContext agent;
   private final Server server;
   private final LogArchiver archiver = new LogArchiver(this::runRound);
+  private final BinlogUploader.Attempts attempts = new BinlogUploader.Attempts();
   private volatile Optional<ArchivedBackup> head = Optional.empty();
 
   /**
@@ -215,7 +216,7 @@ public final class BinlogArchiver implements BackgroundWork {
 
   private BinlogUploader uploader(LogArchiveSettings settings) {
     return new BinlogUploader(
-        settings, agent, openArchive(settings), found -> head = Optional.of(found));
+        settings, agent, openArchive(settings), attempts, found -> head = Optional.of(found));
   }
 
   private BinlogArchive openArchive(LogArchiveSettings settings) {

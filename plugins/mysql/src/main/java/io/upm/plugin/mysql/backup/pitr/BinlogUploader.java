@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
@@ -37,8 +38,15 @@ final class BinlogUploader {
   private final BinlogArchive archive;
   private final WantedEncoding encoding;
   private final Consumer<ArchivedBackup> onHead;
+  private final Attempts attempts;
 
   private record Upload(Place place, Instant began, StoredObject object, CommitTimeRange times) {}
+
+  /** What an archiver keeps from one round to the next, so that its retries don't fill the bucket. */
+  static final class Attempts {
+    private final RecentUploads<Upload> uploads = new RecentUploads<>(upload -> upload.place().prefix() + upload.object().key());
+    private boolean hasLastSucceeded;
+  }
 
   /**
    * @param onHead receives each head that was read or written
@@ -47,7 +55,9 @@ final class BinlogUploader {
       LogArchiveSettings settings,
       AgentContext agent,
       BinlogArchive archive,
+      Attempts attempts,
       Consumer<ArchivedBackup> onHead) {
+    this.attempts = attempts;
     this.instance = settings.instance();
     this.clock = agent.clock();
     this.archive = archive;
@@ -84,15 +94,21 @@ final class BinlogUploader {
       return start;
     }
     ArchivedBackup head = start.get();
+    if (!attempts.hasLastSucceeded) {
+      archive.requireOverwrites(manifest(BinlogArchive.METHOD, Map.of(), clock.instant(), List.of()), instance.identity());
+    }
     // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock.instant();
     if (!isDemoted && !logs.isWritable()) {
       throw PluginException.retryable("this unit is not the source", null);
     }
-    return Optional.of(
+    attempts.hasLastSucceeded = false;
+    ArchivedBackup reached =
         logs.executed().equals(head.gtids())
             ? publishHead(advanced(head, head.gtids(), now), now)
-            : uploadAll(head, logs.flush(head.gtids()), now));
+            : uploadAll(head, logs.flush(head.gtids()), now);
+    attempts.hasLastSucceeded = true;
+    return Optional.of(reached);
   }
 
   private boolean continues(ServerLogs logs, ArchivedBackup archived) throws SQLException {
@@ -186,7 +202,7 @@ final class BinlogUploader {
         new ParallelTransfers<Integer, Upload>(
             IntStream.range(0, files.size()).iterator(),
             ParallelTransfers.parallelismOf(instance) / 2,
-            index -> upload(files.get(index), start, first + index))) {
+            index -> reuseOrUpload(files.get(index), start, first + index))) {
       for (int index = 0; index < files.size(); index++) {
         Upload upload = uploads.next();
         Map<String, String> position =
@@ -212,8 +228,13 @@ final class BinlogUploader {
     return head;
   }
 
-  private Upload upload(BinlogFile file, ArchivedBackup start, long sequence) {
+  private Upload reuseOrUpload(BinlogFile file, ArchivedBackup start, long sequence) {
     Path path = MysqlDataLayout.of(instance).binaryLogs().resolve(file.name());
+    List<?> position = List.of(archive.set(), start.position(BinlogArchive.GENERATION), start.gtids(), sequence);
+    return attempts.uploads.reuseOrUpload(archive.store(), path, encoding, position, () -> upload(file, path, start, sequence));
+  }
+
+  private Upload upload(BinlogFile file, Path path, ArchivedBackup start, long sequence) {
     var times = new CommitTimeRange(start.gtids());
     BinlogBackup.scan(path, times);
     Instant began = clock.instant();
