@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.spi.PluginException;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.records.catalog.CatalogKeys;
@@ -38,8 +39,7 @@ final ObjectStore store =
               new Class<?>[] {ObjectStore.class},
               (_, method, given) ->
                   switch (method.getName()) {
-                    case "publish" ->
-                        objects.put(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
+                    case "publish" -> write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
                     case "manifest" ->
                         read(given[0] + BackupManifest.NAME);
                     case "list" ->
@@ -57,7 +57,17 @@ final ObjectStore store =
  return Optional.ofNullable(objects.get(key));
 }
 
-ArchivedBackup full(int day) {
+  boolean isWriteOnce;
+
+  private BackupManifest write(String key, BackupManifest manifest) {
+    if (isWriteOnce && objects.containsKey(key)) {
+      throw PluginException.user("RetentionPolicyNotMet");
+    }
+    objects.put(key, manifest);
+    return manifest;
+  }
+
+  ArchivedBackup full(int day) {
     return archive.read(
         put(SET.below("2026110" + day), LogicalBackup.DATA, manifest(LogicalBackup.NAME, day)));
   }
