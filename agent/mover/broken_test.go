@@ -80,7 +80,7 @@ func carry(near net.Conn, address string, judge func(sent int64) verdict) {
 func kept(t *testing.T, server *server) task {
 	t.Helper()
 	wanted := task{
-		Verb: "put", Store: server.store(), Key: "kept", Encoding: encoding{"none", nil, ""}, Program: random(randomBytes),
+		Verb: "put", Store: server.store(), Key: "kept", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Program: random(randomBytes),
 	}
 	stored, err := run(t, wanted)
 	must(t, err)

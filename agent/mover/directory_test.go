@@ -99,7 +99,7 @@ func TestALinkIsNotPut(t *testing.T) {
 	server, made := startServer(t), tree(t)
 	must(t, os.Symlink("/etc/passwd", filepath.Join(string(made), "db/link")))
 
-	_, err := run(t, task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoding{"none", nil, ""}, Directory: made})
+	_, err := run(t, task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Directory: made})
 
 	if err == nil || !strings.Contains(err.Error(), "db/link is neither a file nor a directory") || isTransient(err) {
 		t.Errorf("said: %v", err)
@@ -204,7 +204,7 @@ func TestCancellingEndsADirectoryTransfer(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		_, err := runFor(ctx, task{
-			Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{"none", nil, ""}, Directory: directory(made),
+			Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Directory: directory(made),
 		})
 		ended <- err
 	}()

@@ -33,7 +33,7 @@ func TestWhatIsPutIsGotInEveryEncoding(t *testing.T) {
 			t.Run(fmt.Sprintf("%s, key of %d", compression, len(key)), func(t *testing.T) {
 				wanted := task{
 					Verb: "put", Store: server.store(), Key: "there/and/back",
-					Encoding: encoding{compression, key, "back"}, Program: random(randomBytes),
+					Encoding: encoding{Compression: compression, Key: key, Context: "back"}, Program: random(randomBytes),
 				}
 				stored, err := run(t, wanted)
 				must(t, err)
@@ -69,7 +69,7 @@ func TestADownloadVerifiesTheOriginalDataWithTheAlgorithmOfItsUpload(t *testing.
 		false: "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
 		true:  "xxh128:99aa06d3014798d86001c324468d497f",
 	} {
-		wanted := task{Verb: "put", Store: server.store(), Key: "data", Encoding: encoding{"zstd", nil, ""}, Program: command("true")}
+		wanted := task{Verb: "put", Store: server.store(), Key: "data", Encoding: encoding{Compression: "zstd", Key: nil, Context: ""}, Program: command("true")}
 		wanted.Store.FastChecksums = fast
 		stored, err := run(t, wanted)
 		if err != nil || stored.Sums.SHA256 != ofNothing {
@@ -91,7 +91,7 @@ func TestADownloadVerifiesTheOriginalDataWithTheAlgorithmOfItsUpload(t *testing.
 func TestAnEmptyObjectCanBeStored(t *testing.T) {
 	server := startServer(t)
 	stored, err := run(t, task{
-		Verb: "put", Store: server.store(), Key: "empty", Encoding: encoding{"none", nil, ""}, Program: command("true"),
+		Verb: "put", Store: server.store(), Key: "empty", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Program: command("true"),
 	})
 	must(t, err)
 	if stored.Sums.StoredBytes != 0 {
@@ -105,7 +105,7 @@ func TestAnEmptyObjectCanBeStored(t *testing.T) {
 func TestAProgramGetsItsInputAndItsEnvironment(t *testing.T) {
 	server := startServer(t)
 	wanted := task{
-		Verb: "put", Store: server.store(), Key: "said", Encoding: encoding{"none", nil, ""},
+		Verb: "put", Store: server.store(), Key: "said", Encoding: encoding{Compression: "none", Key: nil, Context: ""},
 		Program: program{
 			Command: []string{"sh", "-c", "cat; printenv SAID; pwd"}, Input: []byte("a secret, "),
 			Environment: map[string]string{"SAID": "aloud"}, Directory: "/",
@@ -125,7 +125,7 @@ func TestAProgramGetsItsInputAndItsEnvironment(t *testing.T) {
 func TestOfAProgramThatFailsNothingIsStored(t *testing.T) {
 	server := startServer(t)
 	wanted := task{
-		Verb: "put", Store: server.store(), Key: "half", Encoding: encoding{"zstd", nil, ""},
+		Verb: "put", Store: server.store(), Key: "half", Encoding: encoding{Compression: "zstd", Key: nil, Context: ""},
 		Program: command("sh", "-c", "head -c 30000000 /dev/urandom; echo 'the table is gone' >&2; exit 3"),
 	}
 
@@ -188,7 +188,7 @@ func TestAnotherKeyOrAnotherObjectIsRefused(t *testing.T) {
 		})
 		must(t, err)
 	}
-	wanted := task{Verb: "check", Store: server.store(), Key: "mine", Encoding: encoding{"zstd", testKey(2), "mine"}}
+	wanted := task{Verb: "check", Store: server.store(), Key: "mine", Encoding: encoding{Compression: "zstd", Key: testKey(2), Context: "mine"}}
 	_, err := run(t, wanted)
 	wantDamaged(t, err)
 
@@ -249,7 +249,7 @@ func TestARefusalOfTheStoreGetsOneMessage(t *testing.T) {
 func TestTheMoverExitsWithItsCaller(t *testing.T) {
 	server := startServer(t)
 	line, err := json.Marshal(task{
-		Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{"none", nil, ""},
+		Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{Compression: "none", Key: nil, Context: ""},
 		Program: command("cat", "/dev/zero"),
 	})
 	must(t, err)
@@ -278,7 +278,7 @@ func TestAStoreThatDiesIsATransientFailure(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		wanted := task{
-			Verb: "put", Store: server.store(), Key: "lost", Encoding: encoding{"none", nil, ""},
+			Verb: "put", Store: server.store(), Key: "lost", Encoding: encoding{Compression: "none", Key: nil, Context: ""},
 			Program: command("cat", "/dev/zero"),
 		}
 		wanted.Store.Attempts = 2
@@ -301,7 +301,7 @@ func TestMemoryDoesNotGrowWithTheData(t *testing.T) {
 	if out, err := exec.Command("sh", "-c", fmt.Sprintf("head -c %d /dev/urandom >%s/ibdata1", manyBytes, large)).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	encoded := encoding{"zstd", testKey(1), ""}
+	encoded := encoding{Compression: "zstd", Key: testKey(1), Context: ""}
 	for key, source := range map[string]task{
 		"data": {Program: random(manyBytes)},
 		"tree": {Directory: directory(large)},
@@ -331,7 +331,7 @@ func TestMemoryDoesNotGrowWithTheData(t *testing.T) {
 func TestTwoProgramsInARowGetTheObject(t *testing.T) {
 	server := startServer(t)
 	wanted := task{
-		Verb: "put", Store: server.store(), Key: "row", Encoding: encoding{"zstd", testKey(1), "row"},
+		Verb: "put", Store: server.store(), Key: "row", Encoding: encoding{Compression: "zstd", Key: testKey(1), Context: "row"},
 		Program: command("seq", "1000000"),
 	}
 	stored, err := run(t, wanted)
@@ -350,7 +350,7 @@ func TestTwoProgramsInARowGetTheObject(t *testing.T) {
 func TestTheSecondProgramSeesNoEndOfWhatTheFirstDidNotFinish(t *testing.T) {
 	server := startServer(t)
 	stored, err := run(t, task{
-		Verb: "put", Store: server.store(), Key: "row", Encoding: encoding{"none", nil, ""}, Program: random(3 << 20),
+		Verb: "put", Store: server.store(), Key: "row", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Program: random(3 << 20),
 	})
 	must(t, err)
 	data, err := os.ReadFile(server.file("row"))
@@ -372,7 +372,7 @@ func TestTheSecondProgramSeesNoEndOfWhatTheFirstDidNotFinish(t *testing.T) {
 			next := command("sh", "-c", "cat >/dev/null && touch "+seen)
 
 			_, err := run(t, task{
-				Verb: "get", Store: server.store(), Key: "row", Encoding: encoding{"none", nil, ""},
+				Verb: "get", Store: server.store(), Key: "row", Encoding: encoding{Compression: "none", Key: nil, Context: ""},
 				Expected: stored.Sums, Program: command("sh", "-c", one.first), Next: &next,
 			})
 
@@ -389,7 +389,7 @@ func TestTheSecondProgramSeesNoEndOfWhatTheFirstDidNotFinish(t *testing.T) {
 func TestOfTwoProgramsTheOneThatFailedIsNamed(t *testing.T) {
 	server := startServer(t)
 	wanted := task{
-		Verb: "put", Store: server.store(), Key: "row", Encoding: encoding{"none", nil, ""}, Program: random(3 << 20),
+		Verb: "put", Store: server.store(), Key: "row", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Program: random(3 << 20),
 	}
 	stored, err := run(t, wanted)
 	must(t, err)

@@ -34,7 +34,7 @@ func intercepted(t *testing.T, answered func(http.ResponseWriter, *http.Request)
 
 func roundTrip(t *testing.T, settings store, key string, bytes int) {
 	t.Helper()
-	wanted := task{Verb: "put", Store: settings, Key: key, Encoding: encoding{"zstd", testKey(1), "x"}, Program: random(bytes)}
+	wanted := task{Verb: "put", Store: settings, Key: key, Encoding: encoding{Compression: "zstd", Key: testKey(1), Context: "x"}, Program: random(bytes)}
 	stored, err := run(t, wanted)
 	must(t, err)
 	wanted.Verb, wanted.Expected, wanted.Program = "get", stored.Sums, command("sha256sum")
