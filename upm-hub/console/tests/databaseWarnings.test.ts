@@ -33,14 +33,23 @@ test('the recovery window shows its gaps and its end', async () => {
   const before = (page: Page) =>
     page.route('**/api/**/unitsets/orders/backups*', async (route) => {
       const list = (await (await route.fetch()).json()) as object;
-      await route.fulfill({ json: { ...list, ...observed, gaps: [gap], archivingFails: true, endUnknown: true, lastObserved: observed.restorableUntil } });
+      await route.fulfill({
+        json: {
+          ...list,
+          ...observed,
+          gaps: [gap],
+          archivingFails: true,
+          endUnknown: true,
+          lastObserved: observed.restorableUntil,
+        },
+      });
     });
   const page = await openAs('olivia', `${ORDERS}/backups`, { before });
 
   await see(page.getByText('Cannot be restored:'));
   await see(page.getByText('Later changes are not known to be archived.'));
   await see(page.getByText('The end of the archived logs is unknown. At the last report'));
-await checkPage(page, 'database-recovery-gap');
+  await checkPage(page, 'database-recovery-gap');
 });
 
 test("a topology's server is not called a Kubernetes node", async () => {

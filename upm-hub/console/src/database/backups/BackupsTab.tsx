@@ -112,8 +112,8 @@ function Figures({ list }: { list: BackupList }) {
   const { t } = useTranslation('database');
   const { row } = useDatabase().detail;
   const last = row.lastBackup ?? list.items.find((backup) => backup.phase === 'Succeeded')?.ended;
-  const end = useRecoveryEnd(list, exact);
-const figure = (title: string, value: ReactNode, note: ReactNode) => (
+  const end = useRecoveryEnd(list, useFormat().time);
+  const figure = (title: string, value: ReactNode, note: ReactNode) => (
     <div className="upm-card">
       <dt>{title}</dt>
       <dd className="upm-db-figure">{value}</dd>
@@ -137,9 +137,8 @@ const figure = (title: string, value: ReactNode, note: ReactNode) => (
               {list.restorableUntil && !list.endUnknown ? <Time value={list.restorableUntil} /> : end.text}
             </>,
             <>
-              {exact(firstWholeSecond(list.restorableFrom))} –{' '}
-              {end.text}
-{end.note && <div>{end.note}</div>}
+              {exact(firstWholeSecond(list.restorableFrom))} – {end.text}
+              {end.note && <div>{end.note}</div>}
               {list.gaps?.map((gap) => (
                 <div key={gap.from}>
                   {t('backups.gap')} {exact(gap.from)} – {exact(gap.until)}

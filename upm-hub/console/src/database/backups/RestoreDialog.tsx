@@ -132,7 +132,7 @@ function usePointInTime(list: BackupList) {
     : t('restore.invalidTime', { value: text, example: toWallClock(opened, zone) });
   const until = instant && toRfc3339(instant);
   const end = useRecoveryEnd(list, shown);
-const range =
+  const range =
     restorableFrom &&
     t('restore.range', {
       from: shown(restorableFrom),

@@ -29,7 +29,8 @@ abstract class DataApiCases extends OnRecordedHub {
   void listsBackupsWithoutLogBackups() {
     Answer orders = viewer.get(ORDERS + "/backups");
     assertHas(
-        orders.ok(), "{'total':2,'pointInTime':true,'endUnknown':true,'lastObserved':null,'lastVerified':null}");
+        orders.ok(),
+        "{'total':2,'pointInTime':true,'endUnknown':true,'lastObserved':null,'lastVerified':null}");
     assertHas(
         named(orders, "orders-backup-202612290215"),
         "{'content':'full','phase':'Succeeded','scheduled':true,'restorable':true,'storedBytes':3801923}");
@@ -112,8 +113,13 @@ abstract class DataApiCases extends OnRecordedHub {
       assertHas(
           viewer.get(ORDERS + "/backups").ok(),
           "{'restorableUntil':'%s','archivingFails':true,'endUnknown':false}".formatted(end));
-patch(status, "{'status':{'conditions':[{'type':'LastRestorableUntil','status':'True','reason':'Observed','message':'now','lastTransitionTime':'%s'}]}}".formatted(end));
-assertHas(viewer.get(ORDERS + "/backups").ok(), "{'restorableUntil':'%1$s','lastObserved':'%1$s','endUnknown':true}".formatted(end));
+      patch(
+          status,
+          "{'status':{'conditions':[{'type':'LastRestorableUntil','status':'True','reason':'Observed','message':'now','lastTransitionTime':'%s'}]}}"
+              .formatted(end));
+      assertHas(
+          viewer.get(ORDERS + "/backups").ok(),
+          "{'restorableUntil':'%1$s','lastObserved':'%1$s','endUnknown':true}".formatted(end));
     } finally {
       server
           .patch(pathOf(status), "{\"status\":{\"conditions\":%s}}".formatted(conditions))

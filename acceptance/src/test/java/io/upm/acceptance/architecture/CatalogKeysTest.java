@@ -14,15 +14,23 @@ import org.junit.jupiter.api.Test;
 class CatalogKeysTest {
   @Test
   void eachStoredKeyIsSpelledOnce() throws IOException {
-    assertThat(filesWith("\"(recoverableFrom|completeUntil|incompleteSince|gaps|_wal/?|0{8}T0{6}Z-logs)\"")).map(CatalogKeysTest::name).containsExactly("CatalogKeys");
+    assertThat(
+            filesWith(
+                "\"(recoverableFrom|completeUntil|incompleteSince|gaps|_wal/?|0{8}T0{6}Z-logs)\""))
+        .map(CatalogKeysTest::name)
+        .containsExactly("CatalogKeys");
     // The link between clusters depends on no module but the API.
-    assertThat(filesWith("\"recoverableUntil\"")).map(CatalogKeysTest::name).containsExactlyInAnyOrder("CatalogKeys", "ObjectFacts");
+    assertThat(filesWith("\"recoverableUntil\""))
+        .map(CatalogKeysTest::name)
+        .containsExactlyInAnyOrder("CatalogKeys", "ObjectFacts");
   }
 
   @Test
   void theHostReadsTheKeysOnlyInItsCodec() throws IOException {
     Path plugins = EngineNamesTest.repository().resolve("plugins");
-    assertThat(filesWith("CatalogKeys\\.(?!LOG_HEAD|ARCHIVE_SUFFIX)[A-Z]|BackupDescriptor\\.LOG_|\"life\""))
+    assertThat(
+            filesWith(
+                "CatalogKeys\\.(?!LOG_HEAD|ARCHIVE_SUFFIX)[A-Z]|BackupDescriptor\\.LOG_|\"life\""))
         .filteredOn(file -> !file.startsWith(plugins))
         .map(CatalogKeysTest::name)
         .containsExactlyInAnyOrder("CatalogKeys", "CatalogCodec", "ArchiveListing");
@@ -30,8 +38,10 @@ class CatalogKeysTest {
 
   @Test
   void onlyTheCodecsTouchAPrimarysReport() throws IOException {
-    assertThat(filesWith("\\.(LAST_)?RESTORABLE_UNTIL|estorableUntil\"")).map(CatalogKeysTest::name)
-        .containsExactlyInAnyOrder("Health", "ConditionTypes", "ArchiveReportCodec", "ArchiveConditions");
+    assertThat(filesWith("\\.(LAST_)?RESTORABLE_UNTIL|estorableUntil\""))
+        .map(CatalogKeysTest::name)
+        .containsExactlyInAnyOrder(
+            "Health", "ConditionTypes", "ArchiveReportCodec", "ArchiveConditions");
   }
 
   private static List<Path> filesWith(String regex) throws IOException {

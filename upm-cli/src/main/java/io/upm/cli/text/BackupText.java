@@ -41,8 +41,14 @@ public final class BackupText {
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
     for (StoredSet set : sets) {
-      lines.add(set.path() + ": " + RecoveryWindow.of(set).map(RecoveryWindow::describe).orElse("no logs are archived, so only these backups can be restored."));
-      set.bases().reversed().stream().findFirst()
+      lines.add(
+          set.path()
+              + ": "
+              + RecoveryWindow.of(set)
+                  .map(window -> "it has logs for point-in-time recovery. " + window.describe())
+                  .orElse("no logs are archived, so only these backups can be restored."));
+      set.bases().reversed().stream()
+          .findFirst()
           .flatMap(newest -> previousGeneration(set, newest))
           .ifPresent(lines::add);
     }

@@ -117,11 +117,15 @@ class RestoreChoiceTest {
             "gaps",
                 " 2026-11-21T01:00:00Z/2026-11-21T02:00:00Z 2026-11-22T03:00:00Z/2026-11-22T12:00:00Z damaged/text",
             "incompleteSince", "2026-11-22T12:00:00Z");
-    var head = new StoredBackup("head", "", Content.LOGS, "", "", "", NOW, 0, 0, "", "", position, NOW, false);
+    var head =
+        new StoredBackup(
+            "head", "", Content.LOGS, "", "", "", NOW, 0, 0, "", "", position, NOW, false);
     var set = new StoredSet("shop", "orders", List.of(BACKUPS.get(0), BACKUPS.get(1), head), false);
 
-    assertThat(BackupText.lines(List.of(set)).getLast()).contains("except between 2026-11-22T03:00:00Z and 2026-11-22T12:00:00Z");
-assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set)).filteredOn(line -> line.contains("missing"))
+    assertThat(BackupText.lines(List.of(set)).getLast())
+        .contains("except between 2026-11-22T03:00:00Z and 2026-11-22T12:00:00Z");
+    assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set))
+        .filteredOn(line -> line.contains("missing"))
         .satisfiesExactly(
             closed ->
                 assertThat(closed)
@@ -191,7 +195,10 @@ assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set)).filtered
             1,
             1,
             "",
-            "", Map.of(), NOW, false);
+            "",
+            Map.of(),
+            NOW,
+            false);
     var source = new StoredSet("shop", "orders", List.of(base), false);
     var fields =
         RestoreManifest.withEdition(
@@ -228,6 +235,9 @@ assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set)).filtered
         bytes,
         1,
         "",
-        generation, Map.of(), NOW, false);
+        generation,
+        Map.of(),
+        NOW,
+        false);
   }
 }

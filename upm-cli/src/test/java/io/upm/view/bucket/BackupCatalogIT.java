@@ -80,7 +80,8 @@ class BackupCatalogIT {
         .extracting(StoredBackup::content)
         .containsExactly(Content.FULL, Content.INCREMENTAL, Content.PARTIAL);
     assertThat(sets.getFirst().backups().getFirst().time()).isEqualTo("2026-11-22T02:00:09.5Z");
-    assertThat(sets.getFirst().skipped().getFirst().message()).contains("20261122T050000Z-orders-0/ is skipped");
+    assertThat(sets.getFirst().skipped().getFirst().message())
+        .contains("20261122T050000Z-orders-0/ is skipped");
     assertThat(StatusCommand.json(sets))
         .contains("\"time\" : \"2026-11-22T02:00:09.500Z\"", "\"content\" : \"full\"");
     assertThat(Serialization.asYaml(sets)).contains("s3://backups/" + PREFIX + "shop/orders/");
@@ -92,22 +93,33 @@ class BackupCatalogIT {
     putLogFile("ledger", "old", "01", "\"recoverableUntil\":\"%s\"".formatted(hour(2)));
     putBase("ledger", "new", 3);
     putBase("ledger", "new", 5);
-    put("bank/ledger_wal/new/gaps/%d/manifest.json".formatted(hour(3).toEpochMilli()), manifest(""));
+    put(
+        "bank/ledger_wal/new/gaps/%d/manifest.json".formatted(hour(3).toEpochMilli()),
+        manifest(""));
     putLogFile("ledger", "new", "01", "\"backlog\":\"1\"");
-    assertThat(BackupText.lines(List.of(readSet("ledger")))).anyMatch(line -> line.contains("logs is unknown"));
+    assertThat(BackupText.lines(List.of(readSet("ledger"))))
+        .anyMatch(line -> line.contains("logs is unknown"));
 
     putLogFile("ledger", "new", "02", "\"backlog\":\"0\"");
     StoredSet set = readSet("ledger");
     RecoveryWindow window = RecoveryWindow.of(set).orElseThrow();
     assertThat(window.until()).isEqualTo(hour(7));
     assertThat(window.gaps()).containsExactly(new Gap(hour(2), hour(3)), new Gap(hour(3), hour(5)));
-    assertThat(warningsAt(set, 4)).singleElement().asString().contains("missing between " + hour(3));
+    assertThat(warningsAt(set, 4))
+        .singleElement()
+        .asString()
+        .contains("missing between " + hour(3));
     assertThat(warningsAt(set, 6)).isEmpty();
-    assertThat(warningsAt(set, 8)).singleElement().asString().contains("to " + hour(7), "fails unless");
+    assertThat(warningsAt(set, 8))
+        .singleElement()
+        .asString()
+        .contains("to " + hour(7), "fails unless");
     assertThat(StatusCommand.json(List.of(set))).contains("\"until\" : \"%s\"".formatted(hour(7)));
     assertThat(Serialization.asYaml(List.of(set))).contains("recoveryWindow", hour(7).toString());
 
-    put("bank/ledger_wal/new/gaps/%d/manifest.json".formatted(hour(5).toEpochMilli()), manifest(""));
+    put(
+        "bank/ledger_wal/new/gaps/%d/manifest.json".formatted(hour(5).toEpochMilli()),
+        manifest(""));
     assertThat(RecoveryWindow.of(readSet("ledger")).orElseThrow().until()).isEqualTo(hour(5));
   }
 
@@ -115,12 +127,23 @@ class BackupCatalogIT {
   void aDamagedManifestGetsOneMessageAndHidesNoOtherBackup() throws IOException {
     putBase("cards", "one", 1);
     String id = "20261122T020000Z-cards-0";
-    for (String damaged : List.of("", "null", "[]", "{}", "{\"engine\":", manifest("\"recoverableFrom\":\"+1000000000-12-31T23:59:59Z\""))) {
+    for (String damaged :
+        List.of(
+            "",
+            "null",
+            "[]",
+            "{}",
+            "{\"engine\":",
+            manifest("\"recoverableFrom\":\"+1000000000-12-31T23:59:59Z\""))) {
       put("bank/cards/" + id + "/manifest.json", damaged);
       StoredSet set = readSet("cards");
 
-      assertThat(RestoreChoice.of(set, "", "", hour(9)).warnings(set)).singleElement().asString().contains(id, "damaged");
-      assertThatThrownBy(() -> RestoreChoice.of(set, id, "", hour(9))).hasMessageContainingAll(id, "damaged");
+      assertThat(RestoreChoice.of(set, "", "", hour(9)).warnings(set))
+          .singleElement()
+          .asString()
+          .contains(id, "damaged");
+      assertThatThrownBy(() -> RestoreChoice.of(set, id, "", hour(9)))
+          .hasMessageContainingAll(id, "damaged");
     }
     assertThat(messages.toString()).doesNotContain("damaged");
 
@@ -137,11 +160,13 @@ class BackupCatalogIT {
   }
 
   private void putBase(String set, String generation, int hour) throws IOException {
-    put("bank/%s/20261122T0%d0000Z-a-0/manifest.json".formatted(set, hour),
+    put(
+        "bank/%s/20261122T0%d0000Z-a-0/manifest.json".formatted(set, hour),
         manifest("\"life\":\"%s\",\"recoverableFrom\":\"%s\"".formatted(generation, hour(hour))));
   }
 
-  private void putLogFile(String set, String generation, String name, String position) throws IOException {
+  private void putLogFile(String set, String generation, String name, String position)
+      throws IOException {
     String folder = "bank/%s_wal/%s/".formatted(set, generation);
     put(folder + "index/00/manifest.json", manifest(""));
     put(folder + "00/" + name + "-abc/manifest.json", manifest(position));

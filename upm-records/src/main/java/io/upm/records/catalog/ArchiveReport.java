@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param until where the logs end, if the state has such a time
  * @param lastObserved when the report was last true; null while it is current
  */
-public record ArchiveReport(State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
+public record ArchiveReport(
+    State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
   /** A period that can't be restored. */
- public record Gap(Instant from, Instant until) {}
+  public record Gap(Instant from, Instant until) {}
 
-/** The states of an archive, from the worst to the best. */
+  /** The states of an archive, from the worst to the best. */
   public enum State {
     /** The primary couldn't check it, so it may have gaps anywhere. */
     UNCHECKED,

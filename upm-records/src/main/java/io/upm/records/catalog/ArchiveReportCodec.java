@@ -24,33 +24,39 @@ public final class ArchiveReportCodec {
 
   /** Adds a primary's report to its health. */
   public static Health addTo(Health health, ArchiveReport report) {
-    String end = switch (report.state()) {
-      case CURRENT -> NOW;
-      case FAILING, STORED -> Objects.toString(report.until(), BACKUP);
-      case UNCHECKED, UNKNOWN -> UNKNOWN;
-    };
+    String end =
+        switch (report.state()) {
+          case CURRENT -> NOW;
+          case FAILING, STORED -> Objects.toString(report.until(), BACKUP);
+          case UNCHECKED, UNKNOWN -> UNKNOWN;
+        };
     return health.withFact(Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()));
   }
 
   /** A text that can't be read counts as an archive that wasn't checked. */
   public static ArchiveReport parse(String text, @Nullable Instant lastObserved) {
     String end = text.split(" ", 2)[0];
-    State state = switch (end) {
-      case NOW -> State.CURRENT;
-      case BACKUP -> State.FAILING;
-      default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
-    };
+    State state =
+        switch (end) {
+          case NOW -> State.CURRENT;
+          case BACKUP -> State.FAILING;
+          default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
+        };
     return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
   }
 
   public static String formatGaps(List<Gap> gaps) {
-    return gaps.stream().map(gap -> " " + gap.from() + "/" + gap.until()).collect(Collectors.joining());
+    return gaps.stream()
+        .map(gap -> " " + gap.from() + "/" + gap.until())
+        .collect(Collectors.joining());
   }
 
   public static List<Gap> parseGaps(String text) {
     var gaps = new ArrayList<Gap>();
     for (var gap : GAP.matcher(text).results().toList()) {
-      time(gap.group(1)).flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until))).ifPresent(gaps::add);
+      time(gap.group(1))
+          .flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until)))
+          .ifPresent(gaps::add);
     }
     return gaps;
   }

@@ -2,7 +2,7 @@ package io.upm.records.catalog;
 
 /**
  * The stored names from which the host learns what can be restored. Keys are those of a manifest's
- * position and of an action's result. Times are in ISO 8601. 
+ * position and of an action's result. Times are in ISO 8601.
  */
 public final class CatalogKeys {
   /** The key of the earliest time that a backup can be restored to. */

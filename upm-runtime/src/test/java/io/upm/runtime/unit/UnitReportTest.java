@@ -58,7 +58,9 @@ class UnitReportTest {
     views.agentReports(archiving);
     views.unit.setStatus(views.status());
     views.agent = Optional.empty();
-    assertThat(Conditions.find(views.status().conditions(), "RestorableUntil")).as("The runtime has restarted.").isPresent();
+    assertThat(Conditions.find(views.status().conditions(), "RestorableUntil"))
+        .as("The runtime has restarted.")
+        .isPresent();
 
     views.now = UnitViews.NOW.plusSeconds(60);
     views.agentReports(Health.down("the probe timed out"));
@@ -67,7 +69,8 @@ class UnitReportTest {
     assertThat(views.status().conditions())
         .filteredOn(one -> one.getType().endsWith("RestorableUntil"))
         .map(one -> List.of(one.getType(), one.getMessage(), one.getLastTransitionTime()))
-        .containsExactly(List.of("LastRestorableUntil", "now", UnitViews.NOW.plusSeconds(60).toString()));
+        .containsExactly(
+            List.of("LastRestorableUntil", "now", UnitViews.NOW.plusSeconds(60).toString()));
 
     views.agentReports(archiving);
     assertThat(Conditions.find(views.status().conditions(), "LastRestorableUntil")).isEmpty();

@@ -29,7 +29,8 @@ public final class ArchiveConditions {
   /** Returns the condition for what an engine reports, if it reports on an archive. */
   public static Optional<Conditions.DesiredCondition> toCondition(Health health) {
     return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL))
-        .map(text -> Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
+        .map(text ->
+            Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
   }
 
   /**
@@ -39,10 +40,12 @@ public final class ArchiveConditions {
    */
   public static Optional<Condition> keepLast(List<Condition> previous, Optional<Instant> lostAt) {
     return findCurrent(previous)
-        .map(last -> new ConditionBuilder(last)
-            .withType(ConditionTypes.LAST_RESTORABLE_UNTIL)
-            .withLastTransitionTime(lostAt.map(Conditions::time).orElse(last.getLastTransitionTime()))
-            .build())
+        .map(last ->
+            new ConditionBuilder(last)
+                .withType(ConditionTypes.LAST_RESTORABLE_UNTIL)
+                .withLastTransitionTime(
+                    lostAt.map(Conditions::time).orElse(last.getLastTransitionTime()))
+                .build())
         .or(() -> Conditions.find(previous, ConditionTypes.LAST_RESTORABLE_UNTIL));
   }
 
@@ -55,10 +58,15 @@ public final class ArchiveConditions {
   static Optional<ArchiveReport> fromUnits(List<Unit> units) {
     return conditions(units, ConditionTypes.RESTORABLE_UNTIL)
         .map(current -> parse(current, /* lastObserved= */ null))
-        .min(Comparator.comparing(ArchiveReport::state).thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
-        .or(() -> conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
-            .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
-            .flatMap(last -> ArchiveReportCodec.time(last.getLastTransitionTime()).map(at -> parse(last, at))));
+        .min(
+            Comparator.comparing(ArchiveReport::state)
+                .thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
+        .or(() ->
+            conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
+                .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
+                .flatMap(last ->
+                    ArchiveReportCodec.time(last.getLastTransitionTime())
+                        .map(at -> parse(last, at))));
   }
 
   private static Stream<Condition> conditions(List<Unit> units, String type) {
@@ -69,5 +77,5 @@ public final class ArchiveConditions {
 
   private static ArchiveReport parse(Condition condition, @Nullable Instant lastObserved) {
     return ArchiveReportCodec.parse(Fields.text(condition.getMessage()), lastObserved);
-}
+  }
 }

@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the manifests that can't be used
  */
 public record StoredSet(
-    String namespace, String name, List<StoredBackup> backups, boolean logArchive, @JsonIgnore Optional<ArchiveReport> archive, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped) {
+    String namespace,
+    String name,
+    List<StoredBackup> backups,
+    boolean logArchive,
+    @JsonIgnore Optional<ArchiveReport> archive,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped) {
   /** A folder whose manifest can't be used, and a message that says why. */
   public record Skipped(String id, String location, String message) {}
 

@@ -154,7 +154,10 @@ public abstract class DisasterRecovery {
     cluster = Cluster.inNamespace("acceptance-backup-%s-new".formatted(engine));
     follow("kubectl apply -f store.yaml");
     assertThat(follow("upm backups"))
-        .contains(lostNamespace + "/orders", backupBeforeTarget, "point-in-time recovery");
+        .contains(
+            lostNamespace + "/orders",
+            backupBeforeTarget,
+            "point-in-time recovery. A restore can reach any time");
 
     assertThat(follow("upm restore orders-then"))
         .contains(backupBeforeTarget, "orders-then is ready");

@@ -59,7 +59,8 @@ public final class ArchiveGeneration {
    */
   static void branch(Path data) throws IOException {
     Path file = data.resolve(RESTORE_ID_FILE);
-    String restore = Files.exists(file) ? Files.readString(file).strip().split("-", 2)[0] + "-" : "";
+    String restore =
+        Files.exists(file) ? Files.readString(file).strip().split("-", 2)[0] + "-" : "";
     Directories.write(file, restore + UUID.randomUUID().toString().substring(0, 8) + "\n");
   }
 

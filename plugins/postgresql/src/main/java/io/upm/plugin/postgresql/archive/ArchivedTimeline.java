@@ -22,7 +22,6 @@ public final class ArchivedTimeline {
 
   private final AgentContext agent;
   private volatile @Nullable Long highest;
-  
 
   ArchivedTimeline(AgentContext agent) {
     this.agent = agent;
@@ -58,6 +57,8 @@ public final class ArchivedTimeline {
     if (highest != null) {
       return health.withFact(FACT, String.valueOf(highest));
     }
-    return StandbyStart.hasServedInTopology(ReadyWal.of(instance).data()) ? health.withFact(FACT, READING) : health;
+    return StandbyStart.hasServedInTopology(ReadyWal.of(instance).data())
+        ? health.withFact(FACT, READING)
+        : health;
   }
 }

@@ -35,23 +35,34 @@ public final class BaseBackups {
 
   /** Skips damaged manifests. Nothing may be deleted because of this result. */
   public static Stream<Entry> readable(Place set, String generation, ObjectStore store) {
-    return read(set, generation, store, prefix -> {
-      try {
-        return store.manifest(prefix);
-      } catch (PluginException e) {
-        if (e.kind() != PluginException.Kind.USER) { throw e; }
-        return Optional.empty();
-      }
-    });
+    return read(
+        set,
+        generation,
+        store,
+        prefix -> {
+          try {
+            return store.manifest(prefix);
+          } catch (PluginException e) {
+            if (e.kind() != PluginException.Kind.USER) {
+              throw e;
+            }
+            return Optional.empty();
+          }
+        });
   }
 
-  private static Stream<Entry> read(Place set, String generation, ObjectStore store, Function<String, Optional<BackupManifest>> manifests) {
+  private static Stream<Entry> read(
+      Place set,
+      String generation,
+      ObjectStore store,
+      Function<String, Optional<BackupManifest>> manifests) {
     return foldersWithManifest(set, store.list(set.prefix())).reversed().stream()
         .map(set::below)
         .flatMap(location ->
             manifests.apply(location.prefix()).map(found -> new Entry(location, found)).stream())
         .filter(entry -> entry.manifest().method().equals(METHOD))
-        .filter(entry -> generation.equals(entry.manifest().position().get(CatalogKeys.GENERATION)));
+        .filter(
+            entry -> generation.equals(entry.manifest().position().get(CatalogKeys.GENERATION)));
   }
 
   /**

@@ -29,11 +29,16 @@ public record BasePoint(
 
   public Map<String, String> position() {
     return Map.of(
-        CatalogKeys.GENERATION, generation,
-        "timeline", String.valueOf(timeline),
-        "lsn", formatLsn(lsn),
-        CatalogKeys.FROM, time.toString(),
-        "segmentBytes", String.valueOf(segmentBytes));
+        CatalogKeys.GENERATION,
+        generation,
+        "timeline",
+        String.valueOf(timeline),
+        "lsn",
+        formatLsn(lsn),
+        CatalogKeys.FROM,
+        time.toString(),
+        "segmentBytes",
+        String.valueOf(segmentBytes));
   }
 
   /** Parses an LSN in PostgreSQL's notation, such as {@code 0/3000060}. */

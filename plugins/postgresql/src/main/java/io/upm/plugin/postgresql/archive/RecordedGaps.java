@@ -54,8 +54,12 @@ record RecordedGaps(Place folder, ObjectStore store) {
         .flatMap(mark -> store.manifest(folder.below(mark).prefix()).stream())
         .filter(marked -> times.floor(endOf(marked)) != null && times.higher(endOf(marked)) != null)
         .map(marked ->
-            new Gap(Instant.parse(marked.position().getOrDefault(CatalogKeys.COMPLETE_UNTIL, marked.began())), Objects.requireNonNull(times.higher(endOf(marked))))).toList();
-}
+            new Gap(
+                Instant.parse(
+                    marked.position().getOrDefault(CatalogKeys.COMPLETE_UNTIL, marked.began())),
+                Objects.requireNonNull(times.higher(endOf(marked)))))
+        .toList();
+  }
 
   private static Instant endOf(BackupManifest backup) {
     return BasePoint.of(backup.position()).time();

@@ -47,11 +47,12 @@ final class RollbackGuard {
 
   /** The server may have overtaken the archive's end while the object store was unreachable. */
   boolean allows(LogArchiveSettings settings, ReadyWal ready, WalUploader.Upload upload) {
-    boolean differs = upload.name().matches(LocalWal.SEGMENT)
-        && upload.name().compareTo(newestArchived) <= 0
-        && appliesTo(settings.instance(), ready)
-        && upload.object().isPresent()
-        && !archive(settings, checkedGeneration).hasSame(upload.name(), upload.object().get());
+    boolean differs =
+        upload.name().matches(LocalWal.SEGMENT)
+            && upload.name().compareTo(newestArchived) <= 0
+            && appliesTo(settings.instance(), ready)
+            && upload.object().isPresent()
+            && !archive(settings, checkedGeneration).hasSame(upload.name(), upload.object().get());
     if (differs) {
       branch(ready, checkedGeneration);
     }
@@ -69,7 +70,8 @@ final class RollbackGuard {
     // A restore may have replaced the data in the meantime.
     if (generation.equals(ArchiveGeneration.of(ready.data()))) {
       LOG.warn("The volume is older than WAL archive {}, so a new archive starts.", generation);
-      FileWork.run("a new WAL archive can't be started", () -> ArchiveGeneration.branch(ready.data()));
+      FileWork.run(
+          "a new WAL archive can't be started", () -> ArchiveGeneration.branch(ready.data()));
     }
     newestArchived = "";
   }

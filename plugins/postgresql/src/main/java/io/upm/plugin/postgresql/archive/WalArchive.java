@@ -65,7 +65,8 @@ public final class WalArchive {
 
   /** Returns the folder with all archives of a set. */
   static Place archives(Place set) {
-    return new Place(set.bucket(), set.prefix().replaceFirst("/$", CatalogKeys.ARCHIVE_SUFFIX + "/"));
+    return new Place(
+        set.bucket(), set.prefix().replaceFirst("/$", CatalogKeys.ARCHIVE_SUFFIX + "/"));
   }
 
   public Place place() {
@@ -200,7 +201,8 @@ public final class WalArchive {
   }
 
   boolean isEmpty() {
-    return published(place.below(CatalogKeys.INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
+    return published(place.below(CatalogKeys.INDEX), "").isEmpty()
+        && highestTimeline(TIMELINES) == 0;
   }
 
   /** Returns when a server last started to archive WAL files here. */
@@ -237,13 +239,15 @@ public final class WalArchive {
 
   /** Whether the archive has a file of that name with the content of this upload. */
   boolean hasSame(String name, StoredObject upload) {
-    return published(group(name), name).contains(name + "-" + StoredFiles.checksum(upload).substring(0, 16));
+    return published(group(name), name)
+        .contains(name + "-" + StoredFiles.checksum(upload).substring(0, 16));
   }
 
   /** Publishes an object that was uploaded to its group as an archived file. */
   void publish(String name, BackupManifest manifest) {
     if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
-      store.publish(place.below(CatalogKeys.INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
+      store.publish(
+          place.below(CatalogKeys.INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
       indexedGroup = group(name);
     }
     if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {

@@ -58,7 +58,7 @@ public final class WalArchiver implements AutoCloseable {
 
   private final AgentContext agent;
   private final ArchivedTimeline archivedTimeline;
-private final RollbackGuard rollback;
+  private final RollbackGuard rollback;
   private final ExecutorService auditor = Executors.newVirtualThreadPerTaskExecutor();
   private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
   private volatile @Nullable Instance instance;
@@ -83,7 +83,7 @@ private final RollbackGuard rollback;
   public WalArchiver(AgentContext agent) {
     this.agent = agent;
     this.archivedTimeline = new ArchivedTimeline(agent);
-this.rollback = new RollbackGuard(agent);
+    this.rollback = new RollbackGuard(agent);
   }
 
   /** Records the current instance, and starts archiving if it is enabled. */
@@ -114,8 +114,8 @@ this.rollback = new RollbackGuard(agent);
    * Uploads files in parallel, but publishes them in order, so that the archive never has a gap.
    */
   private boolean uploadAll(LogArchiveSettings settings, ReadyWal ready) {
-rollback.checkEndOfArchive(settings, ready);
-List<String> names = ready.names();
+    rollback.checkEndOfArchive(settings, ready);
+    List<String> names = ready.names();
     if (names.isEmpty()) {
       return true;
     }
@@ -216,9 +216,7 @@ List<String> names = ready.names();
       problem =
           "Archiving of WAL is more than a minute behind. Check the BackupStore's status and the network.";
     }
-    Health reported =
-        end.map(report -> ArchiveReportCodec.addTo(health, report))
-            .orElse(health);
+    Health reported = end.map(report -> ArchiveReportCodec.addTo(health, report)).orElse(health);
     Instance current = instance;
     if (current != null
         && ArchiveSettings.of(current).isEnabled()
@@ -242,10 +240,11 @@ List<String> names = ready.names();
       return Optional.empty();
     }
     boolean isComplete = "".equals(audit);
-    State state = audit == null ? State.UNCHECKED : isComplete && !isBehind ? State.CURRENT : State.FAILING;
+    State state =
+        audit == null ? State.UNCHECKED : isComplete && !isBehind ? State.CURRENT : State.FAILING;
     Instant end = isComplete && isBehind ? new ArchivedTime(current).read().orElse(null) : null;
     return Optional.of(new ArchiveReport(state, end, earlierGaps));
-}
+  }
 
   /**
    * Returns the values for metrics, or none if archiving is off. They keep changing while the

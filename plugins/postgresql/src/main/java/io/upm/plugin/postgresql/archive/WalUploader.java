@@ -138,7 +138,11 @@ final class WalUploader {
                 Files.readString(ready.file(name)),
                 WalArchive.PROMOTED,
                 Files.getLastModifiedTime(ready.file(name)).toInstant().toString())
-            : Map.of(CatalogKeys.BACKLOG, String.valueOf(backlog(name)), CatalogKeys.UNTIL, Files.getLastModifiedTime(ready.file(name)).toInstant().toString());
+            : Map.of(
+                CatalogKeys.BACKLOG,
+                String.valueOf(backlog(name)),
+                CatalogKeys.UNTIL,
+                Files.getLastModifiedTime(ready.file(name)).toInstant().toString());
     boolean fromPrimary = name.endsWith(TimelineHistory.SUFFIX) && isLegitimatePrimary();
     checkGenerationUnchanged();
     BackupManifest manifest = manifest(position, stored);

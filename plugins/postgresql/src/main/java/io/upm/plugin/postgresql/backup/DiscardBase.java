@@ -82,7 +82,9 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
   }
 
   private static Optional<String> generation(Place place, ObjectStore store) {
-    return store.manifest(place.prefix()).map(manifest -> manifest.position().get(CatalogKeys.GENERATION));
+    return store
+        .manifest(place.prefix())
+        .map(manifest -> manifest.position().get(CatalogKeys.GENERATION));
   }
 
   private static Optional<Place> completedIncrement(Place full, ObjectStore store) {

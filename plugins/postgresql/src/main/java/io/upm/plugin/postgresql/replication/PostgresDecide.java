@@ -170,8 +170,8 @@ record PostgresDecide(PostgresSituation situation) {
         return situation.waitFor(
             "the agents have reported the timelines of the WAL archive",
             "check that the runtime can reach the agents, and that they can reach the bucket."
- + " If the bucket is lost, set spec.backup.store of the UnitSet to another BackupStore");
-}
+                + " If the bucket is lost, set spec.backup.store of the UnitSet to another BackupStore");
+      }
       if (archived.getAsInt() > Math.max(situation.timeline(), best.wal().timeline())) {
         memory = memory.with(PostgresSituation.TIMELINE, Integer.toString(archived.getAsInt()));
       }

@@ -43,7 +43,7 @@ class WalUploaderTest implements AgentContext {
   private final List<String> asked = new ArrayList<>();
   private Runnable whileStoring = () -> {};
   private Duration elapsed = Duration.ZERO;
-private ReadyWal ready;
+  private ReadyWal ready;
   private WalUploader shipment;
   private Path rewinding;
   private Instance instance;
@@ -243,10 +243,13 @@ private ReadyWal ready;
     StandbyStart.markData(ready.data(), StandbyStart.inSyncMarker("pg-0"));
     timeline.addTo(Health.notReady(""), instance);
     elapsed = Duration.ofDays(1);
-    assertThat(timeline.addTo(Health.notReady(""), instance).facts()).containsEntry("archivedTimeline", "reading");
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts())
+        .containsEntry("archivedTimeline", "reading");
 
     StandbyStart.markData(ready.data(), "");
-    assertThat(timeline.addTo(Health.notReady(""), instance).facts()).as("Restored data has a new archive.").isEmpty();
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts())
+        .as("Restored data has a new archive.")
+        .isEmpty();
   }
 
   @Override

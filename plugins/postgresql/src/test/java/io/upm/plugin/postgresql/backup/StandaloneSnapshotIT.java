@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class StandaloneSnapshotIT {
   @Test
   void everyHistoryCanBeRestored(@TempDir Path directory) throws Exception {
-    try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.newestUnlessLong().getLast(), directory)) {
+    try (var bench =
+        new ObjectStoreFixture(PostgresUnit.IMAGES.newestUnlessLong().getLast(), directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();
       source.sql("CREATE TABLE t (n int)");
       Map<String, String> first = bench.backUp(source, "full");
@@ -32,7 +33,9 @@ class StandaloneSnapshotIT {
       PostgresUnit current = snapshot(bench, source);
       insert(current.start(), 2);
       stop(current);
-      assertThat(ArchiveGeneration.of(current.layout().data())).as("An up-to-date volume keeps its archive.").isEqualTo(first.get("life"));
+      assertThat(ArchiveGeneration.of(current.layout().data()))
+          .as("An up-to-date volume keeps its archive.")
+          .isEqualTo(first.get("life"));
 
       insert(older.start(), 3);
       awaitArchived(older);
@@ -53,8 +56,11 @@ class StandaloneSnapshotIT {
       bench.restore(source, second, "latest");
       assertThat(rows(source.start())).isEqualTo("3,4");
 
-      Files.writeString(bench.files(requireNonNull(second.get("backup")), ".*/manifest.json").getFirst(), "{");
-      assertThat(bench.backUp(source, "incremental")).as("A damaged manifest stops no later backup.").containsEntry("backupType", "full");
+      Files.writeString(
+          bench.files(requireNonNull(second.get("backup")), ".*/manifest.json").getFirst(), "{");
+      assertThat(bench.backUp(source, "incremental"))
+          .as("A damaged manifest stops no later backup.")
+          .containsEntry("backupType", "full");
     }
   }
 
@@ -68,13 +74,17 @@ class StandaloneSnapshotIT {
     awaitArchived(unit);
   }
 
-  private static PostgresUnit snapshot(ObjectStoreFixture bench, PostgresUnit original) throws IOException {
+  private static PostgresUnit snapshot(ObjectStoreFixture bench, PostgresUnit original)
+      throws IOException {
     stop(original);
     PostgresUnit copy = bench.archiving(bench.unit());
     Path data = original.layout().data();
     try (Stream<Path> files = Files.walk(data)) {
       for (Path file : files.toList()) {
-        Files.copy(file, copy.layout().data().resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+            file,
+            copy.layout().data().resolve(data.relativize(file)),
+            StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
     return copy;

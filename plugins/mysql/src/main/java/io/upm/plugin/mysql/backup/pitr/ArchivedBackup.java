@@ -90,9 +90,11 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
     return Instant.parse(isFull() ? manifest.ended() : position(CatalogKeys.UNTIL));
   }
 
-  List<Gap> gaps() { return ArchiveReportCodec.parseGaps(position(CatalogKeys.GAPS)); }
+  List<Gap> gaps() {
+    return ArchiveReportCodec.parseGaps(position(CatalogKeys.GAPS));
+  }
 
-String position(String name) {
+  String position(String name) {
     return manifest.position().getOrDefault(name, "");
   }
 

@@ -152,13 +152,15 @@ public final class BackupArchive {
       Optional<ArchivedBackup> archiveEnd) {
     List<ArchivedBackup> later = new ArrayList<>();
     var damaged = new ArrayList<PluginException>();
-List<ArchivedBackup> earlier = earlierBinlogBackups(full, damaged);
+    List<ArchivedBackup> earlier = earlierBinlogBackups(full, damaged);
     for (Place place : locations) {
       if (place.prefix().compareTo(full.place().prefix()) <= 0) {
         continue;
       }
       ArchivedBackup one = readUnlessDamaged(place, damaged);
-if (one == null) { continue; }
+      if (one == null) {
+        continue;
+      }
       later.add(one);
       if (passesTarget(one, until)) {
         Optional<BackupChain.Route> route = chain(full, later, earlier).routeTo(until);
@@ -168,8 +170,10 @@ if (one == null) { continue; }
       }
     }
     BackupChain chain = chain(full, later, earlier);
-    if (!damaged.isEmpty() && chain.routeTo(until).isEmpty()) { throw damaged.getLast(); }
-BackupChain longest =
+    if (!damaged.isEmpty() && chain.routeTo(until).isEmpty()) {
+      throw damaged.getLast();
+    }
+    BackupChain longest =
         archiveEnd
             .filter(end -> end.until().isAfter(chain.tip().until()))
             .map(end -> new BackupChain(full, List.of(end)))
@@ -196,14 +200,17 @@ BackupChain longest =
    * A full backup may come from a lagging replica, so binary logs archived shortly before it may
    * contain later transactions.
    */
-  private List<ArchivedBackup> earlierBinlogBackups(ArchivedBackup full, List<PluginException> damaged) {
+  private List<ArchivedBackup> earlierBinlogBackups(
+      ArchivedBackup full, List<PluginException> damaged) {
     var found = new ArrayList<ArchivedBackup>();
     for (Place place : locations.reversed()) {
       if (place.prefix().compareTo(full.place().prefix()) >= 0) {
         continue;
       }
       ArchivedBackup one = readUnlessDamaged(place, damaged);
-if (one == null) { continue; }
+      if (one == null) {
+        continue;
+      }
       if (!one.isBinlogBackup()) {
         break;
       }
@@ -243,7 +250,9 @@ if (one == null) { continue; }
     try {
       return read(place);
     } catch (PluginException e) {
-      if (e.kind() != PluginException.Kind.USER) { throw e; }
+      if (e.kind() != PluginException.Kind.USER) {
+        throw e;
+      }
       damaged.add(e);
       return null;
     }

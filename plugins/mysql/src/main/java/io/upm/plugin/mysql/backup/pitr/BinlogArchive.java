@@ -200,11 +200,14 @@ record BinlogArchive(Place set, ObjectStore store) {
    */
   static String withGap(ArchivedBackup head, Instant until) {
     String from =
-        head.manifest().position().getOrDefault(CatalogKeys.INCOMPLETE_SINCE, head.until().toString());
+        head.manifest()
+            .position()
+            .getOrDefault(CatalogKeys.INCOMPLETE_SINCE, head.until().toString());
     var gaps = new ArrayList<>(head.gaps());
     gaps.add(new Gap(Instant.parse(from), until));
-    return ArchiveReportCodec.formatGaps(gaps.subList(Math.max(0, gaps.size() - MAX_RECORDED_GAPS), gaps.size()));
-}
+    return ArchiveReportCodec.formatGaps(
+        gaps.subList(Math.max(0, gaps.size() - MAX_RECORDED_GAPS), gaps.size()));
+  }
 
   /**
    * Checks that the newest full backup leads to the current state, and returns the head's position

@@ -306,10 +306,11 @@ public final class BinlogArchiver implements BackgroundWork {
 
   private Health withReport(Health health, State state) {
     Instant end = head.filter(_ -> auditFinding.isEmpty()).map(ArchivedBackup::until).orElse(null);
-    return ArchiveReportCodec.addTo(health, new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of())));
+    return ArchiveReportCodec.addTo(
+        health, new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of())));
   }
 
-@Override
+  @Override
   public void close() {
     archiver.close();
   }

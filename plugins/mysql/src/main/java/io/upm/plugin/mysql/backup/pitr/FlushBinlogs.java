@@ -33,7 +33,6 @@ public record FlushBinlogs(Supplier<BinlogArchiver> archiver)
   public ActionResult run(Parameters parameters, ActionContext context) {
     Instant until = archiver.get().flush(context.instance());
     return new ActionResult(
-        "the binary logs are archived up to " + until,
-        Map.of(CatalogKeys.UNTIL, until.toString()));
+        "the binary logs are archived up to " + until, Map.of(CatalogKeys.UNTIL, until.toString()));
   }
 }

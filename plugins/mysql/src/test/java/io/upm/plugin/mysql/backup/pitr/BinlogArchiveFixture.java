@@ -31,7 +31,7 @@ abstract class BinlogArchiveFixture {
 
   final SortedMap<String, BackupManifest> objects = new TreeMap<>();
   final Set<String> damaged = new TreeSet<>();
-final ObjectStore store =
+  final ObjectStore store =
       (ObjectStore)
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
@@ -40,8 +40,7 @@ final ObjectStore store =
                   switch (method.getName()) {
                     case "publish" ->
                         objects.put(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
-                    case "manifest" ->
-                        read(given[0] + BackupManifest.NAME);
+                    case "manifest" -> read(given[0] + BackupManifest.NAME);
                     case "list" ->
                         objects.keySet().stream()
                             .filter(key -> key.startsWith((String) given[0]))
@@ -53,11 +52,13 @@ final ObjectStore store =
   final BinlogArchive archive = new BinlogArchive(SET, store);
 
   private Optional<BackupManifest> read(String key) {
- if (damaged.contains(key)) { throw PluginException.user(key + " is damaged"); }
- return Optional.ofNullable(objects.get(key));
-}
+    if (damaged.contains(key)) {
+      throw PluginException.user(key + " is damaged");
+    }
+    return Optional.ofNullable(objects.get(key));
+  }
 
-ArchivedBackup full(int day) {
+  ArchivedBackup full(int day) {
     return archive.read(
         put(SET.below("2026110" + day), LogicalBackup.DATA, manifest(LogicalBackup.NAME, day)));
   }

@@ -23,7 +23,13 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
     ArchivedBackup intact = full(2);
     store.publish(SET.below("20261103").prefix(), manifest(BinlogBackup.NAME, 3));
     BackupArchive backups = BackupArchive.open(SET, store);
-    Function<Integer, BackupChain.Route> routeToDay = day -> backups.route(intact, new BinlogRecoveryTarget.Time(START.plus(Duration.ofDays(day))), "", Optional.empty());
+    Function<Integer, BackupChain.Route> routeToDay =
+        day ->
+            backups.route(
+                intact,
+                new BinlogRecoveryTarget.Time(START.plus(Duration.ofDays(day))),
+                "",
+                Optional.empty());
 
     assertThat(routeToDay.apply(3).links()).hasSize(1);
     assertThatThrownBy(() -> routeToDay.apply(4)).hasMessageContaining("is damaged");
