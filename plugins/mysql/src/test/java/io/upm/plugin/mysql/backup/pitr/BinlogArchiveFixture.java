@@ -38,8 +38,7 @@ abstract class BinlogArchiveFixture {
               new Class<?>[] {ObjectStore.class},
               (_, method, given) ->
                   switch (method.getName()) {
-                    case "publish" ->
-                        objects.put(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
+                    case "publish" -> write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
                     case "manifest" -> read(given[0] + BackupManifest.NAME);
                     case "list" ->
                         objects.keySet().stream()
@@ -56,6 +55,16 @@ abstract class BinlogArchiveFixture {
       throw PluginException.user(key + " is damaged");
     }
     return Optional.ofNullable(objects.get(key));
+  }
+
+  boolean isWriteOnce;
+
+  private BackupManifest write(String key, BackupManifest manifest) {
+    if (isWriteOnce && objects.containsKey(key)) {
+      throw PluginException.user("RetentionPolicyNotMet");
+    }
+    objects.put(key, manifest);
+    return manifest;
   }
 
   ArchivedBackup full(int day) {
