@@ -73,7 +73,7 @@ func described(t *testing.T, root directory) string {
 
 func TestADirectoryComesBackAsItWas(t *testing.T) {
 	server, made := startServer(t), tree(t)
-	for _, encoded := range []encoding{{"zstd", testKey(1), "it"}, {"none", nil, ""}} {
+	for _, encoded := range []encoding{{Compression: "zstd", Key: testKey(1), Context: "it"}, {Compression: "none", Key: nil, Context: ""}} {
 		t.Run(encoded.Compression, func(t *testing.T) {
 			wanted := task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoded, Directory: made}
 			stored, err := run(t, wanted)
@@ -174,7 +174,7 @@ func TestADirectoryOfADamagedObjectIsNotTakenForWhole(t *testing.T) {
 		"shorter": func(data []byte) []byte { return data[:len(data)/2] },
 		"nothing": func([]byte) []byte { return nil },
 	} {
-		for _, encoded := range []encoding{{"zstd", testKey(1), "it"}, {"none", nil, ""}} {
+		for _, encoded := range []encoding{{Compression: "zstd", Key: testKey(1), Context: "it"}, {Compression: "none", Key: nil, Context: ""}} {
 			t.Run(name+", "+encoded.Compression, func(t *testing.T) {
 				wanted := task{Verb: "put", Store: server.store(), Key: "spoilt", Encoding: encoded, Directory: made}
 				stored, err := run(t, wanted)

@@ -152,7 +152,7 @@ func TestWhatWasChangedInTheStoreIsNoticedAndNobodySeesItsEnd(t *testing.T) {
 		"nothing":     func([]byte) []byte { return nil },
 		"other order": func(data []byte) []byte { return append(data[segmentBytes:], data[:segmentBytes]...) },
 	} {
-		for _, encoded := range []encoding{{"zstd", testKey(1), "it"}, {"gzip", nil, ""}, {"none", nil, ""}} {
+		for _, encoded := range []encoding{{Compression: "zstd", Key: testKey(1), Context: "it"}, {Compression: "gzip", Key: nil, Context: ""}, {Compression: "none", Key: nil, Context: ""}} {
 			t.Run(fmt.Sprintf("%s, %s, key of %d", name, encoded.Compression, len(encoded.Key)), func(t *testing.T) {
 				wanted := task{
 					Verb: "put", Store: server.store(), Key: "spoilt", Encoding: encoded, Program: random(3 << 20),
@@ -184,7 +184,7 @@ func TestAnotherKeyOrAnotherObjectIsRefused(t *testing.T) {
 	server := startServer(t)
 	for _, key := range []string{"mine", "other"} {
 		_, err := run(t, task{
-			Verb: "put", Store: server.store(), Key: key, Encoding: encoding{"zstd", testKey(1), key}, Program: random(100),
+			Verb: "put", Store: server.store(), Key: key, Encoding: encoding{Compression: "zstd", Key: testKey(1), Context: key}, Program: random(100),
 		})
 		must(t, err)
 	}

@@ -14,13 +14,16 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +72,8 @@ public final class WalArchive {
 
   /** Returns the folder with all archives of a set. */
   static Place archives(Place set) {
-    return new Place(set.bucket(), set.prefix().replaceFirst("/$", CatalogKeys.ARCHIVE_SUFFIX + "/"));
+    return new Place(
+        set.bucket(), set.prefix().replaceFirst("/$", CatalogKeys.ARCHIVE_SUFFIX + "/"));
   }
 
   public Place place() {
@@ -209,7 +213,8 @@ public final class WalArchive {
   }
 
   boolean isEmpty() {
-    return published(place.below(CatalogKeys.INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
+    return published(place.below(CatalogKeys.INDEX), "").isEmpty()
+        && highestTimeline(TIMELINES) == 0;
   }
 
   /** Returns when a server last archived WAL here. A write-once bucket keeps a group's first index entry. */
@@ -251,7 +256,8 @@ public final class WalArchive {
 
   /** Whether the archive has a file of that name with the content of this upload. */
   boolean hasSame(String name, StoredObject upload) {
-    return published(group(name), name).contains(name + "-" + StoredFiles.checksum(upload).substring(0, 16));
+    return published(group(name), name)
+        .contains(name + "-" + StoredFiles.checksum(upload).substring(0, 16));
   }
 
   /** Publishes an object that was uploaded to its group as an archived file. */

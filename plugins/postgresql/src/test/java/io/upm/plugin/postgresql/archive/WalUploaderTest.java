@@ -1,12 +1,11 @@
 package io.upm.plugin.postgresql.archive;
 
-import io.upm.plugin.kit.archive.RecentUploads;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.engine.StandbyStart;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class WalUploaderTest implements AgentContext {
   private final RecentUploads<StoredObject> recent = new RecentUploads<>(StoredObject::key);
   private Runnable whileStoring = () -> {};
   private Duration elapsed = Duration.ZERO;
-private ReadyWal ready;
+  private ReadyWal ready;
   private WalUploader shipment;
   private Path rewinding;
   private Instance instance;
@@ -247,10 +247,13 @@ private ReadyWal ready;
     StandbyStart.markData(ready.data(), StandbyStart.inSyncMarker("pg-0"));
     timeline.addTo(Health.notReady(""), instance);
     elapsed = Duration.ofDays(1);
-    assertThat(timeline.addTo(Health.notReady(""), instance).facts()).containsEntry("archivedTimeline", "reading");
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts())
+        .containsEntry("archivedTimeline", "reading");
 
     StandbyStart.markData(ready.data(), "");
-    assertThat(timeline.addTo(Health.notReady(""), instance).facts()).as("Restored data has a new archive.").isEmpty();
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts())
+        .as("Restored data has a new archive.")
+        .isEmpty();
   }
 
   @Test

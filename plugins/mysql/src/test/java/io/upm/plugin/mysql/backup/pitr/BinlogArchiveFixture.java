@@ -1,6 +1,5 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.spi.PluginException;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.records.catalog.CatalogKeys;
@@ -32,7 +31,7 @@ abstract class BinlogArchiveFixture {
 
   final SortedMap<String, BackupManifest> objects = new TreeMap<>();
   final Set<String> damaged = new TreeSet<>();
-final ObjectStore store =
+  final ObjectStore store =
       (ObjectStore)
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
@@ -40,8 +39,7 @@ final ObjectStore store =
               (_, method, given) ->
                   switch (method.getName()) {
                     case "publish" -> write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
-                    case "manifest" ->
-                        read(given[0] + BackupManifest.NAME);
+                    case "manifest" -> read(given[0] + BackupManifest.NAME);
                     case "list" ->
                         objects.keySet().stream()
                             .filter(key -> key.startsWith((String) given[0]))
@@ -53,9 +51,11 @@ final ObjectStore store =
   final BinlogArchive archive = new BinlogArchive(SET, store);
 
   private Optional<BackupManifest> read(String key) {
- if (damaged.contains(key)) { throw PluginException.user(key + " is damaged"); }
- return Optional.ofNullable(objects.get(key));
-}
+    if (damaged.contains(key)) {
+      throw PluginException.user(key + " is damaged");
+    }
+    return Optional.ofNullable(objects.get(key));
+  }
 
   boolean isWriteOnce;
 
