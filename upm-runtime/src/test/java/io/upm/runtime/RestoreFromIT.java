@@ -143,13 +143,13 @@ class RestoreFromIT extends WithControllers {
         .untilAsserted(() ->
             assertThat(scene.condition("db", "Ready"))
                 .contains("waiting for Backup nightly to finish"));
-    copying.succeed("it is copied", Map.of("backup", "s3://shelf/copy/"));
+    copying.succeed("it is copied", Map.of("backup", "s3://shelf/copy/", "authenticated", "true"));
 
     SimulatedOperation operation = awaitOperation("db-0");
     assertThat(operation.order().action()).isEqualTo("polish");
     assertThat(operation.order().parameters())
         .isEqualTo("{\"shelf\":\"top\",\"source\":\"s3://shelf/copy/\",\"until\":\"noon\"}");
-    assertThat(operation.order().secrets()).containsOnlyKeys("boss", "replication");
+    assertThat(operation.order().secrets()).containsOnlyKeys("boss", "replication", "upm:authenticated-source");
     Map<String, String> restores = restores();
 
     scene.cluster().client().resource(nightly).delete();

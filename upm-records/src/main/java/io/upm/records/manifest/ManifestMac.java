@@ -2,6 +2,7 @@ package io.upm.records.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.upm.records.catalog.CatalogKeys;
 import java.util.regex.Pattern;
 import java.util.regex.Matcher;
 import io.upm.spi.store.BackupManifest;
@@ -69,7 +70,7 @@ record ManifestMac(String keyId, String digest, String ended, String location) {
    * position of a log archive's head, and marks a gap with a backup's manifest.
    */
   boolean isInherited(String folder, BackupManifest manifest) {
-    return location.endsWith("/00000000T000000Z-logs/")
+    return location.endsWith("/" + CatalogKeys.LOG_HEAD + "/")
         ? !ended.equals(manifest.ended())
         : isGap(folder) && !isGap(location);
   }

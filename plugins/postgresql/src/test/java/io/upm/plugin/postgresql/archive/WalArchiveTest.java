@@ -321,4 +321,14 @@ class WalArchiveTest {
     assertThat(shelf.highestTimeline()).isEqualTo(3);
     assertThat(shelf.replayPath(new BasePoint("life", 3, BasePoint.lsn("0/3000028"), Instant.EPOCH, 16 << 20)).gap()).isEmpty();
   }
+
+  @Test
+  void recordsOfTimelinesUpToTheBackupAreNotRead() {
+    shelf.markPrimaryTimeline("00000002.history", archive("00000002.history", "a", Map.of()));
+    manifests.replaceAll((_, _) -> "refused, because 0.3.0 wrote it");
+    archive("000000020000000000000003", "b");
+
+    var base = new BasePoint("life", 2, 3L << 24, Instant.EPOCH, 1 << 24);
+    assertThat(shelf.replayPath(base, Instant.EPOCH).files()).isOne();
+  }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Assumptions;
 import io.upm.spi.store.BackupManifest;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.SummarizerWatch;
@@ -123,6 +124,24 @@ class PostgresRecoveryIT {
       Files.writeString(manifest, original);
       bench.restore(unit, full, "latest");
       assertRestoredRows(unit.start(), "the repaired archive", "1");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void anEncryptedIncrementNeedsAnAuthenticatedFullBackup(String image) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
+      PostgresUnit unit = bench.unit();
+      Assumptions.assumeTrue(PostgresEngine.majorVersion(unit.instance()) >= 17);
+      unit.parameters().put("summarize_wal", "on");
+      unit.start();
+      var plain = new BaseBackup.Parameters(ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "none", "full", null);
+      unit.run("physical-backup", plain, bench.context(unit));
+
+      assertThat(bench.backUp(unit, "incremental")).containsEntry("backupType", "full");
+      Map<String, String> increment = bench.backUp(unit, "incremental");
+      assertThat(increment).containsEntry("backupType", "incremental");
+      assertThat(bench.on("verify", unit, increment).message()).contains("intact");
     }
   }
 
