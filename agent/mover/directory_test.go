@@ -73,7 +73,7 @@ func described(t *testing.T, root directory) string {
 
 func TestADirectoryComesBackAsItWas(t *testing.T) {
 	server, made := startServer(t), tree(t)
-	for _, encoded := range []encoding{{"zstd", testKey(1), "it"}, {"none", nil, ""}} {
+	for _, encoded := range []encoding{{Compression: "zstd", Key: testKey(1), Context: "it"}, {Compression: "none", Key: nil, Context: ""}} {
 		t.Run(encoded.Compression, func(t *testing.T) {
 			wanted := task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoded, Directory: made}
 			stored, err := run(t, wanted)
@@ -99,7 +99,7 @@ func TestALinkIsNotPut(t *testing.T) {
 	server, made := startServer(t), tree(t)
 	must(t, os.Symlink("/etc/passwd", filepath.Join(string(made), "db/link")))
 
-	_, err := run(t, task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoding{"none", nil, ""}, Directory: made})
+	_, err := run(t, task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Directory: made})
 
 	if err == nil || !strings.Contains(err.Error(), "db/link is neither a file nor a directory") || isTransient(err) {
 		t.Errorf("said: %v", err)
@@ -174,7 +174,7 @@ func TestADirectoryOfADamagedObjectIsNotTakenForWhole(t *testing.T) {
 		"shorter": func(data []byte) []byte { return data[:len(data)/2] },
 		"nothing": func([]byte) []byte { return nil },
 	} {
-		for _, encoded := range []encoding{{"zstd", testKey(1), "it"}, {"none", nil, ""}} {
+		for _, encoded := range []encoding{{Compression: "zstd", Key: testKey(1), Context: "it"}, {Compression: "none", Key: nil, Context: ""}} {
 			t.Run(name+", "+encoded.Compression, func(t *testing.T) {
 				wanted := task{Verb: "put", Store: server.store(), Key: "spoilt", Encoding: encoded, Directory: made}
 				stored, err := run(t, wanted)
@@ -204,7 +204,7 @@ func TestCancellingEndsADirectoryTransfer(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		_, err := runFor(ctx, task{
-			Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{"none", nil, ""}, Directory: directory(made),
+			Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{Compression: "none", Key: nil, Context: ""}, Directory: directory(made),
 		})
 		ended <- err
 	}()

@@ -2,6 +2,9 @@ package io.upm.records.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.upm.records.catalog.CatalogKeys;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.StoredObject;
@@ -50,12 +53,16 @@ record ManifestMac(String keyId, String digest, String ended, String location) {
         text().getBytes(UTF_8), of(location, manifest, key).text().getBytes(UTF_8));
   }
 
-  /** Returns the end of the location that stays the same when a store is copied elsewhere. */
+  /**
+   * Returns the end of the location that stays the same when a store is copied elsewhere. It starts
+   * at the first folder that can be a set's, because the folders within an archive may be named
+   * after values of an unauthenticated manifest.
+   */
   String pathInStore(BackupManifest manifest) {
     String path = location.replaceAll("/+", "/");
-    String set = "/" + manifest.namespace() + "/" + manifest.set();
-    return path.substring(
-        Math.max(0, Math.max(path.lastIndexOf(set + "/"), path.lastIndexOf(set + "_"))));
+    String set = Pattern.quote("/" + manifest.namespace() + "/" + manifest.set() + "/");
+    Matcher start = Pattern.compile(set + "|/[^/]+/[^/_]+_(wal|logs|standby)/").matcher(path);
+    return start.find() ? path.substring(start.start()) : path;
   }
 
   /**
@@ -63,7 +70,7 @@ record ManifestMac(String keyId, String digest, String ended, String location) {
    * position of a log archive's head, and marks a gap with a backup's manifest.
    */
   boolean isInherited(String folder, BackupManifest manifest) {
-    return location.endsWith("/00000000T000000Z-logs/")
+    return location.endsWith("/" + CatalogKeys.LOG_HEAD + "/")
         ? !ended.equals(manifest.ended())
         : isGap(folder) && !isGap(location);
   }

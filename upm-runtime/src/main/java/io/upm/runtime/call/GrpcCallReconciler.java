@@ -1,5 +1,10 @@
 package io.upm.runtime.call;
 
+import java.util.stream.Stream;
+import java.util.function.Function;
+import io.upm.api.Backup;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -83,6 +88,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private final ReconcileTrigger<GrpcCall> trigger = new ReconcileTrigger<>("grpccall-nudges");
   private volatile @Nullable CallQueue queue;
   private volatile boolean stopping;
+  private volatile Function<String, Stream<Backup>> backupsIn = _ -> Stream.empty();
 
   /**
    * @param units who knows Units and what serves them
@@ -125,6 +131,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   public UpdateControl<GrpcCall> reconcile(GrpcCall call, Context<GrpcCall> context) {
     return metrics.reconciliation(
         "GrpcCall", () -> ErrorBarrier.wrapErrors(call, () -> reconcileOnce(call, context)));
+  }
+
+  /** Sets where a namespace's Backups are found. Must be called before the informers start. */
+  public void setBackupLookup(Function<String, Stream<Backup>> lookup) {
+    backupsIn = lookup;
   }
 
   /** Must be called before the informers stop. */
@@ -238,7 +249,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                 "spec.store",
                 String.valueOf(spec.store()),
                 store,
-                engine.get().actionParameters(spec.action())))
+                engine.get().actionParameters(spec.action()))
+            .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
         .map(List::of)
         .orElseGet(() -> ActionRules.check(engine.get(), spec));
   }
@@ -278,6 +290,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
           "the agent of Unit %s is connected".formatted(spec.targetUnit()),
           "kubectl get unit %s".formatted(spec.targetUnit()));
     }
+    if (hasOutdatedAgent(unit.get()) && store(call).map(BackupStoreSpec::asOf).isPresent()) {
+      return blockedBy(
+          "Unit %s has the current agent, because an older one may ignore the store's asOf".formatted(spec.targetUnit()),
+          "kubectl describe unit %s".formatted(spec.targetUnit()));
+    }
     if (lacksCurrentData(call)) {
       return blockedBy(
           "Unit %s is the primary, or a healthy replica that is not fenced and doesn't lag"
@@ -286,6 +303,10 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
               .formatted(call.getMetadata().getName(), call.getMetadata().getNamespace()));
     }
     return missingReference(call);
+  }
+
+  private static boolean hasOutdatedAgent(Unit unit) {
+    return unit.getStatus() != null && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
   }
 
   private boolean lacksCurrentData(GrpcCall call) {
@@ -400,7 +421,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   }
 
   /** Agents of every version pass secrets on, and no key of a Secret has a colon. */
-  private static Map<String, ByteString> withHostValues(
+  private Map<String, ByteString> withHostValues(
       Map<String, ByteString> secrets, GrpcCall call, Optional<BackupStoreSpec> store) {
     var all = new HashMap<>(secrets);
     Optional.ofNullable(call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))
@@ -408,6 +429,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     store
         .flatMap(BackupStoreSpec::agentOptions)
         .ifPresent(text -> all.put(BackupStoreSettings.SECRET_KEY, ByteString.copyFromUtf8(text)));
+    StoreCalls.authenticationFlags(call.getSpec(), store, backupsIn.apply(call.getMetadata().getNamespace()))
+        .forEach(flag -> all.put(flag, ByteString.copyFromUtf8("true")));
     return all;
   }
 

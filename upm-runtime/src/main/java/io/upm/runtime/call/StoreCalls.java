@@ -1,5 +1,13 @@
 package io.upm.runtime.call;
 
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.action.BackupDescriptor;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.List;
+import io.upm.api.BackupStatus;
+import io.upm.api.Backup;
+import io.upm.runtime.engine.Engine;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.BackupStoreSpec;
@@ -36,14 +44,36 @@ public final class StoreCalls {
   }
 
   /**
+   * Returns the names of the secrets that make an action refuse manifests without a MAC. A Backup
+   * records that its manifest had one, where no writer of the bucket can change that.
+   */
+  static List<String> authenticationFlags(GrpcCallSpec call, Optional<BackupStoreSpec> store, Stream<Backup> backups) {
+    if (store.filter(BackupStoreSpec::requiresAuthentication).isPresent()) {
+      return List.of(BackupManifest.REQUIRE_AUTHENTICATION);
+    }
+    String source = call.parameterTree().path(BackupDescriptor.SOURCE).asText();
+    return !source.isEmpty() && backups.anyMatch(backup -> isAuthenticatedAt(source, backup.getStatus()))
+        ? List.of(BackupDescriptor.AUTHENTICATED_SOURCE)
+        : List.of();
+  }
+
+  private static boolean isAuthenticatedAt(String source, @Nullable BackupStatus backup) {
+    return backup != null
+        && backup.values().containsKey(BackupDescriptor.AUTHENTICATED)
+        && (backup.location() + "/").replaceAll("/+", "/").equals((source.strip() + "/").replaceAll("/+", "/"));
+  }
+
+  /**
    * Refuses an action that would write unencrypted data to a store that asks for encryption, or
    * would ignore its other settings.
    */
   public static Optional<Problem> checkEncryption(
       String field, String name, BackupStoreSpec store, Set<String> accepted) {
+    if (store.asOf() != null && accepted.contains(BackupStoreSpec.DESTINATION)) {
+      return Optional.of(new Problem(field, name, "use a BackupStore without asOf, because this one is read-only"));
+    }
     if (store.agentOptions().isPresent()
-        && accepted.contains(BackupStoreSpec.DESTINATION)
-        && !accepted.contains(BackupStoreSpec.ENCRYPTION)) {
+        && bypassesAgent(accepted)) {
       return Optional.of(
           new Problem(
               field,
@@ -51,13 +81,25 @@ public final class StoreCalls {
               "use an S3 store without kmsKey, storageClass, proxy and metadataServer, because this engine's servers write to the bucket themselves"));
     }
     return store.encrypts()
-            && accepted.contains(BackupStoreSpec.DESTINATION)
-            && !accepted.contains(BackupStoreSpec.ENCRYPTION)
+            && bypassesAgent(accepted)
         ? Optional.of(
             new Problem(
                 field,
                 name,
                 "use a BackupStore without encryption, because this engine can't encrypt its backups"))
         : Optional.empty();
+  }
+
+  /** Refuses a store with {@code asOf} for an engine whose servers would read the present objects. */
+  static Optional<Problem> checkAsOf(String name, BackupStoreSpec store, Engine engine) {
+    return engine.backups().keySet().stream()
+        .map(engine::actionParameters)
+        .filter(accepted -> store.asOf() != null && bypassesAgent(accepted))
+        .findAny()
+        .map(_ -> new Problem("spec.store", name, "use a BackupStore without asOf, because this engine's servers read the bucket themselves"));
+  }
+
+  private static boolean bypassesAgent(Set<String> accepted) {
+    return accepted.contains(BackupStoreSpec.DESTINATION) && !accepted.contains(BackupStoreSpec.ENCRYPTION);
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.view.bucket;
 
+import java.util.Comparator;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.http.CaBundle;
@@ -52,6 +53,7 @@ public final class BucketReader implements AutoCloseable {
   private static final int OK = 200;
   private static final int ACCEPTED = 202;
   private static final int NO_CONTENT = 204;
+  private static final int PARTIAL_CONTENT = 206;
   private static final int NOT_FOUND = 404;
   private static final int FIRST_SERVER_ERROR = 500;
 
@@ -84,7 +86,7 @@ public final class BucketReader implements AutoCloseable {
       Map<String, String> environment,
       BucketLimits limits) {
     this.limits = limits;
-    this.verifier = ManifestVerifier.of(store, secret);
+    this.verifier = ManifestVerifier.of(store, secret, this::readStart);
     this.store = store;
     this.endpoint = endpoint.strip().replaceFirst("/+$", "");
     this.region = store.actionParameters().getOrDefault("region", "us-east-1");
@@ -126,6 +128,19 @@ public final class BucketReader implements AutoCloseable {
 
   /** Returns the names of the folders directly below a prefix. */
   public List<String> folders(String prefix) {
+    return history().map(past -> past.folders(prefix)).orElseGet(() -> presentFolders(prefix));
+  }
+
+  private Optional<BucketHistory> history() {
+    return Optional.ofNullable(store.asOf())
+        .map(time ->
+            new BucketHistory(
+                BucketHistory.parseTime("the BackupStore's asOf", time),
+                limits,
+                (prefix, query) -> page(prefix, query, "ListVersionsResult")));
+  }
+
+  private List<String> presentFolders(String prefix) {
     return (store.usesAzure()
             ? listBlobs(prefix, "&delimiter=%2F")
             : list(prefix, "delimiter=%2F&list-type=2", "Prefix"))
@@ -137,8 +152,12 @@ public final class BucketReader implements AutoCloseable {
 
   /** Deletes all objects below a prefix that ends with a slash, and aborts their uploads. */
   public void deleteFolder(String prefix) {
+    if (store.asOf() != null) {
+      throw failure("a BackupStore with asOf is read-only");
+    }
     if (store.usesAzure()) {
-      listBlobs(prefix, "").forEach(key -> delete(key, pathOf(key)));
+      // A hierarchical namespace lists directories too, and deletes only empty ones.
+      listBlobs(prefix, "").stream().sorted(Comparator.reverseOrder()).forEach(key -> delete(key, pathOf(key)));
       return;
     }
     for (String key : list(prefix, "list-type=2", "Key")) {
@@ -217,12 +236,12 @@ public final class BucketReader implements AutoCloseable {
     return limits;
   }
 
-  private Map<String, String> authorization(String method, URI uri, String signedFor) {
+  private Map<String, String> authorization(String method, URI uri, Optional<String> range, String signedFor) {
     if (!accessToken.isEmpty()) {
       return Map.of("Authorization", "Bearer " + accessToken, "x-ms-version", AzureSigner.VERSION);
     }
     return store.usesAzure()
-        ? azureSigner.headers(method, uri, Instant.now())
+        ? azureSigner.headers(method, uri, range, Instant.now())
         : signer.headers(method, uri, signedFor, Instant.now());
   }
 
@@ -239,15 +258,34 @@ public final class BucketReader implements AutoCloseable {
 
   /** Returns an object, or empty if it doesn't exist. */
   public Optional<byte[]> read(String key) {
-    HttpResponse<byte[]> response = send("GET", pathOf(key));
+    return read(key, Optional.empty());
+  }
+
+  private Optional<byte[]> readStart(String url) {
+    return read(url.substring(location("").length()), Optional.of("bytes=0-" + (ManifestVerifier.MARK_BYTES - 1)));
+  }
+
+  private Optional<byte[]> read(String key, Optional<String> range) {
+    return history()
+        .map(past -> past.versionOf(key).map(id -> "?versionId=" + RequestSigner.escape(id)))
+        .orElse(Optional.of(""))
+        .flatMap(query -> download(key, query, range));
+  }
+
+  private Optional<byte[]> download(String key, String query, Optional<String> range) {
+    HttpResponse<byte[]> response = send("GET", pathOf(key) + query, range);
     return switch (response.statusCode()) {
-      case OK -> Optional.of(response.body());
+      case OK, PARTIAL_CONTENT -> Optional.of(response.body());
       case NOT_FOUND -> Optional.empty();
       default -> throw refusal(key, response);
     };
   }
 
   private HttpResponse<byte[]> send(String method, String path) {
+    return send(method, path, Optional.empty());
+  }
+
+  private HttpResponse<byte[]> send(String method, String path, Optional<String> range) {
     for (int attempt = 1; ; attempt++) {
       String signedFor = region;
       String url = bucketUrl(endpoint, store.bucket(), signedFor) + path;
@@ -256,7 +294,8 @@ public final class BucketReader implements AutoCloseable {
           HttpRequest.newBuilder(uri)
               .method(method, HttpRequest.BodyPublishers.noBody())
               .timeout(REQUEST_TIMEOUT);
-      authorization(method, uri, signedFor).forEach(request::header);
+      range.ifPresent(bytes -> request.header("Range", bytes));
+      authorization(method, uri, range, signedFor).forEach(request::header);
       proxy.ifPresent(one -> one.authorize(request::header));
       try {
         HttpResponse<byte[]> response = exchange(request.build());
@@ -368,6 +407,8 @@ public final class BucketReader implements AutoCloseable {
         switch (code) {
           case "NoSuchBucket", "ContainerNotFound" -> "Check spec.bucket of the BackupStore.";
           case "" -> "Check that the endpoint is that of an S3 object store.";
+          case String _ when store.asOf() != null ->
+              "Check the keys in the store's Secret. For asOf, they need s3:ListBucketVersions and s3:GetObjectVersion.";
           default ->
               "Check the keys in the store's Secret, and that they may list and %s this folder."
                   .formatted(verb);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Accounts;
@@ -25,11 +27,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +43,10 @@ class WalUploaderTest implements AgentContext {
   private static final String NAME = "000000010000000000000003";
 
   private final List<String> asked = new ArrayList<>();
+  private final List<String> uploaded = new CopyOnWriteArrayList<>();
+  private final RecentUploads<StoredObject> recent = new RecentUploads<>(StoredObject::key);
   private Runnable whileStoring = () -> {};
+  private Duration elapsed = Duration.ZERO;
   private ReadyWal ready;
   private WalUploader shipment;
   private Path rewinding;
@@ -64,7 +71,7 @@ class WalUploaderTest implements AgentContext {
     Files.createFile(
         Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
     Files.writeString(ready.file(NAME), "half");
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent);
   }
 
   @Test
@@ -117,7 +124,7 @@ class WalUploaderTest implements AgentContext {
     assertThat(asked).doesNotContain("withFastChecksums");
 
     ArchiveGeneration.startNew(ready.data());
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent);
 
     assertThat(asked).contains("withFastChecksums");
   }
@@ -234,24 +241,74 @@ class WalUploaderTest implements AgentContext {
     }
   }
 
+  @Test
+  void anUnreadArchiveNeverCountsAsOneWithoutTimelines() {
+    var timeline = new ArchivedTimeline(this);
+    StandbyStart.markData(ready.data(), StandbyStart.inSyncMarker("pg-0"));
+    timeline.addTo(Health.notReady(""), instance);
+    elapsed = Duration.ofDays(1);
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts())
+        .containsEntry("archivedTimeline", "reading");
+
+    StandbyStart.markData(ready.data(), "");
+    assertThat(timeline.addTo(Health.notReady(""), instance).facts())
+        .as("Restored data has a new archive.")
+        .isEmpty();
+  }
+
+  @Test
+  void aRetryUploadsNoSecondCopy() {
+    whileStoring =
+        () -> {
+          if (asked.getLast().equals("publish")) {
+            throw new IllegalStateException("refused");
+          }
+        };
+    try (var archiver = new WalArchiver(this)) {
+      archiver.update(instance);
+      await().until(() -> !archiver.lastFailure().isEmpty());
+      whileStoring = () -> {};
+    }
+
+    assertThat(ready.names()).isEmpty();
+    assertThat(uploaded).hasSize(1);
+  }
+
+  @Test
+  void aChangedFileAndALostObjectAreUploadedAgain() throws IOException {
+    var first = shipment.upload(NAME);
+    assertThat(shipment.upload(NAME)).isEqualTo(first);
+
+    Files.setLastModifiedTime(ready.file(NAME), FileTime.fromMillis(0));
+    var second = shipment.upload(NAME);
+    uploaded.clear();
+
+    assertThat(List.of(first, second, shipment.upload(NAME))).doesNotHaveDuplicates();
+  }
+
   @Override
   public ObjectStore store(StoreLocation location) {
     return (ObjectStore)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {ObjectStore.class},
-            (store, method, _) -> {
+            (store, method, given) -> {
               asked.add(method.getName());
               whileStoring.run();
+              if (method.getName().equals("putFile")) {
+                uploaded.add((String) given[0]);
+              } else if (method.getName().equals("list")) {
+                return uploaded.stream().filter(key -> key.startsWith((String) given[0])).toList();
+              }
               return method.getReturnType() == ObjectStore.class
                   ? store
-                  : new StoredObject(NAME, 4, "", 4, "a".repeat(64));
+                  : new StoredObject((String) given[0], 4, "", 4, "a".repeat(64));
             });
   }
 
   @Override
   public Clock clock() {
-    return Clock.systemUTC();
+    return Clock.offset(Clock.systemUTC(), elapsed);
   }
 
   @Override

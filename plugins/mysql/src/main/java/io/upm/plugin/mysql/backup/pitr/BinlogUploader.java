@@ -1,5 +1,7 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
@@ -9,6 +11,7 @@ import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
@@ -37,8 +40,15 @@ final class BinlogUploader {
   private final BinlogArchive archive;
   private final WantedEncoding encoding;
   private final Consumer<ArchivedBackup> onHead;
+  private final Attempts attempts;
 
   private record Upload(Place place, Instant began, StoredObject object, CommitTimeRange times) {}
+
+  /** What an archiver keeps from one round to the next, so that its retries don't fill the bucket. */
+  static final class Attempts {
+    private final RecentUploads<Upload> uploads = new RecentUploads<>(upload -> upload.place().prefix() + upload.object().key());
+    private boolean hasLastSucceeded;
+  }
 
   /**
    * @param onHead receives each head that was read or written
@@ -47,7 +57,9 @@ final class BinlogUploader {
       LogArchiveSettings settings,
       AgentContext agent,
       BinlogArchive archive,
+      Attempts attempts,
       Consumer<ArchivedBackup> onHead) {
+    this.attempts = attempts;
     this.instance = settings.instance();
     this.clock = agent.clock();
     this.archive = archive;
@@ -84,15 +96,21 @@ final class BinlogUploader {
       return start;
     }
     ArchivedBackup head = start.get();
+    if (!attempts.hasLastSucceeded) {
+      archive.requireOverwrites(manifest(BinlogArchive.METHOD, Map.of(), clock.instant(), List.of()), instance.identity());
+    }
     // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock.instant();
     if (!isDemoted && !logs.isWritable()) {
       throw PluginException.retryable("this unit is not the source", null);
     }
-    return Optional.of(
+    attempts.hasLastSucceeded = false;
+    ArchivedBackup reached =
         logs.executed().equals(head.gtids())
             ? publishHead(advanced(head, head.gtids(), now), now)
-            : uploadAll(head, logs.flush(head.gtids()), now));
+            : uploadAll(head, logs.flush(head.gtids()), now);
+    attempts.hasLastSucceeded = true;
+    return Optional.of(reached);
   }
 
   private boolean continues(ServerLogs logs, ArchivedBackup archived) throws SQLException {
@@ -120,17 +138,17 @@ final class BinlogUploader {
                 "0",
                 LogicalBackup.GTID_SET,
                 promoted.get().toString(),
-                ArchivedBackup.UNTIL,
+                CatalogKeys.UNTIL,
                 now.toString(),
                 BinlogBackup.BASE,
                 archive.set().toString()));
     previous.ifPresent(head -> {
-      position.put(BinlogArchive.GAPS, head.position(BinlogArchive.GAPS));
+      position.put(CatalogKeys.GAPS, head.position(CatalogKeys.GAPS));
       position.put(
-          BinlogArchive.INCOMPLETE_SINCE,
+          CatalogKeys.INCOMPLETE_SINCE,
           head.manifest()
               .position()
-              .getOrDefault(BinlogArchive.INCOMPLETE_SINCE, head.until().toString()));
+              .getOrDefault(CatalogKeys.INCOMPLETE_SINCE, head.until().toString()));
     });
     return Optional.of(
         new ArchivedBackup(
@@ -165,11 +183,11 @@ final class BinlogUploader {
             BinlogArchive.generationFrom(start),
             BinlogArchive.SEQUENCE,
             "0",
-            BinlogArchive.GAPS,
+            CatalogKeys.GAPS,
             gaps,
             LogicalBackup.GTID_SET,
             full.gtids().toString(),
-            ArchivedBackup.UNTIL,
+            CatalogKeys.UNTIL,
             full.until().toString());
     return Optional.of(
         new ArchivedBackup(
@@ -186,7 +204,7 @@ final class BinlogUploader {
         new ParallelTransfers<Integer, Upload>(
             IntStream.range(0, files.size()).iterator(),
             ParallelTransfers.parallelismOf(instance) / 2,
-            index -> upload(files.get(index), start, first + index))) {
+            index -> reuseOrUpload(files.get(index), start, first + index))) {
       for (int index = 0; index < files.size(); index++) {
         Upload upload = uploads.next();
         Map<String, String> position =
@@ -212,8 +230,13 @@ final class BinlogUploader {
     return head;
   }
 
-  private Upload upload(BinlogFile file, ArchivedBackup start, long sequence) {
+  private Upload reuseOrUpload(BinlogFile file, ArchivedBackup start, long sequence) {
     Path path = MysqlDataLayout.of(instance).binaryLogs().resolve(file.name());
+    List<?> position = List.of(archive.set(), start.position(BinlogArchive.GENERATION), start.gtids(), sequence);
+    return attempts.uploads.reuseOrUpload(archive.store(), path, encoding, position, () -> upload(file, path, start, sequence));
+  }
+
+  private Upload upload(BinlogFile file, Path path, ArchivedBackup start, long sequence) {
     var times = new CommitTimeRange(start.gtids());
     BinlogBackup.scan(path, times);
     Instant began = clock.instant();
@@ -227,7 +250,7 @@ final class BinlogUploader {
   private static Map<String, String> advanced(ArchivedBackup head, GtidSet reached, Instant until) {
     var position = new HashMap<>(head.manifest().position());
     position.put(LogicalBackup.GTID_SET, head.gtids().plus(reached).toString());
-    position.put(ArchivedBackup.UNTIL, later(until, head.until()).toString());
+    position.put(CatalogKeys.UNTIL, later(until, head.until()).toString());
     return position;
   }
 
@@ -245,6 +268,10 @@ final class BinlogUploader {
   private BackupManifest manifest(
       String method, Map<String, String> position, Instant began, List<StoredObject> objects) {
     Instance.Identity identity = instance.identity();
+    // The position may continue an unauthenticated head, and must not be signed as a full backup's.
+    var values = new HashMap<>(position);
+    values.remove(BackupDescriptor.DEFINITION);
+    values.putIfAbsent(BinlogBackup.BASE, archive.set().toString());
     return new BackupManifest(
         BackupManifest.FORMAT,
         MysqlEngine.DESCRIPTOR.engine(),
@@ -255,8 +282,7 @@ final class BinlogUploader {
         identity.unit(),
         began.toString(),
         clock.instant().toString(),
-        position,
-        encoding.compression(),
+        values, encoding.compression(),
         encoding.keyId(),
         objects);
   }
