@@ -29,5 +29,8 @@ public final class StandbyReasons {
   /** False: the set never had a standby, and ignores a record in its folder that says otherwise. */
 public static final String RECORD_REFUSED = "RecordRefused";
 
+/** False: the set has or had standbys, and ignores a record that may be from one of them. */
+public static final String STANDBY_REFUSED = "StandbyRefused";
+
 private StandbyReasons() {}
 }

@@ -172,7 +172,7 @@ public record DecideSource(
     }
     return state.isPaired()
         ? condition(
-            StandbyReasons.SOURCE,
+            refusal().isPresent() ? StandbyReasons.STANDBY_REFUSED : StandbyReasons.SOURCE,
             joined(
                 primary()
                     .map(StandbyNode::peer).filter(peer -> !peer.isEmpty())

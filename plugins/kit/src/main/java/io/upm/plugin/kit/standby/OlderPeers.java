@@ -49,7 +49,9 @@ final class OlderPeers {
     load(unit);
     for (Trait trait : Trait.values()) {
       Instant last = lastSeen.get(trait);
-      if (records.stream().anyMatch(record -> record.has(trait) || ASSUMED.equals(last))) { note(trait, unit); }
+      // What only the set's spec admits must not outlast that spec.
+boolean mayNote = last != null || trait == Trait.UNANNOUNCED || !unit.encrypts();
+if (mayNote && records.stream().anyMatch(record -> record.has(trait) || ASSUMED.equals(last))) { note(trait, unit); }
       else if (last != null && unit.hasElapsed(GRACE_PERIOD, last)) { lastSeen.remove(trait); save(unit); }
     }
   }

@@ -15,13 +15,13 @@ final class OwnFolderWatch {
   /**
    * The result of one listing.
    *
-   * @param hasRefusedClaim whether a claim that sorts after {@code claim} was skipped
+   * @param hasRefusedClaim whether a claim that sorts after {@code claim} was skipped. It is read again in each round, because the store may have refused one request
    */
   record View(Instant time, boolean acceptsUnauthenticated, RecordReader.Accepted<PrimaryClaim> claim, boolean hasRefusedClaim, List<RecordReader.Accepted<StandbyHeartbeat>> heartbeats, boolean hasPasswords, Optional<String> refusal) {}
 
   View read(StandbyUnit unit, Duration maxAge) {
     // The announcement is read first, so that a change during the listing causes another one.
-    if ((maxAge.isPositive() && hasNewAnnouncement(unit)) || view.filter(last -> !unit.hasElapsed(maxAge, last.time()) && last.acceptsUnauthenticated() == unit.acceptsUnauthenticated()).isEmpty()) {
+    if ((maxAge.isPositive() && hasNewAnnouncement(unit)) || view.filter(last -> !last.hasRefusedClaim() && !unit.hasElapsed(maxAge, last.time()) && last.acceptsUnauthenticated() == unit.acceptsUnauthenticated()).isEmpty()) {
       view = Optional.empty();
       View listed = list(unit);
       view = Optional.of(listed.refusal().isPresent() && learnOfOlderPeers(unit) ? list(unit) : listed);
@@ -51,7 +51,7 @@ final class OwnFolderWatch {
 
   /** A new volume learns from its primary's current report that the set has a standby of 0.3.0. */
   private static boolean learnOfOlderPeers(StandbyUnit unit) {
-    boolean isReported = new RecordReader(unit, unit.folder()).report().map(RecordReader.Accepted::value).filter(report -> report.isFresh(unit) && report.hasUnauthenticatedStandby()).isPresent();
+    boolean isReported = new RecordReader(unit, unit.folder()).report().map(RecordReader.Accepted::value).filter(report -> report.isFresh(unit) && report.hasUnauthenticatedStandby() && !report.isFrom(unit)).isPresent();
     if (isReported) { unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit); }
     return isReported;
   }

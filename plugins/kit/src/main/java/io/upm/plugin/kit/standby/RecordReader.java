@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.standby;
 
+import java.time.Duration;
+import java.util.function.Predicate;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
@@ -16,7 +18,10 @@ final class RecordReader {
   /** Limits the requests that forged records cause. */
   private static final int MAX_RECORDS = 200;
 
-  private final StandbyUnit unit;
+  /** A standby that has been silent for longer is stopped or gone, and needs no alert. */
+private static final Duration MAX_SILENCE = Duration.ofHours(1);
+
+private final StandbyUnit unit;
   private final StandbyRecords records;
   private final boolean acceptsUnauthenticated;
   private Optional<String> refusal = Optional.empty();
@@ -41,7 +46,7 @@ final class RecordReader {
   PrimaryClaim newestClaim() { return newestClaim(records.list()).value(); }
 
   List<Accepted<StandbyHeartbeat>> heartbeats(StandbyRecords.Listing listing) {
-    return listing.heartbeats().stream().limit(MAX_RECORDS).flatMap(folder -> read(folder, StandbyManifests::decodeHeartbeat).stream()).toList();
+    return listing.heartbeats().stream().limit(MAX_RECORDS).flatMap(folder -> read(folder, StandbyManifests::decodeHeartbeat, one -> !unit.hasElapsed(MAX_SILENCE, one.time())).stream()).toList();
   }
 
   /** Returns the set's last report, which may be from an earlier epoch. */
@@ -50,12 +55,12 @@ final class RecordReader {
   /** Returns which record was skipped, and what the user can do. */
   Optional<String> refusal() { return refusal; }
 
-  private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder) {
-    try {
-      return records.read(folder).map(manifest -> {
-        boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
-        if (!isAuthentic && !acceptsUnauthenticated) { throw PluginException.user(unauthenticated(folder)); }
-        return new Accepted<>(StandbyRecords.decode(folder, manifest, decoder), folder, isAuthentic, StandbyManifests.announces(manifest));
+  private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder) { return read(folder, decoder, _ -> true); }
+
+private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder, Predicate<T> needsMessage) { try { return records.read(folder).flatMap(manifest -> {
+T value = StandbyRecords.decode(folder, manifest, decoder); boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
+if (isAuthentic || acceptsUnauthenticated) { return Optional.of(new Accepted<>(value, folder, isAuthentic, StandbyManifests.announces(manifest))); }
+if (needsMessage.test(value)) { throw PluginException.user(unauthenticated(folder)); } return Optional.empty();
       });
     } catch (PluginException e) {
       if (e.kind() != PluginException.Kind.USER) { throw e; }

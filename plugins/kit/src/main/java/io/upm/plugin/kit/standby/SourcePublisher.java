@@ -38,7 +38,7 @@ final class SourcePublisher {
   private Instant lastReport = Instant.EPOCH;
   private Instant lastFlush = Instant.EPOCH;
   private String reportedSuccessor = "";
-  private boolean hasRequests; private boolean hasUnauthenticatedStandby;
+  private boolean hasRequests; 
   private final Map<String, String> description;
 
   SourcePublisher(Map<String, String> inherited) {
@@ -79,7 +79,7 @@ void run(StandbyUnit unit, long epoch, OwnFolderWatch.View folder, Health health
                 .map(StandbyHeartbeat::set)
                 .distinct()
                 .collect(Collectors.joining(", "));
-if (hasUnauthenticatedStandby && unit.encrypts()) { status.notice = Optional.of("A standby's records are not authenticated, so any writer of the bucket can fence this set. Upgrade UPM in the standby's cluster."); } }
+ }
 
 private void checkSuccessor(long epoch, String successor, List<StandbyHeartbeat> requests, StandbyReply.Draft status) { if (requests.isEmpty()) { status.notice = Optional.of(
           heartbeats.stream().anyMatch(one -> one.set().equals(successor))
@@ -98,7 +98,7 @@ for (RecordReader.Accepted<StandbyHeartbeat> heartbeat : folder.heartbeats()) { 
 if (!folder.hasPasswords()) {
 // A lifecycle rule expires them, because they are written only after a change.
 passwords.forgetUpload(); }
-heartbeats = found; hasUnauthenticatedStandby = folder.heartbeats().stream().anyMatch(one -> !one.isAuthentic()); lastRead = folder.time();
+heartbeats = found;  lastRead = folder.time();
   }
 
   private void publishReport(StandbyUnit unit, long epoch, String successor, Health health) {
@@ -106,7 +106,7 @@ heartbeats = found; hasUnauthenticatedStandby = folder.heartbeats().stream().any
     description.putAll(unit.engine().describePrimary(unit.instance(), health));
     var values = new HashMap<>(description);
     Optional<String> ca = CertificateFiles.of(unit.instance()).flatMap(CertificateFiles::authority).map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
-values.putAll(SourceReport.values(epoch, successor, ca, hasUnauthenticatedStandby)); unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
+values.putAll(SourceReport.values(epoch, successor, ca, unit)); unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
     lastReport = time;
     reportedSuccessor = successor;
   }

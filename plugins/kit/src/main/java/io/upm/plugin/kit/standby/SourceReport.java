@@ -16,11 +16,11 @@ public record SourceReport(BackupManifest manifest) {
   /** The folder in the source's own {@code spec.standbyOf}. */
   private static final String SUCCESSOR = "upm:successor";
 
-  static final String CA = "upm:ca"; private static final String UNAUTHENTICATED_STANDBY = "upm:unauthenticatedStandby"; private static final Duration MAX_AGE = Duration.ofSeconds(30);
+  static final String CA = "upm:ca"; private static final String UNAUTHENTICATED_STANDBY = "upm:unauthenticatedStandby"; private static final String ENCRYPTS = "upm:encrypts"; private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
 /** Returns the values that a report has beside the engine's. */
-static Map<String, String> values(long epoch, String successor, Optional<String> ca, boolean hasUnauthenticatedStandby) {
- var values = new HashMap<>(Map.of(EPOCH, Long.toString(epoch), SUCCESSOR, successor)); values.put(UNAUTHENTICATED_STANDBY, Boolean.toString(hasUnauthenticatedStandby)); ca.ifPresent(pem -> values.put(CA, pem)); return values; }
+static Map<String, String> values(long epoch, String successor, Optional<String> ca, StandbyUnit unit) {
+ var values = new HashMap<>(Map.of(EPOCH, Long.toString(epoch), SUCCESSOR, successor)); values.put(UNAUTHENTICATED_STANDBY, Boolean.toString(unit.olderPeers().have(OlderPeers.Trait.UNAUTHENTICATED, unit))); values.put(ENCRYPTS, Boolean.toString(unit.encrypts())); ca.ifPresent(pem -> values.put(CA, pem)); return values; }
 
   /** Returns a value of {@link StandbyEngine#describePrimary}, or an empty string. */
   public String value(String key) {
@@ -41,6 +41,10 @@ String successor() { return value(SUCCESSOR); }
 Optional<String> ca() { return Optional.of(value(CA)).filter(pem -> !pem.isEmpty()); }
 
 boolean hasUnauthenticatedStandby() { return Boolean.parseBoolean(value(UNAUTHENTICATED_STANDBY)); }
+
+boolean encrypts() { return Boolean.parseBoolean(value(ENCRYPTS)); }
+
+boolean isFrom(StandbyUnit unit) { return manifest.unit().equals(unit.instance().identity().unit()); }
 
 boolean isFresh(StandbyUnit reader) { return !reader.hasElapsed(MAX_AGE, time()); }
 

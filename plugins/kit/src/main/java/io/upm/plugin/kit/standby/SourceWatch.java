@@ -59,7 +59,9 @@ void refreshIfOlder(Duration interval, StandbyUnit unit) {
  Optional<SourceReport> latest = found.map(RecordReader.Accepted::value).filter(one -> !isReplayed(one, unit));
  // A source stops reporting when it finds a new claim, so its reports replace most listings.
  if (latest.filter(one -> one.isFresh(unit) && one.confirms(claim, folder) && one.successor().isEmpty()).isEmpty() || refusal.isPresent() || unit.hasElapsed(IDLE_LISTING_INTERVAL, lastListing)) {
-   claim = reader.newestClaim(); lastListing = unit.now(); }
+   PrimaryClaim listed = reader.newestClaim();
+// A claim that can no longer be read still holds.
+claim = reader.refusal().isPresent() && listed.epoch() < claim.epoch() ? claim : listed; lastListing = unit.now(); }
  report = latest.filter(one -> one.confirms(claim, folder));
  refusal = found.isPresent() && latest.isEmpty() ? Optional.of("The report of %s is ignored, because it is older than the one of %s. Check the source's clock, and who can write to the bucket.".formatted(folder, newestReport)) : reader.refusal();
  if (report.isPresent()) {

@@ -303,7 +303,7 @@ report.position = Optional.of(progress.position()); report.promotion = upstream.
 
   private Optional<ObjectStore> reachableStore(StandbyUnit unit) {
     return source.failure().isEmpty()
-        ? Optional.of(unit.records(source.folder()).store())
+        ? Optional.of(unit.archiveOf(source.folder(), memory.lastReport(unit)))
         : Optional.empty();
   }
 

@@ -41,7 +41,7 @@ private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
   private Optional<SourcePublisher> publisher = Optional.empty();
   private Optional<StandbyFollower> follower = Optional.empty();
   private Instant lastClaimCheck = Instant.EPOCH;
-  private long claimedEpoch; private final OwnFolderWatch ownFolder = new OwnFolderWatch(); private Instant lastRenewal = Instant.EPOCH; private boolean isReportWithdrawn; private volatile boolean doubtsRole;
+  private long claimedEpoch; private final OwnFolderWatch ownFolder = new OwnFolderWatch(); private Instant lastRenewal = Instant.EPOCH; private boolean isReportWithdrawn; private boolean hasSignedClaim; private volatile boolean doubtsRole;
   private volatile boolean hasStandbys;
   private volatile boolean hasReadClaims;
 
@@ -69,8 +69,8 @@ boolean doubtsRole() { return doubtsRole; }
 Round run(StandbyUnit unit, Health health, RuntimePoll poll) {
     Optional<StandbyState> stored = file.read(unit.instance());
     if (unit.allowedStandbys() == AllowedStandbys.NONE && stored.stream().allMatch(StandbyState::isSource) && poll.handover().isEmpty()) {
- stored.ifPresent(state -> publishClaim(unit, state)); return refuseStandbys(unit, health); } isReportWithdrawn = false; if (stored.isEmpty()) { OwnFolderWatch.View folder = ownFolder.read(unit, Duration.ZERO);
-doubtsRole = folder.hasRefusedClaim() && folder.claim().value().names(unit.folder().toString());
+ stored.ifPresent(state -> renewFence(unit, publishClaim(unit, state))); return refuseStandbys(unit, health); } isReportWithdrawn = false; if (stored.isEmpty()) { OwnFolderWatch.View folder = ownFolder.read(unit, Duration.ZERO);
+doubtsRole = folder.hasRefusedClaim() && folder.claim().value().names(unit.folder().toString()) && !hasServingPrimary(unit);
 if (doubtsRole) { return serveStandbys(unit, StandbyState.source(folder.claim().value().epoch()), folder, health); }
 
       // A new volume lacks the data that was handed over, so it is fenced instead of following.
@@ -113,7 +113,9 @@ if (doubtsRole) { return serveStandbys(unit, StandbyState.source(folder.claim().
     }
   }
 
-  /** Without the report, a standby says that its source doesn't confirm it. */
+  private static boolean hasServingPrimary(StandbyUnit unit) { return new RecordReader(unit, unit.folder()).report().map(RecordReader.Accepted::value).filter(report -> report.isFresh(unit) && !report.isFrom(unit)).isPresent(); }
+
+/** Without the report, a standby says that its source doesn't confirm it. */
 private Round refuseStandbys(StandbyUnit unit, Health health) { hasStandbys = false; doubtsRole = false; hasReadClaims = true; publisher = Optional.empty();
  if (!isReportWithdrawn && unit.engine().isWritable(health)) { StandbyRecords own = unit.ownRecords(); own.store().remove(own.reportFolder().prefix()); isReportWithdrawn = true; }
  return new Round(StandbyReply.NONE, REPLICA_INTERVAL); }
@@ -135,10 +137,10 @@ private Round serveStandbys(StandbyUnit unit, StandbyState state, OwnFolderWatch
  // A set that was promoted has a peer even without heartbeats: its fenced source.
  if (hasStandbys || state.epoch() == 0) { unit.olderPeers().observe(folder.heartbeats(), unit); }
  var status = new StandbyReply.Draft(); status.refusal = folder.refusal();
- boolean isPaired = isPaired(unit, state);
+ boolean isPaired = isPaired(unit, state); if (isPaired && unit.desired().isEmpty() && unit.encrypts() && unit.acceptsUnauthenticated()) { status.notice = Optional.of("It accepts records that are not authenticated, so any writer of the bucket can fence it. When no standby runs UPM 0.3.0, set the BackupStore's spec.requireAuthentication."); } renewFence(unit, state);
  if (!unit.engine().isWritable(health)) { publisher = Optional.empty(); return new Round(status.build(), isPaired || doubtsRole ? REPLICA_INTERVAL : REPLICA_INTERVAL_WITHOUT_STANDBYS); }
- if (folder.claim().value().epoch() < state.epoch() || (!folder.claim().isAuthentic() && unit.encrypts() && lastRenewal.equals(Instant.EPOCH))) { unit.ownRecords().publish(PrimaryClaim.withoutHandover(state.epoch(), unit.folder().toString()), unit); }
- renewFence(unit, state);
+ if (folder.claim().value().epoch() < state.epoch() || (!folder.claim().isAuthentic() && unit.encrypts() && !hasSignedClaim)) { hasSignedClaim = true; unit.ownRecords().publish(PrimaryClaim.withoutHandover(state.epoch(), unit.folder().toString()), unit); }
+ 
  if (!hasStandbys && unit.desired().isEmpty()) { return new Round(status.build(), isPaired ? PRIMARY_INTERVAL : INTERVAL_WITHOUT_STANDBYS); }
  publisher = publisher.or(() -> Optional.of(new SourcePublisher(state.initialFacts())));
  publisher.orElseThrow().run(unit, state.epoch(), folder, health, status);

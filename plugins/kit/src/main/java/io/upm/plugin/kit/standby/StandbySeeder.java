@@ -34,8 +34,7 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
 
   Prepared prepare() {
     Place folder = StandbyUnit.folderOf(peer);
-    ObjectStore store = unit.records(folder).store();
-    requireCompatibleBackup(folder, store);
+    requireCompatibleBackup(folder, unit.records(folder).store());
     long ownEpoch = new RecordReader(unit, unit.folder()).newestClaim().epoch();
     var source = new SourceWatch(folder, Instant.EPOCH);
     Instant began = unit.now();
@@ -51,7 +50,7 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
         unit);
     while (true) {
       source.refreshIfOlder(Duration.ZERO, unit);
-      Optional<String> obstacle = source.obstacle(unit);
+      ObjectStore store = unit.archiveOf(folder, source.report()); Optional<String> obstacle = source.obstacle(unit);
       Optional<StandbyEngine.Seed> seed =
           obstacle.isPresent()
               ? Optional.empty()
@@ -101,8 +100,7 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
                 throw PluginException.user(problem);
               });
           var _ = FoundBackup.of(newest, manifest, store, unit.context());
-// A source that doesn't authenticate its backups doesn't authenticate its reports.
-if (!ManifestAuthentication.check(newest, manifest, unit.context()).isAuthentic()) { unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit); }
+
         });
   }
 }

@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.backup.AuthenticatedStore;
+import io.upm.spi.store.ObjectStore;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.AllowedStandbys;
@@ -39,6 +41,10 @@ record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine, 
 boolean encrypts() { return engine.archive(instance).encoding(agent).key().isPresent(); }
 
 boolean acceptsUnauthenticated() { return (olderPeers.have(OlderPeers.Trait.UNAUTHENTICATED, this) || allowedStandbys() == AllowedStandbys.ANY || !encrypts()) && !ManifestAuthentication.isRequired(context()); }
+
+/** Returns the store for a source's backups and logs. Any writer of the bucket can add plain ones, so those of a source that encrypts are refused. */
+ObjectStore archiveOf(Place source, Optional<SourceReport> report) { ObjectStore store = records(source).store();
+return report.filter(SourceReport::encrypts).isPresent() && allowedStandbys() != AllowedStandbys.ANY ? AuthenticatedStore.refusingPlainData(store, "If the source wrote it before its encryption was turned on, set spec.backup.allowStandbys to Any until this set has caught up.") : store; }
 
 static Place folderOf(StandbySettings peer) { return Place.of("source", peer.source()); }
 

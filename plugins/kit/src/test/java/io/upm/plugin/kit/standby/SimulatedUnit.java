@@ -56,7 +56,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
   long archived;
-  long applied; String refusal = ""; int archiveReads; Instant nextRound = Instant.EPOCH;
+  long applied; String name = "db-0"; String refusal = ""; int archiveReads; Instant nextRound = Instant.EPOCH;
 
   private final Path volume;
   private final ObjectStore bucket;
@@ -71,7 +71,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   StandbyUnit unit() {
     return new StandbyUnit(
         new Instance(
-            new Instance.Identity(volume.getFileName().toString(), "db", "db-0", 0, "db-0"),
+            new Instance.Identity(volume.getFileName().toString(), "db", name, 0, "db-0"),
             EngineVersion.parse(version),
             "",
             Limits.NONE,

@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.standby;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.upm.plugin.kit.backup.FoundBackup;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.spi.topology.StandbyProtocol;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +78,7 @@ class StandbyAuthenticationTest {
 
   @Test void aStandbyTakesNeitherAForgedNorAReplayedReport() {
     pair(); BackupManifest old = bucket.manifest(REPORT).orElseThrow(); run(90, east, west);
-    bucket.publish(REPORT, east.unit().manifest(SourceReport.values(0, "", Optional.of("foreign"), false))); run(5, west);
+    bucket.publish(REPORT, east.unit().manifest(SourceReport.values(0, "", Optional.of("foreign"), east.unit()))); run(5, west);
     assertThat(west.followed.flatMap(Upstream::report).orElseThrow().ca()).isEmpty();
     assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains(REPORT + " is ignored");
     bucket.publish(REPORT, old); west.restartAgent(); run(5, west);
@@ -113,7 +115,7 @@ class StandbyAuthenticationTest {
 
   @Test void aNewVolumeLearnsOfAnOlderStandbyFromItsPrimary() throws IOException {
     pairOlderSets(); upgrade(east, "east"); run(70, east, west);
-    east = unit("new/east"); east.writable = true; run(5, east, west);
+    east = unit("new/east"); east.name = "db-1"; east.writable = true; run(5, east, west);
     assertPromotionFences();
   }
 
@@ -158,7 +160,19 @@ class StandbyAuthenticationTest {
     assertPromotionFences();
   }
 
-  private void assertPromotionFences() {
+  @Test void revertingAnyRefusesAnOlderStandbyAtOnce() { pairOlderSets(); assertThat(east.refusal).isEmpty();
+ east.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.AUTHENTICATED)); run(3, east); assertThat(east.refusal).contains("/standbys/");
+ now = now.plusSeconds(DAY); run(1, east); assertThat(east.refusal).as("the message about a standby that is gone").isEmpty(); }
+
+@Test void aForgedClaimDoesNotMakeANewReplicaDoubtItsRole() throws IOException { pair(); forgeClaim(); SimulatedUnit replica = unit("new/east"); replica.name = "db-1"; run(1, replica); assertThat(replica.state().isSource()).isTrue(); }
+
+@Test void aStandbyAppliesNoPlainLogOfASourceThatEncrypts() { pair();
+ assertThatThrownBy(this::openPlainLog).hasMessageContaining("is not encrypted").hasMessageContaining("allowStandbys to Any");
+ west.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.ANY)); run(3, west); assertThat(openPlainLog().key()).isEmpty(); }
+
+private FoundBackup openPlainLog() { Upstream source = west.followed.orElseThrow(); return FoundBackup.of(source.folder().below("log"), east.unit().manifest(Map.of()), source.store().orElseThrow(), source.context()); }
+
+private void assertPromotionFences() {
     assertThat(east.writable).isTrue();
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0"); west.nextRound = now; run(5, west, east);
     assertThat(east.writable).isFalse();
