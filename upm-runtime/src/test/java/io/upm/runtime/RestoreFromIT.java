@@ -149,7 +149,8 @@ class RestoreFromIT extends WithControllers {
     assertThat(operation.order().action()).isEqualTo("polish");
     assertThat(operation.order().parameters())
         .isEqualTo("{\"shelf\":\"top\",\"source\":\"s3://shelf/copy/\",\"until\":\"noon\"}");
-    assertThat(operation.order().secrets()).containsOnlyKeys("boss", "replication", "upm:authenticated-source");
+    assertThat(operation.order().secrets())
+        .containsOnlyKeys("boss", "replication", "upm:authenticated-source");
     Map<String, String> restores = restores();
 
     scene.cluster().client().resource(nightly).delete();

@@ -89,7 +89,8 @@ public final class Snapshots {
             List.of(),
             List.of(),
             List.of(read("database-user.yaml", DatabaseUser.class)),
-            readAll("calls.yaml", GrpcCall.class), List.of()));
+            readAll("calls.yaml", GrpcCall.class),
+            List.of()));
   }
 
   public static Snapshot external() {

@@ -4,15 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.agent.process.LimitedProcessRunner;
-import io.upm.spi.instance.Layout;
-import io.upm.spi.engine.Limits;
-import io.upm.plugin.postgresql.backup.DiscardBase;
-import io.upm.plugin.mysql.backup.pitr.MysqlDiscardBackup;
-import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.postgresql.PostgresEngine;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.agent.store.Mover;
 import io.upm.api.BackupStoreSpec;
 import io.upm.plugin.kit.backup.BackupAction;
@@ -21,18 +15,22 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.mysql.backup.pitr.BackupArchive;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.MysqlDiscardBackup;
 import io.upm.plugin.mysql.backup.pitr.PointInTimePlan;
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.backup.DiscardBase;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
-import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
@@ -83,7 +81,10 @@ class BucketAuthenticationIT {
 
   @BeforeAll
   static void buildMover() throws Exception {
-    Process go = new ProcessBuilder("go", "build", "-C", "../agent/mover", "-o", MOVER.toString(), ".").redirectErrorStream(true).start();
+    Process go =
+        new ProcessBuilder("go", "build", "-C", "../agent/mover", "-o", MOVER.toString(), ".")
+            .redirectErrorStream(true)
+            .start();
     List<String> output = go.inputReader().lines().toList();
     assertThat(go.waitFor()).as("%s", output).isZero();
   }
@@ -107,17 +108,21 @@ class BucketAuthenticationIT {
   void theReleasedBucketIsListedAndRead(String prefix) throws IOException {
     StoredSet orders = list(prefix, "orders");
     assertThat(orders.backups()).hasSize(2).noneMatch(StoredBackup::authenticated);
-    FoundBackup base = FoundBackup.find(source(orders.backups().getLast().location()), PostgresEngine.DESCRIPTOR, context());
+    FoundBackup base =
+        FoundBackup.find(
+            source(orders.backups().getLast().location()), PostgresEngine.DESCRIPTOR, context());
     assertThat(read(base)).isEqualTo("content of data.tar\n");
     BasePoint point = BasePoint.of(base.manifest().position());
     var wal = new WalArchive(base.place().parent(), point.generation(), base.store());
-    assertThat(read(wal.file(wal.replayPath(point).lastName(), context()))).startsWith("content of 000000010000000000000004");
+    assertThat(read(wal.file(wal.replayPath(point).lastName(), context())))
+        .startsWith("content of 000000010000000000000004");
 
     assertThat(list(prefix, "carts").backups()).hasSize(2);
     FoundBackup full = find(BUCKET + prefix + OLD_BACKUP);
     assertThat(read(full)).isEqualTo("content of data.sql\n");
     var latest = PointInTimePlan.findLatest(full).orElseThrow();
-    assertThat(PointInTimePlan.find(full, latest, "latest", context()).bytes()).isEqualTo("content of binlog.000001\n".length());
+    assertThat(PointInTimePlan.find(full, latest, "latest", context()).bytes())
+        .isEqualTo("content of binlog.000001\n".length());
   }
 
   @Test
@@ -134,7 +139,15 @@ class BucketAuthenticationIT {
   @Test
   void aNewBackupCannotPassForAnOldOne() throws IOException {
     String backup = backUp("AES256");
-    editPosition(backup, position -> position.put(BackupManifest.MAC, position.path(BackupManifest.MAC).asText().replaceFirst(" \\w+", " " + "0".repeat(16))));
+    editPosition(
+        backup,
+        position ->
+            position.put(
+                BackupManifest.MAC,
+                position
+                    .path(BackupManifest.MAC)
+                    .asText()
+                    .replaceFirst(" \\w+", " " + "0".repeat(16))));
     assertRefused("new", backup, "fails authentication");
 
     editPosition(backup, position -> position.remove(BackupManifest.MAC));
@@ -147,7 +160,10 @@ class BucketAuthenticationIT {
     copy(server.file(BUCKET + "plain" + OLD_BACKUP, ""), backup);
 
     assertThat(find(backup).isAuthenticated()).isFalse();
-    assertThat(log).singleElement().asString().contains(backup, "neither encrypted nor authenticated");
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .contains(backup, "neither encrypted nor authenticated");
     secret.put(BackupDescriptor.AUTHENTICATED_SOURCE, "true");
     assertThatThrownBy(() -> find(backup)).hasMessageContaining("fails authentication");
   }
@@ -159,7 +175,8 @@ class BucketAuthenticationIT {
     assertAuthenticated("offsite/copy", backup.replace("/new/", "/offsite/copy/"));
 
     copy(server.file(backup, ""), BUCKET + "new" + OLD_BACKUP);
-    assertRefused("new", BUCKET + "new" + OLD_BACKUP, "ends with " + backup.replace(BUCKET + "new", ""));
+    assertRefused(
+        "new", BUCKET + "new" + OLD_BACKUP, "ends with " + backup.replace(BUCKET + "new", ""));
   }
 
   @Test
@@ -167,7 +184,9 @@ class BucketAuthenticationIT {
     String before = backUp("AES256");
     secret.put(Place.ENCRYPTION_KEY, KEY.replace("AAEC", "BBEC"));
     String after = backUp("AES256");
-    assertThat(list("new", "carts").backups()).extracting(StoredBackup::authenticated).containsExactly(false, true);
+    assertThat(list("new", "carts").backups())
+        .extracting(StoredBackup::authenticated)
+        .containsExactly(false, true);
     secret.put(BackupManifest.REQUIRE_AUTHENTICATION, "true");
     assertRefused("new", before, "encryptionKey.1");
 
@@ -184,13 +203,16 @@ class BucketAuthenticationIT {
 
     assertRefused(prefix, old, "spec.requireAuthentication");
     assertThatThrownBy(() -> backUp("none")).hasMessageContaining("spec.requireAuthentication");
-    assertThat(new MysqlDiscardBackup(InstantSource.system()).run(source(old), context()).message()).endsWith("was deleted");
+    assertThat(new MysqlDiscardBackup(InstantSource.system()).run(source(old), context()).message())
+        .endsWith("was deleted");
     String base = old.replace("carts", "orders");
-    assertThat(new DiscardBase(InstantSource.system()).run(source(base), context()).message()).endsWith("was deleted");
+    assertThat(new DiscardBase(InstantSource.system()).run(source(base), context()).message())
+        .endsWith("was deleted");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "null", "[]", "{\"format\": 1, \"eng", "{\"position\": {\"upm:mac\": null}}"})
+  @ValueSource(
+      strings = {"", "null", "[]", "{\"format\": 1, \"eng", "{\"position\": {\"upm:mac\": null}}"})
   void aDamagedManifestGetsOneMessage(String content) throws IOException {
     String backup = backUp("AES256");
     Files.delete(server.file(backup, BackupManifest.NAME));
@@ -201,34 +223,50 @@ class BucketAuthenticationIT {
 
   private void assertRefused(String prefix, String backup, String reason) {
     assertThatThrownBy(() -> read(find(backup)))
-        .isInstanceOfSatisfying(PluginException.class, refusal -> assertThat(refusal.kind()).isEqualTo(PluginException.Kind.USER))
+        .isInstanceOfSatisfying(
+            PluginException.class,
+            refusal -> assertThat(refusal.kind()).isEqualTo(PluginException.Kind.USER))
         .hasMessageContaining(reason);
     StoredSet set = list(prefix, "carts");
     assertThat(set.backups()).noneMatch(one -> one.location().equals(backup));
-    assertThat(set.skipped()).filteredOn(one -> one.location().equals(backup)).singleElement().asString().contains(reason);
+    assertThat(set.skipped())
+        .filteredOn(one -> one.location().equals(backup))
+        .singleElement()
+        .asString()
+        .contains(reason);
   }
 
   private void assertAuthenticated(String prefix, String backup) throws IOException {
     FoundBackup found = find(backup).requireAuthenticated();
     assertThat(read(found)).isEqualTo("rows");
     assertThat(found.manifest().position()).containsOnlyKeys("note");
-    assertThat(list(prefix, "carts").backups()).anyMatch(one -> one.location().equals(backup) && one.authenticated());
+    assertThat(list(prefix, "carts").backups())
+        .anyMatch(one -> one.location().equals(backup) && one.authenticated());
     assertThat(log).isEmpty();
   }
 
   private String backUp(String encryption) throws IOException {
     Path rows = Files.writeString(directory.resolve("rows"), "rows");
-    var action = new BackupAction<>(MysqlEngine.DESCRIPTOR, "logical-backup", BackupParameters.class, InstantSource.system()) {
-      @Override
-      public ActionResult run(BackupParameters wanted, ActionContext context) {
-        try (NewBackup backup = begin(wanted, context)) {
-          backup.putFile("data.sql", rows);
-          backup.publish(Map.of("note", "订单\n\"1\""));
-          return backup.result(Map.of());
-        }
-      }
-    };
-    Map<String, String> values = action.run(new BackupParameters(BUCKET + "new", endpoint(), null, null, encryption), context()).values();
+    var action =
+        new BackupAction<>(
+            MysqlEngine.DESCRIPTOR,
+            "logical-backup",
+            BackupParameters.class,
+            InstantSource.system()) {
+          @Override
+          public ActionResult run(BackupParameters wanted, ActionContext context) {
+            try (NewBackup backup = begin(wanted, context)) {
+              backup.putFile("data.sql", rows);
+              backup.publish(Map.of("note", "订单\n\"1\""));
+              return backup.result(Map.of());
+            }
+          }
+        };
+    Map<String, String> values =
+        action
+            .run(
+                new BackupParameters(BUCKET + "new", endpoint(), null, null, encryption), context())
+            .values();
     assertThat(values).containsEntry(BackupDescriptor.AUTHENTICATED, "true");
     return requireNonNull(values.get(BackupDescriptor.LOCATION));
   }
@@ -245,9 +283,14 @@ class BucketAuthenticationIT {
 
   private StoredSet list(String prefix, String set) {
     boolean required = secret.containsKey(BackupManifest.REQUIRE_AUTHENTICATION);
-    var store = JSON.convertValue(Map.of("bucket", S3Server.BUCKET, "requireAuthentication", required), BackupStoreSpec.class);
+    var store =
+        JSON.convertValue(
+            Map.of("bucket", S3Server.BUCKET, "requireAuthentication", required),
+            BackupStoreSpec.class);
     try (var bucket = new BucketReader(store, endpoint(), secret)) {
-      return new BackupCatalog(bucket, prefix + "/", new PrintWriter(Writer.nullWriter())).read(set).getFirst();
+      return new BackupCatalog(bucket, prefix + "/", new PrintWriter(Writer.nullWriter()))
+          .read(set)
+          .getFirst();
     }
   }
 
@@ -279,8 +322,16 @@ class BucketAuthenticationIT {
   }
 
   private ActionContext context() {
-    var instance = new Instance(new Instance.Identity("shop", "carts", "carts-0", 0, "host"), EngineVersion.parse("8.4.2"), /* mode= */ "", Limits.NONE,
-        new Layout(directory, directory, directory, Map.of()), Map.of(), Map.of(), List.of());
+    var instance =
+        new Instance(
+            new Instance.Identity("shop", "carts", "carts-0", 0, "host"),
+            EngineVersion.parse("8.4.2"),
+            /* mode= */ "",
+            Limits.NONE,
+            new Layout(directory, directory, directory, Map.of()),
+            Map.of(),
+            Map.of(),
+            List.of());
     return new BenchContext(instance, Map.of(), new LimitedProcessRunner()) {
       @Override
       public Optional<Password> secret(String key) {

@@ -3,8 +3,6 @@ package io.upm.records.manifest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.upm.records.catalog.CatalogKeys;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.StoredObject;
@@ -16,6 +14,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 

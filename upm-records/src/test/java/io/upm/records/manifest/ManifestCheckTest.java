@@ -24,21 +24,45 @@ class ManifestCheckTest {
   private static final String FOLDER = "s3://b-1/p/shop/a/1/";
   private static final StoredObject OBJECT = new StoredObject("data", 3, "c", 4, "d");
   private static final BackupManifest MANIFEST =
-      new BackupManifest(1, "acme", "1.2", "copy", "shop", "a", "a-0", "T1", "T2", Map.of("z", "é", "at", "7"), Compression.ZSTD, "k", List.of(OBJECT));
+      new BackupManifest(
+          1,
+          "acme",
+          "1.2",
+          "copy",
+          "shop",
+          "a",
+          "a-0",
+          "T1",
+          "T2",
+          Map.of("z", "é", "at", "7"),
+          Compression.ZSTD,
+          "k",
+          List.of(OBJECT));
 
   /** Python's hmac computed this value from the description in the architecture page. */
   @Test
   void theStoredFormatStaysTheSame() {
-    assertThat(signed(FOLDER).position()).containsEntry("upm:mac", "v1 66687aadf862bd77 afdc9911b6bbffee3d1ed1f5c3528513955775c3488ad1034693b478711b52f9 T2 " + FOLDER);
+    assertThat(signed(FOLDER).position())
+        .containsEntry(
+            "upm:mac",
+            "v1 66687aadf862bd77 afdc9911b6bbffee3d1ed1f5c3528513955775c3488ad1034693b478711b52f9 T2 "
+                + FOLDER);
   }
 
   @Test
   void everyFieldIsAuthenticated() throws Exception {
     for (RecordComponent field : BackupManifest.class.getRecordComponents()) {
-      assertThat(check(FOLDER, changed(signed(FOLDER), field.getName()))).as(field.getName()).isEqualTo(Outcome.CHANGED);
+      assertThat(check(FOLDER, changed(signed(FOLDER), field.getName())))
+          .as(field.getName())
+          .isEqualTo(Outcome.CHANGED);
     }
     for (RecordComponent field : StoredObject.class.getRecordComponents()) {
-      assertThat(check(FOLDER, with(signed(FOLDER), "objects", List.of(changed(OBJECT, field.getName()))))).as(field.getName()).isEqualTo(Outcome.CHANGED);
+      assertThat(
+              check(
+                  FOLDER,
+                  with(signed(FOLDER), "objects", List.of(changed(OBJECT, field.getName())))))
+          .as(field.getName())
+          .isEqualTo(Outcome.CHANGED);
     }
   }
 
@@ -62,20 +86,24 @@ class ManifestCheckTest {
     String head = "s3://b-1/p/shop/a/00000000T000000Z-logs/";
     assertThat(check(head, changed(signed(head), "ended"))).isEqualTo(Outcome.UNSIGNED);
     assertThat(check(head, changed(signed(head), "position"))).isEqualTo(Outcome.CHANGED);
-    assertThat(check("s3://b-1/p/shop/a_wal/7/gaps/1/", signed(FOLDER))).isEqualTo(Outcome.UNSIGNED);
+    assertThat(check("s3://b-1/p/shop/a_wal/7/gaps/1/", signed(FOLDER)))
+        .isEqualTo(Outcome.UNSIGNED);
   }
 
   @Test
   void anyOneOfSeveralKeysSuffices() {
     var other = EncryptionKey.of(Password.of("E".repeat(43) + "="));
-    assertThat(check(FOLDER, SignedManifests.sign(FOLDER, MANIFEST, List.of(other, KEY)))).isEqualTo(Outcome.ORIGINAL);
-    assertThat(check(FOLDER, SignedManifests.sign(FOLDER, signed(FOLDER), List.of(other)))).isEqualTo(Outcome.UNKNOWN_KEY);
+    assertThat(check(FOLDER, SignedManifests.sign(FOLDER, MANIFEST, List.of(other, KEY))))
+        .isEqualTo(Outcome.ORIGINAL);
+    assertThat(check(FOLDER, SignedManifests.sign(FOLDER, signed(FOLDER), List.of(other))))
+        .isEqualTo(Outcome.UNKNOWN_KEY);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "v1", "v1 a b c d"})
   void aMalformedMacIsAChange(String mac) throws Exception {
-    assertThat(check(FOLDER, with(MANIFEST, "position", Map.of(BackupManifest.MAC, mac)))).isEqualTo(Outcome.CHANGED);
+    assertThat(check(FOLDER, with(MANIFEST, "position", Map.of(BackupManifest.MAC, mac))))
+        .isEqualTo(Outcome.CHANGED);
   }
 
   private static BackupManifest signed(String folder) {
@@ -83,21 +111,26 @@ class ManifestCheckTest {
   }
 
   private static Outcome check(String folder, Object manifest) {
-    return ManifestCheck.of(folder, (BackupManifest) manifest, id -> Optional.of(KEY).filter(key -> key.id().equals(id))).outcome();
+    return ManifestCheck.of(
+            folder,
+            (BackupManifest) manifest,
+            id -> Optional.of(KEY).filter(key -> key.id().equals(id)))
+        .outcome();
   }
 
   private static Object changed(Record record, String field) throws Exception {
-    Object other = switch (record.getClass().getMethod(field).invoke(record)) {
-      case Number number -> number.intValue() + 1;
-      case Compression _ -> Compression.NONE;
-      case List<?> _ -> List.of();
-      case Map<?, ?> position -> {
-        var copy = new HashMap<Object, Object>(position);
-        copy.put("at", "8");
-        yield copy;
-      }
-      case Object text -> text + "x";
-    };
+    Object other =
+        switch (record.getClass().getMethod(field).invoke(record)) {
+          case Number number -> number.intValue() + 1;
+          case Compression _ -> Compression.NONE;
+          case List<?> _ -> List.of();
+          case Map<?, ?> position -> {
+            var copy = new HashMap<Object, Object>(position);
+            copy.put("at", "8");
+            yield copy;
+          }
+          case Object text -> text + "x";
+        };
     return with(record, field, other);
   }
 

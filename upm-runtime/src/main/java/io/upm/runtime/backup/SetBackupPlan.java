@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.spi.store.BackupManifest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -24,6 +23,7 @@ import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.engine.EngineSeries;
+import io.upm.spi.store.BackupManifest;
 import io.upm.view.backup.Retention;
 import java.time.Instant;
 import java.util.ArrayList;

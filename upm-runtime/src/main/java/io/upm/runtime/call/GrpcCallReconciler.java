@@ -1,10 +1,5 @@
 package io.upm.runtime.call;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
-import io.upm.api.Backup;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -16,8 +11,11 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -56,7 +54,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -246,11 +246,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     return store(call)
         .flatMap(store ->
             StoreCalls.checkEncryption(
-                "spec.store",
-                String.valueOf(spec.store()),
-                store,
-                engine.get().actionParameters(spec.action()))
-            .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
+                    "spec.store",
+                    String.valueOf(spec.store()),
+                    store,
+                    engine.get().actionParameters(spec.action()))
+                .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
         .map(List::of)
         .orElseGet(() -> ActionRules.check(engine.get(), spec));
   }
@@ -292,7 +292,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     }
     if (hasOutdatedAgent(unit.get()) && store(call).map(BackupStoreSpec::asOf).isPresent()) {
       return blockedBy(
-          "Unit %s has the current agent, because an older one may ignore the store's asOf".formatted(spec.targetUnit()),
+          "Unit %s has the current agent, because an older one may ignore the store's asOf"
+              .formatted(spec.targetUnit()),
           "kubectl describe unit %s".formatted(spec.targetUnit()));
     }
     if (lacksCurrentData(call)) {
@@ -306,7 +307,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   }
 
   private static boolean hasOutdatedAgent(Unit unit) {
-    return unit.getStatus() != null && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
+    return unit.getStatus() != null
+        && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
   }
 
   private boolean lacksCurrentData(GrpcCall call) {
@@ -429,7 +431,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     store
         .flatMap(BackupStoreSpec::agentOptions)
         .ifPresent(text -> all.put(BackupStoreSettings.SECRET_KEY, ByteString.copyFromUtf8(text)));
-    StoreCalls.authenticationFlags(call.getSpec(), store, backupsIn.apply(call.getMetadata().getNamespace()))
+    StoreCalls.authenticationFlags(
+            call.getSpec(), store, backupsIn.apply(call.getMetadata().getNamespace()))
         .forEach(flag -> all.put(flag, ByteString.copyFromUtf8("true")));
     return all;
   }

@@ -1,20 +1,20 @@
 package io.upm.runtime.call;
 
-import io.upm.spi.store.BackupManifest;
-import io.upm.spi.action.BackupDescriptor;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.List;
-import io.upm.api.BackupStatus;
-import io.upm.api.Backup;
-import io.upm.runtime.engine.Engine;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
+import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.store.BackupManifest;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Fills in what a call's BackupStore stands for. Has no side effects. */
 public final class StoreCalls {
@@ -47,12 +47,14 @@ public final class StoreCalls {
    * Returns the names of the secrets that make an action refuse manifests without a MAC. A Backup
    * records that its manifest had one, where no writer of the bucket can change that.
    */
-  static List<String> authenticationFlags(GrpcCallSpec call, Optional<BackupStoreSpec> store, Stream<Backup> backups) {
+  static List<String> authenticationFlags(
+      GrpcCallSpec call, Optional<BackupStoreSpec> store, Stream<Backup> backups) {
     if (store.filter(BackupStoreSpec::requiresAuthentication).isPresent()) {
       return List.of(BackupManifest.REQUIRE_AUTHENTICATION);
     }
     String source = call.parameterTree().path(BackupDescriptor.SOURCE).asText();
-    return !source.isEmpty() && backups.anyMatch(backup -> isAuthenticatedAt(source, backup.getStatus()))
+    return !source.isEmpty()
+            && backups.anyMatch(backup -> isAuthenticatedAt(source, backup.getStatus()))
         ? List.of(BackupDescriptor.AUTHENTICATED_SOURCE)
         : List.of();
   }
@@ -60,7 +62,9 @@ public final class StoreCalls {
   private static boolean isAuthenticatedAt(String source, @Nullable BackupStatus backup) {
     return backup != null
         && backup.values().containsKey(BackupDescriptor.AUTHENTICATED)
-        && (backup.location() + "/").replaceAll("/+", "/").equals((source.strip() + "/").replaceAll("/+", "/"));
+        && (backup.location() + "/")
+            .replaceAll("/+", "/")
+            .equals((source.strip() + "/").replaceAll("/+", "/"));
   }
 
   /**
@@ -70,18 +74,18 @@ public final class StoreCalls {
   public static Optional<Problem> checkEncryption(
       String field, String name, BackupStoreSpec store, Set<String> accepted) {
     if (store.asOf() != null && accepted.contains(BackupStoreSpec.DESTINATION)) {
-      return Optional.of(new Problem(field, name, "use a BackupStore without asOf, because this one is read-only"));
+      return Optional.of(
+          new Problem(
+              field, name, "use a BackupStore without asOf, because this one is read-only"));
     }
-    if (store.agentOptions().isPresent()
-        && bypassesAgent(accepted)) {
+    if (store.agentOptions().isPresent() && bypassesAgent(accepted)) {
       return Optional.of(
           new Problem(
               field,
               name,
               "use an S3 store without kmsKey, storageClass, proxy and metadataServer, because this engine's servers write to the bucket themselves"));
     }
-    return store.encrypts()
-            && bypassesAgent(accepted)
+    return store.encrypts() && bypassesAgent(accepted)
         ? Optional.of(
             new Problem(
                 field,
@@ -90,16 +94,23 @@ public final class StoreCalls {
         : Optional.empty();
   }
 
-  /** Refuses a store with {@code asOf} for an engine whose servers would read the present objects. */
+  /**
+   * Refuses a store with {@code asOf} for an engine whose servers would read the present objects.
+   */
   static Optional<Problem> checkAsOf(String name, BackupStoreSpec store, Engine engine) {
     return engine.backups().keySet().stream()
         .map(engine::actionParameters)
         .filter(accepted -> store.asOf() != null && bypassesAgent(accepted))
         .findAny()
-        .map(_ -> new Problem("spec.store", name, "use a BackupStore without asOf, because this engine's servers read the bucket themselves"));
+        .map(_ ->
+            new Problem(
+                "spec.store",
+                name,
+                "use a BackupStore without asOf, because this engine's servers read the bucket themselves"));
   }
 
   private static boolean bypassesAgent(Set<String> accepted) {
-    return accepted.contains(BackupStoreSpec.DESTINATION) && !accepted.contains(BackupStoreSpec.ENCRYPTION);
+    return accepted.contains(BackupStoreSpec.DESTINATION)
+        && !accepted.contains(BackupStoreSpec.ENCRYPTION);
   }
 }

@@ -69,9 +69,16 @@ class SetBackupPlanTest {
   @Test
   void archiversLearnThatTheStoreRequiresAuthentication() {
     UnitSet set = set("backup: {store: s3}");
-    var store = read("{bucket: b-1, encryption: AES256, secretRef: {name: keys}, requireAuthentication: true}", BackupStoreSpec.class);
+    var store =
+        read(
+            "{bucket: b-1, encryption: AES256, secretRef: {name: keys}, requireAuthentication: true}",
+            BackupStoreSpec.class);
 
-    assertThat(resolve(set, Optional.of(store), Optional.of(KEYS)).applyTo(set, Optional.of(engine)).getSpec().env())
+    assertThat(
+            resolve(set, Optional.of(store), Optional.of(KEYS))
+                .applyTo(set, Optional.of(engine))
+                .getSpec()
+                .env())
         .extracting(one -> one.getName() + "=" + one.getValue())
         .contains("BACKUP_REQUIRE_AUTHENTICATION=true");
   }

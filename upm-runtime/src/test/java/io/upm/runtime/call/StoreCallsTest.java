@@ -1,18 +1,18 @@
 package io.upm.runtime.call;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.api.BackupStatus;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.Backup;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
+import io.upm.api.BackupStatus;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallSpec.SecretReference;
 import io.upm.api.TestManifests;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -60,25 +60,42 @@ class StoreCallsTest {
 
   @Test
   void anActionLearnsWhichManifestsMustBeAuthenticated() {
-    var strict = TestManifests.SERIALIZATION.convertValue(TestManifests.tree("{bucket: b-1, requireAuthentication: true}"), BackupStoreSpec.class);
+    var strict =
+        TestManifests.SERIALIZATION.convertValue(
+            TestManifests.tree("{bucket: b-1, requireAuthentication: true}"),
+            BackupStoreSpec.class);
 
-    assertThat(flags(STORE, "s3://b-1//a", "authenticated: 'true'")).containsExactly("upm:authenticated-source");
+    assertThat(flags(STORE, "s3://b-1//a", "authenticated: 'true'"))
+        .containsExactly("upm:authenticated-source");
     assertThat(flags(STORE, "s3://b-1/other/", "authenticated: 'true'")).isEmpty();
     assertThat(flags(STORE, "s3://b-1/a/", "lsn: '1'")).isEmpty();
-    assertThat(flags(strict, "s3://b-1/a/", "lsn: '1'")).containsExactly("upm:require-authentication");
+    assertThat(flags(strict, "s3://b-1/a/", "lsn: '1'"))
+        .containsExactly("upm:require-authentication");
   }
 
   private static List<String> flags(BackupStoreSpec store, String source, String backupValues) {
     var backup = new Backup();
-    backup.setStatus(TestManifests.SERIALIZATION.convertValue(TestManifests.tree("{location: 's3://b-1/a/', values: {%s}}".formatted(backupValues)), BackupStatus.class));
-    return StoreCalls.authenticationFlags(call("{source: '%s'}".formatted(source), null), Optional.of(store), Stream.of(new Backup(), backup));
+    backup.setStatus(
+        TestManifests.SERIALIZATION.convertValue(
+            TestManifests.tree("{location: 's3://b-1/a/', values: {%s}}".formatted(backupValues)),
+            BackupStatus.class));
+    return StoreCalls.authenticationFlags(
+        call("{source: '%s'}".formatted(source), null),
+        Optional.of(store),
+        Stream.of(new Backup(), backup));
   }
 
   @Test
   void aStoreAsOfATimeIsOnlyRead() {
-    BackupStoreSpec view = new JsonMapper().convertValue(TestManifests.tree("{bucket: b-1, asOf: '2026-11-22T14:00:00Z'}"), BackupStoreSpec.class);
+    BackupStoreSpec view =
+        new JsonMapper()
+            .convertValue(
+                TestManifests.tree("{bucket: b-1, asOf: '2026-11-22T14:00:00Z'}"),
+                BackupStoreSpec.class);
 
-    assertThat(StoreCalls.checkEncryption("spec.store", "s3", view, Set.of("destination", "encryption")))
+    assertThat(
+            StoreCalls.checkEncryption(
+                "spec.store", "s3", view, Set.of("destination", "encryption")))
         .hasValueSatisfying(problem -> assertThat(problem.allowed()).contains("read-only"));
     assertThat(StoreCalls.checkEncryption("spec.store", "s3", view, Set.of("source"))).isEmpty();
     assertThat(view.agentOptions()).contains("{\"asOf\":\"2026-11-22T14:00:00Z\"}");

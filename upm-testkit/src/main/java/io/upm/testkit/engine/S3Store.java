@@ -53,8 +53,9 @@ public final class S3Store implements ObjectStore {
     this(box, location, /* fastChecksums= */ false, /* manifestKind= */ "");
   }
 
-  private S3Store(EngineBox box, StoreLocation location, boolean fastChecksums, String manifestKind) {
- this.manifestKind = manifestKind;
+  private S3Store(
+      EngineBox box, StoreLocation location, boolean fastChecksums, String manifestKind) {
+    this.manifestKind = manifestKind;
     this.fastChecksums = fastChecksums;
     this.box = box;
     this.location = location;
@@ -198,7 +199,7 @@ public final class S3Store implements ObjectStore {
         .put("compression", encoding.compression().name().toLowerCase(Locale.ROOT))
         .put("key", encoding.key().map(EncryptionKey::bytes).orElse(null))
         .put("manifest", manifestKind)
-.put("context", encoding.context());
+        .put("context", encoding.context());
     return task;
   }
 

@@ -1,6 +1,5 @@
 package io.upm.view.bucket;
 
-import java.util.Optional;
 import io.upm.view.ViewException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -12,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -41,7 +41,9 @@ public record AzureSigner(String account, String key) {
             .collect(Collectors.joining());
     String signed =
         method
-            + "\n".repeat(STANDARD_HEADERS) + range.orElse("") + "\n"
+            + "\n".repeat(STANDARD_HEADERS)
+            + range.orElse("")
+            + "\n"
             + "x-ms-date:%s\nx-ms-version:%s\n/%s%s%s"
                 .formatted(date, VERSION, account, uri.getRawPath(), parameters);
     return Map.of(

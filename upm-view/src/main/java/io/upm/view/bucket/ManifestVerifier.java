@@ -1,10 +1,5 @@
 package io.upm.view.bucket;
 
-import io.upm.view.backup.StoredBackup;
-import io.upm.view.backup.CatalogCodec;
-import io.upm.view.ViewException;
-import java.nio.charset.StandardCharsets;
-import java.util.function.Function;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,9 +11,14 @@ import io.upm.records.manifest.ManifestCheck.Outcome;
 import io.upm.spi.Password;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
+import io.upm.view.ViewException;
+import io.upm.view.backup.CatalogCodec;
+import io.upm.view.backup.StoredBackup;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param required whether the store has {@code spec.requireAuthentication}
  * @param startOfObject reads the first {@link #MARK_BYTES} of an object, given its URL
  */
-record ManifestVerifier(List<EncryptionKey> keys, boolean required, Function<String, Optional<byte[]>> startOfObject) {
+record ManifestVerifier(
+    List<EncryptionKey> keys, boolean required, Function<String, Optional<byte[]>> startOfObject) {
   /** Follows the first byte of a signed manifest's objects. See {@code agent/mover/mark.go}. */
   private static final String MARK = "upm:mac1";
 
@@ -47,13 +48,17 @@ record ManifestVerifier(List<EncryptionKey> keys, boolean required, Function<Str
    */
   record Verification(boolean authenticated, Optional<String> refusal) {}
 
-  static ManifestVerifier of(BackupStoreSpec store, Map<String, String> secret, Function<String, Optional<byte[]>> startOfObject) {
+  static ManifestVerifier of(
+      BackupStoreSpec store,
+      Map<String, String> secret,
+      Function<String, Optional<byte[]>> startOfObject) {
     return new ManifestVerifier(
         secret.entrySet().stream()
             .filter(entry -> entry.getKey().matches("encryptionKey(\\.[1-9]\\d?)?"))
             .flatMap(entry -> parseKey(entry.getValue()))
             .toList(),
-        store.requiresAuthentication(), startOfObject);
+        store.requiresAuthentication(),
+        startOfObject);
   }
 
   /** A listing needs no key. The actions that need a malformed one report it. */
@@ -72,8 +77,12 @@ record ManifestVerifier(List<EncryptionKey> keys, boolean required, Function<Str
    */
   Verification verify(String folder, JsonNode manifest) {
     ManifestCheck check = check(folder, manifest);
-    boolean lacksOnlyTheKey = check.outcome() == Outcome.UNKNOWN_KEY && key(manifest.path("keyId").asText()).isEmpty();
-    if (!check.isAuthentic() && check.refusal(required).isEmpty() && !lacksOnlyTheKey && hasMarkedData(folder, manifest)) {
+    boolean lacksOnlyTheKey =
+        check.outcome() == Outcome.UNKNOWN_KEY && key(manifest.path("keyId").asText()).isEmpty();
+    if (!check.isAuthentic()
+        && check.refusal(required).isEmpty()
+        && !lacksOnlyTheKey
+        && hasMarkedData(folder, manifest)) {
       check = ManifestCheck.of(folder, Outcome.CHANGED);
     }
     return new Verification(check.isAuthentic(), check.refusal(required));
@@ -98,13 +107,18 @@ record ManifestVerifier(List<EncryptionKey> keys, boolean required, Function<Str
     String object = manifest.path("objects").path(0).path("key").asText();
     return !manifest.path("keyId").asText().isEmpty()
         && object.matches("\\w[-\\w.]*")
-        && CatalogCodec.fromManifest(object, folder, manifest, /* authenticated= */ false).filter(StoredBackup::startsSet).isPresent()
+        && CatalogCodec.fromManifest(object, folder, manifest, /* authenticated= */ false)
+            .filter(StoredBackup::startsSet)
+            .isPresent()
         && startsWithMark(folder + object);
   }
 
   private boolean startsWithMark(String url) {
     try {
-      return startOfObject.apply(url).filter(start -> new String(start, StandardCharsets.ISO_8859_1).startsWith(MARK, 1)).isPresent();
+      return startOfObject
+          .apply(url)
+          .filter(start -> new String(start, StandardCharsets.ISO_8859_1).startsWith(MARK, 1))
+          .isPresent();
     } catch (ViewException unreadable) {
       // Data in an offline storage class must still be listed. It stays unauthenticated.
       return false;

@@ -1,21 +1,14 @@
 package io.upm.acceptance.node.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.BackupStoreSpec;
-import io.upm.view.bucket.BucketReader;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.ArrayList;
-import java.security.NoSuchAlgorithmException;
-import java.security.MessageDigest;
 import io.upm.testkit.engine.StoreRuleProxy;
-import java.util.Optional;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.upm.testkit.scenario.BackupBucket;
 import io.upm.view.bucket.AzureSigner;
+import io.upm.view.bucket.BucketReader;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,9 +17,16 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
 
@@ -64,7 +64,8 @@ public final class HostStore implements AutoCloseable {
   /** Starts a server whose bucket keeps versions. */
   public static HostStore startVersioned(String host, Path directory) throws IOException {
     Path versions = Files.createDirectories(directory.resolve("versions"));
-    return startGateway(host, directory, Map.of("VGW_VERSIONING_DIR", versions.toString())).withVersioning();
+    return startGateway(host, directory, Map.of("VGW_VERSIONING_DIR", versions.toString()))
+        .withVersioning();
   }
 
   /** Recreates the empty bucket with Object Lock, which includes versioning. */
@@ -77,12 +78,21 @@ public final class HostStore implements AutoCloseable {
   /** Sets one of the bucket's configurations, such as {@code lifecycle}. */
   public void configure(String subject, String xml) throws NoSuchAlgorithmException {
     byte[] digest = MessageDigest.getInstance("MD5").digest(xml.getBytes(StandardCharsets.UTF_8));
-    request("PUT", "?" + subject + "=", "--header", "Content-MD5: " + Base64.getEncoder().encodeToString(digest), "--header", "Content-Type: application/xml", "--data-binary", xml);
+    request(
+        "PUT",
+        "?" + subject + "=",
+        "--header",
+        "Content-MD5: " + Base64.getEncoder().encodeToString(digest),
+        "--header",
+        "Content-Type: application/xml",
+        "--data-binary",
+        xml);
   }
 
   private void request(String method, String path, String... options) {
     var command = new ArrayList<>(List.of("curl", "-sS", "--fail-with-body", "--noproxy", "*"));
-    command.addAll(List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + secretKey));
+    command.addAll(
+        List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + secretKey));
     command.addAll(List.of("--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--retry", "5"));
     command.addAll(List.of(options));
     command.addAll(List.of("--request", method, "http://" + address + "/" + BUCKET + path));
@@ -93,17 +103,24 @@ public final class HostStore implements AutoCloseable {
   public BucketReader reader(Map<String, String> fields) {
     var spec = new HashMap<>(fields);
     spec.put("bucket", BUCKET);
-    return new BucketReader(new JsonMapper().convertValue(spec, BackupStoreSpec.class), endpoint(), Map.of("accessKey", ACCESS_KEY, "secretKey", secretKey));
+    return new BucketReader(
+        new JsonMapper().convertValue(spec, BackupStoreSpec.class),
+        endpoint(),
+        Map.of("accessKey", ACCESS_KEY, "secretKey", secretKey));
   }
 
-  /** Returns a time between all earlier and all later writes, even if their times have whole seconds. */
+  /**
+   * Returns a time between all earlier and all later writes, even if their times have whole
+   * seconds.
+   */
   public static Instant timeBetweenWrites() {
     Instant time = Instant.now();
     await().until(() -> Instant.now().minusMillis(100).getEpochSecond() > time.getEpochSecond());
     return time;
   }
 
-  private static HostStore startGateway(String host, Path directory, Map<String, String> settings) throws IOException {
+  private static HostStore startGateway(String host, Path directory, Map<String, String> settings)
+      throws IOException {
     String program = program("UPM_S3_SERVER");
     return start(
         host,
@@ -222,10 +239,13 @@ public final class HostStore implements AutoCloseable {
   }
 
   public String endpoint() {
-    return "http://" + proxy.map(one -> address.replaceFirst(":\\d+", ":" + one.port())).orElse(address);
+    return "http://"
+        + proxy.map(one -> address.replaceFirst(":\\d+", ":" + one.port())).orElse(address);
   }
 
-  /** Returns the proxy before this server. From the first call on, {@link #endpoint} is the proxy's. */
+  /**
+   * Returns the proxy before this server. From the first call on, {@link #endpoint} is the proxy's.
+   */
   public StoreRuleProxy proxy() {
     if (proxy.isEmpty()) {
       URI server = URI.create(endpoint());

@@ -1,6 +1,5 @@
 package io.upm.agent.store;
 
-import org.jspecify.annotations.Nullable;
 import io.upm.host.document.BackupStoreSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** An object store that is accessed through the mover. */
 public final class MoverStore implements ObjectStore {
@@ -213,7 +213,8 @@ public final class MoverStore implements ObjectStore {
     return new MoverTask.Codec(
         encoding.compression().name().toLowerCase(Locale.ROOT),
         encoding.key().map(EncryptionKey::bytes).orElse(null),
-        encoding.context(), manifestKind);
+        encoding.context(),
+        manifestKind);
   }
 
   private static MoverTask.Program program(Feed feed) {

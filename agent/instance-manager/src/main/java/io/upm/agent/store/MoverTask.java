@@ -63,7 +63,8 @@ record MoverTask(
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Codec(String compression, byte @Nullable [] key, String context, @Nullable String manifest) {
+  record Codec(
+      String compression, byte @Nullable [] key, String context, @Nullable String manifest) {
     @Override
     public String toString() {
       return compression;

@@ -47,6 +47,7 @@ final class StoredManifests {
   }
 
   private static String damaged(String key) {
-    return key + " is damaged: it is not a valid manifest. Put back its original version, or delete it.";
+    return key
+        + " is damaged: it is not a valid manifest. Put back its original version, or delete it.";
   }
 }

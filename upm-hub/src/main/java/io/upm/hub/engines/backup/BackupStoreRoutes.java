@@ -1,12 +1,11 @@
 package io.upm.hub.engines.backup;
 
-import java.util.Objects;
-import io.upm.api.BackupStoreStatus;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.BackupStoreStatus;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
@@ -28,6 +27,7 @@ import io.upm.view.backup.StoredSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,8 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
 
   private static StoreItem item(BackupStore store) {
     BackupStoreSpec spec = store.getSpec();
-    BackupStoreStatus status = Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
+    BackupStoreStatus status =
+        Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
     return new StoreItem(
         store.getMetadata().getName(),
         spec.bucket(),
@@ -93,7 +94,13 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             .map(Condition::getMessage)
             .reduce((first, next) -> first + " " + next)
             .orElse(null),
-        status.failures(BackupStoreStatus.WRITABLE, BackupStoreStatus.READABLE, BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE, BackupStoreStatus.DELETABLE)
+        status
+            .failures(
+                BackupStoreStatus.WRITABLE,
+                BackupStoreStatus.READABLE,
+                BackupStoreStatus.LIFECYCLE_SAFE,
+                BackupStoreStatus.OVERWRITABLE,
+                BackupStoreStatus.DELETABLE)
             .findFirst()
             .orElse(null));
   }

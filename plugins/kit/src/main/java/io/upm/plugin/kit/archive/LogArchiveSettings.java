@@ -1,7 +1,7 @@
 package io.upm.plugin.kit.archive;
 
-import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.spi.Password;
@@ -91,7 +91,10 @@ public record LogArchiveSettings(Map<String, String> variables, Instance instanc
   public ObjectStore store(AgentContext agent, Place place) {
     try {
       ActionContext secret = mountedSecret(agent);
-      return AuthenticatedStore.of(agent.store(place.location(value(ENDPOINT), value(REGION), secret)), place.bucket(), secret);
+      return AuthenticatedStore.of(
+          agent.store(place.location(value(ENDPOINT), value(REGION), secret)),
+          place.bucket(),
+          secret);
     } catch (NoSuchMethodError agentTooOld) {
       throw PluginException.user("this unit's agent is too old; see its condition AgentCurrent");
     }

@@ -35,7 +35,8 @@ public final class AuthenticatedStore implements ObjectStore {
   private final boolean required;
   private final Set<String> warnedAbout = ConcurrentHashMap.newKeySet();
 
-  private AuthenticatedStore(ObjectStore store, String bucket, ActionContext context, boolean required) {
+  private AuthenticatedStore(
+      ObjectStore store, String bucket, ActionContext context, boolean required) {
     this.store = store;
     this.bucket = bucket;
     this.context = context;
@@ -77,23 +78,32 @@ public final class AuthenticatedStore implements ObjectStore {
         prefix,
         isStandbyRecord(prefix)
             ? manifest
-            : ManifestAuthentication.sign(new Place(bucket, prefix), manifest, signingKeys(manifest)));
+            : ManifestAuthentication.sign(
+                new Place(bucket, prefix), manifest, signingKeys(manifest)));
   }
 
-  /** Whoever can decrypt the data can verify its manifest, also if the key was rotated meanwhile. */
+  /**
+   * Whoever can decrypt the data can verify its manifest, also if the key was rotated meanwhile.
+   */
   private List<EncryptionKey> signingKeys(BackupManifest manifest) {
     return manifest.keyId().isEmpty()
         ? List.of()
-        : Place.decryptionKey(manifest.keyId(), context).or(() -> Place.encryptionKey(context)).stream().toList();
+        : Place.decryptionKey(manifest.keyId(), context)
+            .or(() -> Place.encryptionKey(context))
+            .stream()
+            .toList();
   }
 
   @Override
   public Optional<BackupManifest> manifest(String prefix) {
-    return store.manifest(prefix).map(found -> isStandbyRecord(prefix) ? found : verified(prefix, found));
+    return store
+        .manifest(prefix)
+        .map(found -> isStandbyRecord(prefix) ? found : verified(prefix, found));
   }
 
   private BackupManifest verified(String prefix, BackupManifest manifest) {
-    ManifestCheck check = ManifestAuthentication.check(new Place(bucket, prefix), manifest, context);
+    ManifestCheck check =
+        ManifestAuthentication.check(new Place(bucket, prefix), manifest, context);
     Optional<String> refusal = check.refusal(required);
     if (refusal.isPresent()) {
       throw PluginException.user(refusal.get());
@@ -103,8 +113,10 @@ public final class AuthenticatedStore implements ObjectStore {
 
   /** Logs that unauthenticated data is read, once for each kind, as a recovery has many files. */
   void warnUnauthenticated(Place place, BackupManifest manifest) {
-    String state = manifest.keyId().isEmpty() ? "neither encrypted nor authenticated" : "not authenticated";
-    if (context.secret(Place.ENCRYPTION_KEY).isPresent() && warnedAbout.add(manifest.method() + state)) {
+    String state =
+        manifest.keyId().isEmpty() ? "neither encrypted nor authenticated" : "not authenticated";
+    if (context.secret(Place.ENCRYPTION_KEY).isPresent()
+        && warnedAbout.add(manifest.method() + state)) {
       context.log(
           "Warning: %s is %s, although the Secret has an encryption key. Anyone who can write to the bucket could have put it there. The BackupStore's spec.requireAuthentication refuses such data."
               .formatted(place, state));
@@ -137,7 +149,8 @@ public final class AuthenticatedStore implements ObjectStore {
   }
 
   @Override
-  public void unpack(StoredObject object, Encoding encoding, Path directory, LongConsumer progress) {
+  public void unpack(
+      StoredObject object, Encoding encoding, Path directory, LongConsumer progress) {
     store.unpack(object, encoding, directory, progress);
   }
 
@@ -152,7 +165,8 @@ public final class AuthenticatedStore implements ObjectStore {
   }
 
   @Override
-  public Optional<StoredObject> putTar(String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
+  public Optional<StoredObject> putTar(
+      String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
     return storeForUpload(encoding).putTar(key, encoding, writer, member, progress);
   }
 

@@ -1,8 +1,8 @@
 package io.upm.plugin.kit.backup;
 
-import io.upm.records.manifest.SignedManifests;
-import io.upm.records.manifest.ManifestCheck.Outcome;
 import io.upm.records.manifest.ManifestCheck;
+import io.upm.records.manifest.ManifestCheck.Outcome;
+import io.upm.records.manifest.SignedManifests;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.BackupDescriptor;
@@ -15,7 +15,6 @@ import io.upm.spi.store.Feed;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -49,11 +48,14 @@ public record FoundBackup(
                     "source",
                     parameters.source(),
                     "a complete backup, which has an object " + BackupManifest.NAME));
-    if (!manifest.engine().equals(engine.engine()) || AuthenticatedStore.isStandbyRecord(place.prefix())) {
+    if (!manifest.engine().equals(engine.engine())
+        || AuthenticatedStore.isStandbyRecord(place.prefix())) {
       throw refusal(place, manifest, "a backup of " + engine.engine());
     }
     FoundBackup found = of(place, manifest, store, context);
-    return ManifestAuthentication.isTrue(BackupDescriptor.AUTHENTICATED_SOURCE, context) ? found.requireAuthenticated() : found;
+    return ManifestAuthentication.isTrue(BackupDescriptor.AUTHENTICATED_SOURCE, context)
+        ? found.requireAuthenticated()
+        : found;
   }
 
   /**
@@ -79,7 +81,9 @@ public record FoundBackup(
               .formatted(place, id, Place.PREVIOUS_KEYS, Place.ENCRYPTION_KEY, current));
     }
     // Actions report the position in their results, where the set's definition doesn't belong.
- var found = new FoundBackup(place, SignedManifests.without(BackupDescriptor.DEFINITION, manifest), store, key);
+    var found =
+        new FoundBackup(
+            place, SignedManifests.without(BackupDescriptor.DEFINITION, manifest), store, key);
     if (found.lacksMac() && ManifestAuthentication.isRequired(context)) {
       throw refusal(place, Outcome.UNSIGNED);
     }
@@ -97,7 +101,9 @@ public record FoundBackup(
 
   /** Whether a holder of the encryption key wrote this backup for its location. */
   public boolean isAuthenticated() {
-    return store instanceof AuthenticatedStore && SignedManifests.hasMac(manifest) && !AuthenticatedStore.isStandbyRecord(place.prefix());
+    return store instanceof AuthenticatedStore
+        && SignedManifests.hasMac(manifest)
+        && !AuthenticatedStore.isStandbyRecord(place.prefix());
   }
 
   private boolean lacksMac() {
@@ -126,7 +132,8 @@ public record FoundBackup(
   }
 
   private static PluginException refusal(Place place, Outcome outcome) {
-    return PluginException.user(ManifestCheck.of(place.toString(), outcome).refusal(/* required= */ true).orElseThrow());
+    return PluginException.user(
+        ManifestCheck.of(place.toString(), outcome).refusal(/* required= */ true).orElseThrow());
   }
 
   /**
@@ -185,7 +192,8 @@ public record FoundBackup(
     long before = 0;
     for (StoredObject each : manifest.objects()) {
       long sum = before;
-      storeForReading().check(object(each.key()), encoding(each.key()), bytes -> progress.accept(sum + bytes));
+      storeForReading()
+          .check(object(each.key()), encoding(each.key()), bytes -> progress.accept(sum + bytes));
       before += each.bytes();
     }
   }

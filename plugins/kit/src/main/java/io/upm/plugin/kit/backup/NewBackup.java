@@ -56,13 +56,15 @@ public final class NewBackup implements AutoCloseable {
     this.context = context;
     this.encoding = WantedEncoding.of(parameters.compression(), parameters.encryption(), context);
     if (!isAuthenticated() && ManifestAuthentication.isRequired(context)) {
-      throw Place.wrong("encryption", parameters.encryption(), "AES256, because the BackupStore has spec.requireAuthentication");
+      throw Place.wrong(
+          "encryption",
+          parameters.encryption(),
+          "AES256, because the BackupStore has spec.requireAuthentication");
     }
     this.startedAt = origin.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Instance.Identity identity = context.instance().identity();
     Place destination = Place.of("destination", parameters.destination());
-    this.store =
-        destination.openStore(parameters.endpoint(), parameters.region(), context);
+    this.store = destination.openStore(parameters.endpoint(), parameters.region(), context);
     Place folder =
         below.apply(Place.ofSet("destination", parameters.destination(), identity, store));
     this.place = findUnusedLocation(folder, startedAt, identity, store);

@@ -185,7 +185,8 @@ public record Place(String bucket, String prefix) {
   }
 
   ObjectStore openStore(@Nullable String endpoint, @Nullable String region, ActionContext context) {
-    return AuthenticatedStore.of(context.store(location(endpoint, region, context)), bucket, context);
+    return AuthenticatedStore.of(
+        context.store(location(endpoint, region, context)), bucket, context);
   }
 
   private static String endpoint(@Nullable String given) {

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
-import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.spi.action.ActionContext;
@@ -61,7 +61,9 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
             .orElse("");
     return new Result(
         advice,
-        gaps.read(BaseBackups.readable(setLocation, generation, AuthenticatedStore.forHousekeeping(store))),
+        gaps.read(
+            BaseBackups.readable(
+                setLocation, generation, AuthenticatedStore.forHousekeeping(store))),
         /* hasBaseBackup= */ true);
   }
 

@@ -1,9 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.AuthenticatedStore;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.Comparator;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
@@ -92,7 +89,8 @@ public final class WalArchive {
     long primaryTimeline = highestTimeline(PRIMARY_TIMELINES);
     listedGroup = null;
     WalReplayPath path =
-        WalReplayPath.find(base, historiesAfter(base, primaryTimeline), newest, name -> variants(name).size());
+        WalReplayPath.find(
+            base, historiesAfter(base, primaryTimeline), newest, name -> variants(name).size());
     long followed = Math.max(primaryTimeline, base.timeline());
     return highest > followed && !newest.isEmpty() && LocalWal.timeline(newest) > followed
         ? new WalReplayPath(
@@ -110,7 +108,9 @@ public final class WalArchive {
   public WalReplayPath replayPath(BasePoint base, Instant target) {
     WalReplayPath path = replayPath(base);
     List<String> names = published(place.below(PRIMARY_TIMELINES), "");
-    for (int index = names.size() - 1; index >= 0 && LocalWal.timeline(names.get(index)) > base.timeline(); index--) {
+    for (int index = names.size() - 1;
+        index >= 0 && LocalWal.timeline(names.get(index)) > base.timeline();
+        index--) {
       BackupManifest later = manifest(place.below(PRIMARY_TIMELINES).below(names.get(index)));
       String promoted = later.position().get(PROMOTED);
       if (promoted == null || !Instant.parse(promoted).isAfter(target)) {
@@ -119,7 +119,10 @@ public final class WalArchive {
       long previous = index == 0 ? 0 : LocalWal.timeline(names.get(index - 1));
       WalReplayPath earlier =
           WalReplayPath.find(
-              base, historiesAfter(base, previous), /* newest= */ "", name -> variants(name).size());
+              base,
+              historiesAfter(base, previous),
+              /* newest= */ "",
+              name -> variants(name).size());
       if (earlier.isAbandonedBy(
           TimelineHistory.of(names.get(index), later.position().getOrDefault(HISTORY, "")))) {
         path = earlier;
@@ -158,7 +161,10 @@ public final class WalArchive {
     return variants(name).size() == 1;
   }
 
-  /** Also counts the timelines of WAL files, because a lifecycle rule may expire an old history file. */
+  /**
+   * Also counts the timelines of WAL files, because a lifecycle rule may expire an old history
+   * file.
+   */
   public long highestTimeline() {
     return Math.max(highestTimeline(TIMELINES), highestTimeline(CatalogKeys.INDEX));
   }
@@ -199,7 +205,11 @@ public final class WalArchive {
     ids.add(manifest(folder(path.name(0))).keyId());
     ids.add(manifest(folder(path.lastName())).keyId());
     for (String id : published(place.below(KEYS), "")) {
-      String lastUse = manifest(place.below(KEYS).below(id), AuthenticatedStore.forHousekeeping(store)).objects().getFirst().key();
+      String lastUse =
+          manifest(place.below(KEYS).below(id), AuthenticatedStore.forHousekeeping(store))
+              .objects()
+              .getFirst()
+              .key();
       if (lastUse.compareTo(path.name(0)) >= 0) {
         ids.add(id);
       }
@@ -209,7 +219,8 @@ public final class WalArchive {
   }
 
   RecordedGaps recordedGaps() {
-    return new RecordedGaps(place.below(CatalogKeys.GAPS), AuthenticatedStore.forHousekeeping(store));
+    return new RecordedGaps(
+        place.below(CatalogKeys.GAPS), AuthenticatedStore.forHousekeeping(store));
   }
 
   boolean isEmpty() {
@@ -217,14 +228,19 @@ public final class WalArchive {
         && highestTimeline(TIMELINES) == 0;
   }
 
-  /** Returns when a server last archived WAL here. A write-once bucket keeps a group's first index entry. */
+  /**
+   * Returns when a server last archived WAL here. A write-once bucket keeps a group's first index
+   * entry.
+   */
   public Optional<Instant> lastWrite() {
     return published(place.below(CatalogKeys.INDEX), "").reversed().stream()
         .limit(1)
         .flatMap(group ->
             Stream.concat(
                 Stream.of(place.below(CatalogKeys.INDEX).below(group)),
-                published(place.below(group), "").reversed().stream().limit(1).map(place.below(group)::below)))
+                published(place.below(group), "").reversed().stream()
+                    .limit(1)
+                    .map(place.below(group)::below)))
         .map(folder -> Instant.parse(manifest(folder).ended()))
         .max(Comparator.naturalOrder());
   }
@@ -263,26 +279,37 @@ public final class WalArchive {
   /** Publishes an object that was uploaded to its group as an archived file. */
   void publish(String name, BackupManifest manifest) {
     if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
-      publishOrKeep(place.below(CatalogKeys.INDEX).below(name.substring(0, GROUP_DIGITS)), manifest, _ -> true);
+      publishOrKeep(
+          place.below(CatalogKeys.INDEX).below(name.substring(0, GROUP_DIGITS)),
+          manifest,
+          _ -> true);
       indexedGroup = group(name);
     }
     if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {
       publishOrKeep(place.below(KEYS).below(manifest.keyId()), manifest, _ -> true);
     }
     String content = StoredFiles.checksum(manifest.objects().getFirst()).substring(0, 16);
-    publishOrKeep(group(name).below(name + "-" + content), manifest,
-        earlier -> !store.list(group(name).prefix() + earlier.objects().getFirst().key()).isEmpty());
+    publishOrKeep(
+        group(name).below(name + "-" + content),
+        manifest,
+        earlier ->
+            !store.list(group(name).prefix() + earlier.objects().getFirst().key()).isEmpty());
   }
 
   /**
-   * A write-once bucket refuses to replace a manifest, and the earlier one then serves. Elsewhere it
-   * is replaced, because 0.3.0 reads its time, and a lifecycle rule would expire an old one.
+   * A write-once bucket refuses to replace a manifest, and the earlier one then serves. Elsewhere
+   * it is replaced, because 0.3.0 reads its time, and a lifecycle rule would expire an old one.
    */
-  private void publishOrKeep(Place folder, BackupManifest manifest, Predicate<BackupManifest> isUsable) {
+  private void publishOrKeep(
+      Place folder, BackupManifest manifest, Predicate<BackupManifest> isUsable) {
     try {
       store.publish(folder.prefix(), manifest);
     } catch (PluginException e) {
-      if (e.kind() != PluginException.Kind.USER || AuthenticatedStore.forHousekeeping(store).manifest(folder.prefix()).filter(isUsable).isEmpty()) {
+      if (e.kind() != PluginException.Kind.USER
+          || AuthenticatedStore.forHousekeeping(store)
+              .manifest(folder.prefix())
+              .filter(isUsable)
+              .isEmpty()) {
         throw e;
       }
     }

@@ -1,10 +1,9 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.records.manifest.SignedManifests;
-import io.upm.plugin.kit.backup.AuthenticatedStore;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
@@ -24,6 +23,7 @@ import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.manifest.SignedManifests;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -256,7 +256,10 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
     private Optional<Place> tryIncremental(String generation, Instant oldestBase)
         throws IOException {
       Optional<BaseBackups.Entry> full =
-          BaseBackups.readable(backup.place().parent(), generation, AuthenticatedStore.forHousekeeping(backup.store()))
+          BaseBackups.readable(
+                  backup.place().parent(),
+                  generation,
+                  AuthenticatedStore.forHousekeeping(backup.store()))
               .filter(entry -> !entry.manifest().position().containsKey(BackupDescriptor.BASE))
               .findFirst();
       String key = Place.encryptionKey(context).map(EncryptionKey::id).orElse("");

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Assumptions;
-import io.upm.spi.store.BackupManifest;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.archive.WalArchiver;
@@ -17,6 +15,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.instance.Health;
+import io.upm.spi.store.BackupManifest;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.S3Server;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,12 +113,16 @@ class PostgresRecoveryIT {
       unit.sql("INSERT INTO t VALUES (1)");
       String wal = switchWal(unit);
       awaitArchived(unit);
-      Path manifest = bench.files(requireNonNull(full.get("archive")), ".*/" + wal + "-.*/manifest.json").getFirst();
+      Path manifest =
+          bench
+              .files(requireNonNull(full.get("archive")), ".*/" + wal + "-.*/manifest.json")
+              .getFirst();
       String original = Files.readString(manifest);
       Files.delete(manifest);
       Files.writeString(manifest, original.replace("backlog", "changed"));
 
-      assertThatThrownBy(() -> bench.restore(unit, full, "latest")).hasMessageContainingAll(wal, "fails authentication");
+      assertThatThrownBy(() -> bench.restore(unit, full, "latest"))
+          .hasMessageContainingAll(wal, "fails authentication");
       assertRestoredRows(unit.start(), "the refused restore", "1");
 
       Files.writeString(manifest, original);
@@ -133,9 +137,16 @@ class PostgresRecoveryIT {
     try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.unit();
       Assumptions.assumeTrue(PostgresEngine.majorVersion(unit.instance()) >= 17);
-      unit.parameters().put("summarize_wal", "on");
       unit.start();
-      var plain = new BaseBackup.Parameters(ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "none", "full", null);
+      var plain =
+          new BaseBackup.Parameters(
+              ObjectStoreFixture.DESTINATION,
+              bench.endpoint(unit),
+              null,
+              null,
+              "none",
+              "full",
+              null);
       unit.run("physical-backup", plain, bench.context(unit));
 
       assertThat(bench.backUp(unit, "incremental")).containsEntry("backupType", "full");

@@ -32,7 +32,9 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
     ActionResult result = discard.run(parameters, context);
-    new BinlogArchive(Place.of("source", parameters.source()).parent(), AuthenticatedStore.forHousekeeping(parameters.store(context)))
+    new BinlogArchive(
+            Place.of("source", parameters.source()).parent(),
+            AuthenticatedStore.forHousekeeping(parameters.store(context)))
         .prune(context.instance(), clock.instant());
     return result;
   }

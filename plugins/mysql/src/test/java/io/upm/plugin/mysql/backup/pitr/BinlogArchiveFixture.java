@@ -38,7 +38,8 @@ abstract class BinlogArchiveFixture {
               new Class<?>[] {ObjectStore.class},
               (_, method, given) ->
                   switch (method.getName()) {
-                    case "publish" -> write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
+                    case "publish" ->
+                        write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
                     case "manifest" -> read(given[0] + BackupManifest.NAME);
                     case "list" ->
                         objects.keySet().stream()

@@ -3,30 +3,30 @@ package io.upm.plugin.mysql.backup.pitr;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.spi.action.BackupDescriptor;
-import io.upm.spi.store.BackupManifest;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.HashMap;
 import io.upm.plugin.mysql.client.FakeSessions;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -125,20 +125,33 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
   }
 
   @Test
-  void anOldHeadIsSignedOnlyAsAHeadAndAChangedOneIsLeftAsItIs(@TempDir Path secret) throws IOException {
+  void anOldHeadIsSignedOnlyAsAHeadAndAChangedOneIsLeftAsItIs(@TempDir Path secret)
+      throws IOException {
     Files.writeString(secret.resolve("encryptionKey"), "A".repeat(43) + "=");
-    var settings = BinlogArchiver.settingsOf(unit(Map.of("BINLOG_ARCHIVE_DESTINATION", "s3://backups/", "BINLOG_ARCHIVE_ENCRYPTION", "AES256", "BINLOG_ARCHIVE_SECRET_MOUNT", secret.toString())));
+    var settings =
+        BinlogArchiver.settingsOf(
+            unit(
+                Map.of(
+                    "BINLOG_ARCHIVE_DESTINATION",
+                    "s3://backups/",
+                    "BINLOG_ARCHIVE_ENCRYPTION",
+                    "AES256",
+                    "BINLOG_ARCHIVE_SECRET_MOUNT",
+                    secret.toString())));
     addDefinitionToHead();
 
     archiver.runRound(settings);
 
-    assertThat(new BinlogArchive(SET, settings.store(this)).head().orElseThrow().manifest().position())
-        .containsKeys(BackupManifest.MAC, BinlogBackup.BASE).doesNotContainKey(BackupDescriptor.DEFINITION);
+    assertThat(
+            new BinlogArchive(SET, settings.store(this)).head().orElseThrow().manifest().position())
+        .containsKeys(BackupManifest.MAC, BinlogBackup.BASE)
+        .doesNotContainKey(BackupDescriptor.DEFINITION);
 
     addDefinitionToHead();
     var before = Map.copyOf(objects);
     now = now.plus(Duration.ofHours(1));
-    assertThatThrownBy(() -> archiver.runRound(settings)).hasMessageContainingAll("fails authentication", "delete it");
+    assertThatThrownBy(() -> archiver.runRound(settings))
+        .hasMessageContainingAll("fails authentication", "delete it");
     assertThat(objects).isEqualTo(before);
 
     store.remove(archive.head().orElseThrow().place().prefix());
@@ -151,7 +164,8 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
     ArchivedBackup head = archive.head().orElseThrow();
     var position = new HashMap<>(head.manifest().position());
     position.put(BackupDescriptor.DEFINITION, "{}");
-    store.publish(head.place().prefix(), manifest(BinlogArchive.METHOD, head.manifest().ended(), position));
+    store.publish(
+        head.place().prefix(), manifest(BinlogArchive.METHOD, head.manifest().ended(), position));
   }
 
   @Test
