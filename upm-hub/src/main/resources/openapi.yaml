@@ -3482,6 +3482,7 @@ components:
       properties:
         method: {type: string, enum: [standby, restore]}
         needsBackup: {type: boolean, description: False if a standby can start from an existing backup.}
+        safeguards: {type: object, additionalProperties: true, description: "The source's `deletionProtection` and `finalBackup`, if it sets any."}
         targetCluster: {type: string}
         targetProject: {type: string}
         targetStore: {type: string}
@@ -3522,6 +3523,7 @@ components:
         backup: {type: string}
         targetStore: {type: string, description: Defaults to the only store with the source's bucket.}
         storageClass: {type: string}
+        deferSafeguards: {type: boolean, description: 'Omits `deletionProtection` and `finalBackup`, so that an abandoned target can be deleted.'}
         testName: {type: string, description: 'Creates only a temporary UnitSet with this name, while the source serves.'}
       additionalProperties: false
     MoveArrival:

@@ -242,10 +242,11 @@ steps:
       backup: ${steps.backup.created.name}
       targetStore: ${steps.check.value.targetStore}
       storageClass: ${parameters.storageClass}
+      deferSafeguards: true
     effect: {action: move.create, object: "${parameters.name}"}
     remains: >-
       ${parameters.name} in ${steps.check.value.targetCluster}/${steps.check.value.targetProject} accepts writes as soon as its restore ends, even
-      without this run. If it is ready, use it. Otherwise first delete it with "upm ticket create delete-database --set cluster=${steps.check.value.targetCluster} --set project=${steps.check.value.targetProject}
+      without this run. If it is ready, use it, and give it the source's deletionProtection and finalBackup. Otherwise first delete it with "upm ticket create delete-database --set cluster=${steps.check.value.targetCluster} --set project=${steps.check.value.targetProject}
       --set name=${parameters.name} --set deleteVolumes=true", and only then start the hibernated source with
       "upm ticket create start-database --set cluster=${parameters.cluster} --set project=${parameters.project}
       --set name=${parameters.name}".
@@ -258,6 +259,14 @@ steps:
     failIf: [{at: /failed, equals: true, message: "${value.message}"}]
     progress: ${value.message}
     timeout: 24h
+  - name: protect-restored
+    kind: apply
+    title: Protect the target against deletion, like the source
+    when: [{value: "${steps.check.value.method}", equals: restore}, {value: "${steps.check.value.safeguards}", exists: true}]
+    method: PATCH
+    path: /clusters/${steps.check.value.targetCluster}/projects/${steps.check.value.targetProject}/unitsets/${parameters.name}
+    body: {spec: "${steps.check.value.safeguards}"}
+    effect: {action: unitset.change}
 
   # The method standby. The source serves until both sets are patched.
   - name: create-standby
@@ -273,6 +282,7 @@ steps:
       name: ${parameters.name}
       targetStore: ${steps.check.value.targetStore}
       storageClass: ${parameters.storageClass}
+      deferSafeguards: true
     remains: >-
       ${parameters.name} still serves in ${parameters.cluster}/${parameters.project}, and has a read-only standby in ${steps.check.value.targetCluster}/${steps.check.value.targetProject}.
       A new move continues with that standby. To delete it, run:
@@ -311,6 +321,18 @@ steps:
       targetStore: ${steps.check.value.targetStore}
       storageClass: ${parameters.storageClass}
     effect: {action: move.create, object: "${parameters.name}"}
+  - name: protect-standby
+    kind: apply
+    title: Protect the target against deletion, like the source
+    when: [{value: "${steps.check.value.method}", equals: standby}, {value: "${steps.check.value.safeguards}", exists: true}]
+    method: PATCH
+    path: /clusters/${steps.check.value.targetCluster}/projects/${steps.check.value.targetProject}/unitsets/${parameters.name}
+    body: {spec: "${steps.check.value.safeguards}"}
+    effect: {action: unitset.change}
+    remains: >-
+      Before you delete the standby, send {"spec":{"deletionProtection":null,"finalBackup":null}} to
+      PATCH /api/v1/clusters/${steps.check.value.targetCluster}/projects/${steps.check.value.targetProject}/unitsets/${parameters.name}
+    remainsUntil: promote
   - name: demote
     kind: apply
     title: Ask the source to hand over

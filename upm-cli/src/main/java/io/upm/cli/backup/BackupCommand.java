@@ -1,5 +1,7 @@
 package io.upm.cli.backup;
 
+import io.upm.cli.support.PlanRunner;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
@@ -15,7 +17,6 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
-import io.upm.view.DurationText;
 import io.upm.view.ViewException;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.BackupPlanner;
@@ -87,7 +88,8 @@ public final class BackupCommand extends BaseCommand {
   public Integer call() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
-      UnitSet set =
+      var runner = new PlanRunner(client, namespace, spec);
+UnitSet set =
           StoreOptions.liveSet(client, namespace, setName)
               .orElseThrow(() -> ViewException.notFound("UnitSet", setName, namespace));
       String owner = set.getMetadata().getName();
@@ -95,12 +97,7 @@ public final class BackupCommand extends BaseCommand {
       var planner =
           new BackupPlanner(
               set,
-              Optional.ofNullable(
-                  client
-                      .resources(BackupSchedule.class)
-                      .inNamespace(namespace)
-                      .withName(Names.backupSchedule(owner))
-                      .get()),
+              runner.cluster().find(BackupSchedule.class, Names.backupSchedule(owner)),
               () ->
                   plugins
                       .describe(client, type, set.getSpec().pluginVersion())
@@ -113,50 +110,24 @@ public final class BackupCommand extends BaseCommand {
               new JsonMapper().valueToTree(parameters),
               keep,
               verify);
-      Backup backup =
-          client
-              .resource(
-                  client
-                      .getKubernetesSerialization()
-                      .convertValue(planner.plan(request), Backup.class))
-              .create();
-      print("created Backup " + backup.getMetadata().getName());
+      Backup backup = runner.create(planner.plan(request), Backup.class);
+      runner.print("created Backup " + backup.getMetadata().getName());
       if (waiting.waits()) {
-        await(client, backup);
+        await(runner, request.name());
       }
       return ExitCodes.OK;
     }
   }
 
-  private void await(KubernetesClient client, Backup backup) throws InterruptedException {
-    Poller.Result<Backup> result =
-        new Poller(() -> Thread.sleep(POLL_INTERVAL), spec.commandLine().getErr())
-            .pollUntilDone(
-                waiting.timeout(),
-                () ->
-                    progress(
-                        Optional.ofNullable(client.resource(backup).get())
-                            .orElseThrow(() ->
-                                new CliException(
-                                    ExitCodes.FAILURE,
-                                    "Backup %s was deleted"
-                                        .formatted(backup.getMetadata().getName())))));
-    BackupStatus status = result.value().getStatus();
-    if (!result.done() || status == null) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "timed out after %s. The backup continues; to check it, run: kubectl get backup %s -n %s"
-              .formatted(
-                  DurationText.format(waiting.timeout()),
-                  backup.getMetadata().getName(),
-                  backup.getMetadata().getNamespace()));
-    }
+  private void await(PlanRunner runner, String backup) throws InterruptedException {
+Supplier<CliException> deleted = () -> new CliException(ExitCodes.FAILURE, "Backup %s was deleted".formatted(backup));
+BackupStatus status = runner.await(() -> Thread.sleep(POLL_INTERVAL), waiting.timeout(), "kubectl get backup " + backup, () -> progress(runner.cluster().find(Backup.class, backup).orElseThrow(deleted))).getStatus();
     if (status.phase() != BackupStatus.Phase.SUCCEEDED) {
       throw new CliException(ExitCodes.FAILURE, "the backup failed: " + status.message());
     }
     // The message names what the backup lacks or may change.
     spec.commandLine().getErr().println(status.message());
-    print(
+    runner.print(
         "stored %s in %s"
             .formatted(
                 BackupText.size(Objects.requireNonNullElse(status.storedBytes(), 0L)),
@@ -166,7 +137,7 @@ public final class BackupCommand extends BaseCommand {
       throw new CliException(ExitCodes.FAILURE, "the test restore failed: " + trial.message());
     }
     if (trial != null) {
-      print(String.valueOf(trial.message()));
+      runner.print(String.valueOf(trial.message()));
     }
   }
 
@@ -188,8 +159,5 @@ public final class BackupCommand extends BaseCommand {
         backup, done, done || trial == null ? "" : "test restore: " + trial.message());
   }
 
-  private void print(String line) {
-    spec.commandLine().getOut().println(line);
-    spec.commandLine().getOut().flush();
-  }
+
 }

@@ -1,17 +1,20 @@
 package io.upm.cli.backup;
 
+import io.upm.cli.support.PlanRunner;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.RestoreSource;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.RestoreTarget;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
-import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.command.ManifestFile;
@@ -20,21 +23,16 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
-import io.upm.cli.text.BackupText;
-import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.planner.RestorePlanner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,7 +132,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--continue-backups",
-      description = "Turns on spec.backup of the new set, with the same store.")
+      description = "Turns on spec.backup of the new set, with the same store. A replacement keeps the schedule and retention of the lost set.")
   private boolean continueBackups;
 
   @Option(
@@ -146,8 +144,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Prints the manifest instead of creating the set.")
   private boolean dryRun;
 
-  /** The manifests of the new UnitSet, and of its Databases and DatabaseUsers. */
-  private record Plan(ObjectNode set, List<ObjectNode> declared) {}
+  
 
   @Override
   public Integer call() throws InterruptedException {
@@ -164,33 +161,25 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
-      Optional<UnitSet> failed = dryRun ? Optional.empty() : requireNoData(client, namespace);
-      Plan plan = plan(client, namespace);
-      ObjectNode manifest = plan.set();
-      PrintWriter out = spec.commandLine().getOut();
-      if (dryRun) {
-        out.print(Serialization.asYaml(manifest));
-        plan.declared().forEach(one -> out.print(Serialization.asYaml(one)));
-        out.flush();
-        return ExitCodes.OK;
-      }
-      UnitSet set =
-          failed.isPresent() ? retry(client, failed.get(), manifest) : create(client, manifest);
-      out.printf("%s UnitSet %s%n", failed.isPresent() ? "updated" : "created", name);
-      plan.declared().forEach(one -> out.println(createDeclared(client, one)));
-      out.flush();
-      if (waiting.waits()) {
-        out.println(
-            new RestoreWait(client, set, spec.commandLine().getErr()).await(waiting.timeout()));
-        out.printf(
-            "UnitSet %1$s is ready. To connect, run: upm connect %1$s -n %2$s%n", name, namespace);
-      }
-      if (set.getSpec().backup() == null) {
-        out.printf(
-            "It is not backed up. To change that, run: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":{\"backup\":{\"store\":%s}}}'%n",
-            name, namespace, manifest.at("/spec/restoreFrom/store"));
-      }
-      out.flush();
+      var runner = new PlanRunner(client, namespace, spec);
+var target = new RestoreTarget(runner.cluster(), name);
+String selector = from == null ? name : from.strip();
+Optional<UnitSet> failed = dryRun ? Optional.empty() : target.requireNoData(selector);
+RestorePlanner planner = planner(target, selector);
+OperationPlan plan = planner.plan(failed);
+runner.present(plan);
+if (dryRun) {
+ Stream.concat(Stream.of(planner.manifest()), planner.declared().stream()).forEach(one -> runner.print(Serialization.asYaml(one).stripTrailing()));
+ return ExitCodes.OK;
+}
+Predicate<ObjectWrite> isDeclared = write -> write.kind().startsWith("Database");
+plan.writes().stream().filter(isDeclared.negate()).forEach(runner::send);
+runner.print("%s UnitSet %s".formatted(failed.isPresent() ? "updated" : "created", name));
+plan.writes().stream().filter(isDeclared).forEach(one -> runner.print(createDeclared(runner, one)));
+if (waiting.waits()) {
+ runner.print(new RestoreWait(runner, target).await(waiting.timeout()));
+ runner.print("UnitSet %1$s is ready. To connect, run: upm connect %1$s -n %2$s".formatted(name, namespace));
+}
       return ExitCodes.OK;
     }
   }
@@ -204,51 +193,14 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * A unit with data would ignore the backup and start as it is, which looks like a restore.
-   *
-   * @return the set of that name if its restore has failed
-   */
-  private Optional<UnitSet> requireNoData(KubernetesClient client, String namespace) {
-    String otherName =
-        "upm restore %s-restored --from %s -n %s"
-            .formatted(name, from == null ? name : from, namespace);
-    Optional<UnitSet> existing = StoreOptions.liveSet(client, namespace, name);
-    if (existing.isPresent()) {
-      if (existing.get().isMarkedForDeletion()
-          || hasReadyUnits(existing.get())
-          || new RestoreWait(client, existing.get(), spec.commandLine().getErr())
-              .failedCall()
-              .isEmpty()) {
-        throw new CliException(
-            ExitCodes.FAILURE,
-            "UnitSet %s already exists, and a restore never overwrites data. Use another name: %s"
-                .formatted(name, otherName));
-      }
-      return existing;
-    }
-    if (!client
-        .persistentVolumeClaims()
-        .inNamespace(namespace)
-        .withLabel(Names.LABEL_SET, name)
-        .list()
-        .getItems()
-        .isEmpty()) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "the PVCs of a deleted UnitSet %s still exist, and a new set would start with their data. Delete them, or use another name: %s"
-              .formatted(name, otherName));
-    }
-    return Optional.empty();
-  }
 
-  private static boolean hasReadyUnits(UnitSet set) {
-    return set.getStatus() != null && set.getStatus().readyUnits() > 0;
-  }
 
-  private Plan plan(KubernetesClient client, String namespace) throws InterruptedException {
-    Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
-    String selector = from == null ? name : from.strip();
+
+
+  private RestorePlanner planner(RestoreTarget target, String selector) throws InterruptedException {
+KubernetesClient client = target.cluster().client();
+String namespace = target.cluster().namespace();
+Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
     Optional<UnitSet> original = StoreOptions.liveSet(client, namespace, selector);
     BackupStore store = stores.find(client, namespace, original);
     PrintWriter err = spec.commandLine().getErr();
@@ -263,67 +215,16 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
-    if (backup.isBlank()) {
-      BackupText.previousGeneration(source, choice.base()).ifPresent(err::println);
-    }
-    if (!choice.until().isEmpty()) {
-      BackupText.gaps(source, choice.base()).forEach(err::println);
-    }
     err.flush();
-
-    ObjectNode metadata =
-        given.map(set -> set.withObjectProperty("metadata")).orElseGet(JSON::createObjectNode);
-    metadata.retain("labels", "annotations").put("name", name).put("namespace", namespace);
-    boolean isLocal = source.namespace().equals(namespace);
-    Optional<UnitSet> live =
-        original.filter(set -> isLocal && !set.getMetadata().getName().equals(name));
-    Optional<SetDefinition> stored =
-        live.isPresent()
-            ? Optional.empty()
-            : SetDefinition.parse(choice.base().position().get(BackupDescriptor.DEFINITION));
-    var planner =
-        new RestorePlanner(
-            source,
-            choice,
-            stored.or(() ->
-                copyDeclared
-                    ? live.map(set -> SetDefinition.read(client, set))
-                    : original.map(set -> SetDefinition.of(set, List.of()))));
-    ObjectNode fields =
-        given
-            .map(set -> set.withObjectProperty("spec"))
-            .orElseGet(() ->
-                planner.inheritedFields(
-                    name, plugins.describe(client, choice.base().type(), /* pluginVersion= */ "")));
-    planner
-        .definition()
-        .filter(_ -> given.isEmpty())
-        .flatMap(SetDefinition::omissions)
-        .ifPresent(warning -> err.println("Warning: " + warning));
-    var request =
-        new RestorePlanner.Request(
-            metadata,
-            store.getMetadata().getName(),
-            Optional.ofNullable(units),
-            Optional.ofNullable(storageSize),
-            continueBackups);
-    return new Plan(
-        planner.plan(request, fields),
-        copyDeclared || (given.isEmpty() && planner.replacesLostSet(name))
-            ? planner.declared(namespace, name)
-            : List.of());
+var request = new RestorePlanner.Request(store.getMetadata().getName(), given, !backup.isBlank(), Optional.ofNullable(units), Optional.ofNullable(storageSize), CreatePlanner.Tuning.NONE, continueBackups, copyDeclared ? Optional.of(true) : Optional.empty());
+return new RestorePlanner(target, new RestoreSource(source, choice, Optional.of(store), original), request, given.isPresent() ? Optional.empty() : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
   }
 
   /** The restore is already running, so a failure is only reported. */
-  private static String createDeclared(KubernetesClient client, ObjectNode manifest) {
-    String object = manifest.path("kind").asText() + " " + manifest.at("/metadata/name").asText();
-    try {
-      client.resource(JSON.convertValue(manifest, GenericKubernetesResource.class)).create();
+  private static String createDeclared(PlanRunner runner, ObjectWrite object) { try { runner.send(object);
       return "created " + object;
     } catch (KubernetesClientException e) {
-      return e.getCode() == HttpURLConnection.HTTP_CONFLICT
-          ? "kept the existing " + object
-          : "Warning: %s was not created: %s"
+      return  "Warning: %s was not created: %s"
               .formatted(
                   object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
     }
@@ -367,38 +268,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return JSON.valueToTree(sets.getFirst());
   }
 
-  private static UnitSet create(KubernetesClient client, ObjectNode manifest) {
-    GenericKubernetesResource created =
-        client
-            .resource(JSON.convertValue(manifest, GenericKubernetesResource.class))
-            .fieldValidation(FieldValidateable.Validation.STRICT)
-            .create();
-    return client.getKubernetesSerialization().convertValue(created, UnitSet.class);
-  }
 
-  /**
-   * Changes the source, the version and what the options name. A unit restores again when its
-   * failed call is gone.
-   */
-  private UnitSet retry(KubernetesClient client, UnitSet failed, ObjectNode manifest) {
-    var paths = new ArrayList<>(List.of("/spec/restoreFrom", "/spec/version"));
-    if (units != null) {
-      paths.add("/spec/units");
-    }
-    if (storageSize != null) {
-      paths.add("/spec/storageSize");
-    }
-    if (continueBackups) {
-      paths.add("/spec/backup");
-    }
-    ArrayNode patch = JSON.createArrayNode();
-    for (String path : paths) {
-      patch.addObject().put("op", "add").put("path", path).set("value", manifest.at(path));
-    }
-    UnitSet set = client.resource(failed).patch(PatchContext.of(PatchType.JSON), patch.toString());
-    new RestoreWait(client, set, spec.commandLine().getErr())
-        .failedCall()
-        .ifPresent(call -> client.resource(call).delete());
-    return set;
-  }
+
+
 }

@@ -1,10 +1,12 @@
 package io.upm.cli.change;
 
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.ObjectWrite;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Database;
 import io.upm.api.EngineSpec;
 import io.upm.api.ProxySpec;
 import io.upm.cli.command.LocalPlugins;
@@ -218,42 +220,30 @@ public final class CreateCommand implements Callable<Integer> {
           "UnitSet %1$s exists already. Choose another name, or see it with: upm status %1$s -n %2$s"
               .formatted(set.name(), namespace));
     }
-    Optional<Manifest> missing =
-        declared.filter(one ->
-            CreatePlanner.needsDatabase(
-                one.spec(),
-                Optional.ofNullable(
-                    client
-                        .resources(Database.class)
-                        .inNamespace(namespace)
-                        .withName(one.name())
-                        .get())));
-    List<String> claims = change.claims(set.name());
-    try {
-      missing.ifPresent(one -> one.in(client, namespace).dryRun().create());
-      set.in(client, namespace).create();
-    } catch (KubernetesClientException e) {
-      SetChange.requireAdmitted(e);
-      throw e;
-    }
-    missing.ifPresent(one -> createDatabaseObject(client, namespace, set, one));
-    change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
-    CreatePlanner.existingData(set.name(), set.spec(), claims).ifPresent(change::print);
+    PlanRunner runner = change.runner();
+OperationPlan plan = CreatePlanner.plan(runner.cluster(), set.tree(Optional.of(namespace)), declared.map(one -> one.tree(Optional.of(namespace))));
+runner.present(plan);
+Optional<ObjectWrite> missing = plan.writes().stream().skip(1).findFirst();
+try {
+ missing.flatMap(_ -> declared).ifPresent(one -> one.in(client, namespace).dryRun().create());
+ runner.send(plan.writes().getFirst());
+} catch (KubernetesClientException e) { SetChange.requireAdmitted(e); throw e; }
+missing.ifPresent(one -> createDatabaseObject(runner, set, one));
+change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
   }
 
   /** The engine's own checks of a database need its UnitSet, so the dry run has skipped them. */
   private static void createDatabaseObject(
-      KubernetesClient client, String namespace, Manifest set, Manifest database) {
+      PlanRunner runner, Manifest set, ObjectWrite database) {
     try {
-      database.in(client, namespace).create();
+      runner.send(database);
     } catch (KubernetesClientException e) {
       throw new CliException(
           ExitCodes.FAILURE,
           "UnitSet %1$s was created, but its database was refused: %2$s. To start again, run: upm delete %1$s -n %3$s"
               .formatted(
                   set.name(),
-                  e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage(),
-                  namespace));
+                  e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage(), database.namespace()));
     }
   }
 

@@ -1,5 +1,10 @@
 package io.upm.cli.change;
 
+import io.upm.view.planner.SetPlanner;
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
+import java.util.function.Predicate;
+import io.upm.view.planner.ObjectWrite;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -10,12 +15,10 @@ import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.view.Snapshot;
 import io.upm.view.advice.WaitingRollout;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
-import io.upm.view.operation.UndrainedSet;
 import io.upm.view.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.Optional;
@@ -63,39 +66,17 @@ public final class DeleteCommand extends BaseCommand {
       var change = new SetChange(client, namespace, spec.commandLine(), waiting);
       UnitSet set = change.read(name);
       String setName = set.getMetadata().getName();
-      Optional<String> passwords = Optional.empty();
-      Optional<String> database = SetEdit.databaseOf(set);
-      if (database.isPresent()) {
-        change.print(
-            "This removes spec.proxy from %s, and disconnects the clients of %s. The database keeps its data and keeps running."
-                .formatted(database.get(), setName));
-        confirmation.require(setName);
-        change.patch(setName, SetEdit::removeProxy);
-      } else {
-
-        Snapshot snapshot = new ClusterReader(client).read(namespace, setName);
-        UndrainedSet.check(client, snapshot, deleteVolumes)
-            .ifPresent(risk -> change.print("Warning: " + risk));
-        SetDeletion deletion =
-            SetDeletion.of(
-                snapshot,
-                change.claims(setName),
-                deleteVolumes,
-                secret -> findSecret(client, secret));
-        print(change, deletion);
-        confirmation.require(setName);
-        client.resource(set).delete();
-        deletion
-            .pvcs()
-            .forEach(pvc ->
-                client.persistentVolumeClaims().inNamespace(namespace).withName(pvc).delete());
-        passwords = deletion.passwords();
-      }
+      PlanRunner runner = change.runner();
+OperationPlan plan = new SetPlanner(runner.cluster(), set).delete(new ClusterReader(client).read(namespace, setName), deleteVolumes, secret -> findSecret(client, secret), inventory -> print(change, inventory));
+runner.present(plan);
+confirmation.require(setName);
+// The units need their passwords to shut down.
+Predicate<ObjectWrite> isSecret = write -> write.kind().equals("Secret");
+plan.writes().stream().filter(isSecret.negate()).forEach(runner::send);
       if (waiting.waits()) {
         change.await("kubectl get pods", () -> checkGone(client, change, set));
       }
-      passwords.ifPresent(
-          secret -> client.secrets().inNamespace(namespace).withName(secret).delete());
+      plan.writes().stream().filter(isSecret).forEach(runner::send);
       change.print(setName + (waiting.waits() ? " is deleted." : " is being deleted."));
       return ExitCodes.OK;
     }
@@ -128,7 +109,7 @@ public final class DeleteCommand extends BaseCommand {
           live.flatMap(WaitingRollout::ofDeletion).orElse(setName + " is shutting down"));
     }
     boolean done =
-        !deleteVolumes || SetEdit.databaseOf(set).isPresent() || change.claims(setName).isEmpty();
+        !deleteVolumes || SetEdit.databaseOf(set).isPresent() || change.runner().cluster().pvcsOf(setName).isEmpty();
     return new Poller.Result<>(set, done, done ? "" : "its volumes are being deleted");
   }
 

@@ -1,12 +1,11 @@
 package io.upm.cli.change;
 
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.LifecyclePlanner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
-import io.upm.view.ViewException;
-import io.upm.view.operation.Patches;
-import java.io.PrintWriter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -24,21 +23,14 @@ final class PauseAction {
 
   int setPaused(boolean pause) {
     try (KubernetesClient client = connection.open()) {
-      String namespace = connection.namespace(client);
-      UnitSet set = client.resources(UnitSet.class).inNamespace(namespace).withName(name).get();
-      if (set == null) {
-        throw ViewException.notFound("UnitSet", name, namespace);
-      }
-      if (set.getSpec().pause() != pause) {
-        new Patches(client, namespace).setPause(name, pause);
-      }
-      PrintWriter out = spec.commandLine().getOut();
-      out.println(
+      var runner = new PlanRunner(client, connection.namespace(client), spec);
+runner.run(LifecyclePlanner.setPaused(runner.cluster().require(UnitSet.class, name), pause));
+runner.print(
           pause
               ? "UnitSet %s is paused. Spec changes are not applied until you run: upm resume %s"
                   .formatted(name, name)
               : "UnitSet %s is no longer paused".formatted(name));
-      out.flush();
+      
       return ExitCodes.OK;
     }
   }

@@ -1,25 +1,17 @@
 package io.upm.cli.change;
 
-import static java.net.HttpURLConnection.HTTP_CONFLICT;
-import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
 
-import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.cli.support.BaseCommand;
-import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.view.DurationText;
-import io.upm.view.operation.Patches;
-import io.upm.view.operation.Poller;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
-import java.io.PrintWriter;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,76 +55,21 @@ public final class RestartCommand extends BaseCommand {
       var reader = new TargetReader(client, namespace);
       Target target = reader.find(name);
       Restart restart = Restart.of(target, force);
-      printOrder(target, restart);
-      triggerRestart(client, target);
-      if (!waiting.waits()) {
-        return ExitCodes.OK;
-      }
-      PrintWriter progress = spec.commandLine().getErr();
-      try (var changes = new ChangeSignal(client, namespace)) {
-        var result =
-            new Poller(changes, progress)
-                .pollUntilDone(
-                    waiting.timeout(), () -> restart.checkProgress(reader.refresh(target)));
-        return result.done() ? ExitCodes.OK : reportTimeout(target);
-      }
+      var runner = new PlanRunner(client, namespace, spec);
+OperationPlan plan = LifecyclePlanner.restart(target, restart, Instant.now());
+runner.present(plan);
+runner.print("restarting %s: %s".formatted(target.displayName(), String.join(", then ", restart.units())));
+plan.writes().forEach(runner::send);
+if (waiting.waits()) { runner.await(waiting.timeout(), "upm status " + target.setName(), () -> restart.checkProgress(reader.refresh(target))); }
+return ExitCodes.OK;
     }
   }
 
-  private void printOrder(Target target, Restart restart) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.printf(
-        "restarting %s: %s%n", target.displayName(), String.join(", then ", restart.units()));
-    target.replicasFirst().stream()
-        .filter(unit -> !target.whole() && target.isPrimary(unit))
-        .forEach(
-            unit -> out.printf("%s is the primary, so writes may wait until it is back%n", name));
-    out.flush();
-  }
 
-  private static void triggerRestart(KubernetesClient client, Target target) {
-    var patches = new Patches(client, target.namespace());
-    if (target.whole()) {
-      patches.restartSet(target.name(), Instant.now());
-    } else if (Restart.needsDeletion(target)) {
-      target.pod(target.replicasFirst().getFirst()).ifPresent(pod -> delete(client, pod));
-    } else {
-      patches.restartUnit(target.name(), Instant.now());
-    }
-  }
 
-  /**
-   * Deletes only the observed Pod. The precondition is its UID and not its resource version, which
-   * changes with every status update.
-   */
-  private static void delete(KubernetesClient client, Pod pod) {
-    ObjectMeta metadata = pod.getMetadata();
-    var options =
-        new DeleteOptionsBuilder()
-            .withNewPreconditions()
-            .withUid(metadata.getUid())
-            .endPreconditions()
-            .build();
-    try {
-      client.raw(
-          "/api/v1/namespaces/%s/pods/%s".formatted(metadata.getNamespace(), metadata.getName()),
-          "DELETE",
-          options);
-    } catch (KubernetesClientException e) {
-      // A Pod that is gone or has been replaced needs no further restart.
-      if (e.getCode() != HTTP_CONFLICT && e.getCode() != HTTP_NOT_FOUND) {
-        throw e;
-      }
-    }
-  }
 
-  private int reportTimeout(Target target) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.printf(
-        "upm: timed out after %s. The restart continues; to check it, run: upm" + " status %s%n",
-        DurationText.format(waiting.timeout()),
-        target.set().map(set -> set.getMetadata().getName()).orElse(target.name()));
-    err.flush();
-    return ExitCodes.FAILURE;
-  }
+
+
+
+
 }

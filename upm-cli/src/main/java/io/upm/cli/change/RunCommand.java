@@ -1,5 +1,7 @@
 package io.upm.cli.change;
 
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
@@ -87,13 +89,14 @@ public final class RunCommand extends BaseCommand {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
       String unit = planned.getSpec().targetUnit();
-      if (mayLoseData(client, planned.getSpec().type())) {
+      OperationPlan plan = LifecyclePlanner.runAction(target, planned, mayLoseData(client, planned.getSpec().type()));
+if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();
-        change.print("The action %s may lose data on %s.".formatted(action, unit));
+        change.runner().present(plan);
         confirmation.require(unit);
       }
-      GrpcCall call = client.resource(planned).create();
+      GrpcCall call = change.runner().create(plan, GrpcCall.class);
       String callName = call.getMetadata().getName();
       change.print("running %s on %s with GrpcCall %s".formatted(action, unit, callName));
       if (!waiting.waits()) {

@@ -1,7 +1,7 @@
 package io.upm.cli.change;
 
+import io.upm.view.planner.OperationPlan;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.cli.support.BaseCommand;
@@ -58,15 +58,9 @@ public final class ScaleCommand extends BaseCommand {
       UnitSet set = change.read(name);
       UnitSetSpec current = set.effectiveSpec();
       String setName = set.getMetadata().getName();
-      if (units < current.units()) {
-        boolean deletes =
-            ClaimRetentionSpec.orDefault(current.persistentVolumeClaimRetentionPolicy())
-                .deletesWhenScaled();
-        change.print("The volumes of the removed units are " + (deletes ? "deleted." : "kept."));
-        if (deletes) {
-          confirmation.require(setName);
-        }
-      }
+      OperationPlan plan = change.planner(name).edit(edit -> edit.units(units));
+change.runner().present(plan);
+plan.dataLoss().ifPresent(confirmation::require);
       return change.apply(
           name,
           edit -> edit.units(units),

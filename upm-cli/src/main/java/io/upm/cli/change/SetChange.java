@@ -1,18 +1,18 @@
 package io.upm.cli.change;
 
+import io.upm.view.planner.SetPlanner;
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Names;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
-import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.DurationText;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
-import io.upm.view.ViewException;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetChangeProgress;
@@ -20,7 +20,6 @@ import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.WaitMessages;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.StatusAssembly;
-import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,14 +37,14 @@ final class SetChange {
 
   private final KubernetesClient client;
   private final String namespace;
-  private final CommandLine command;
+  private final PlanRunner runner;
   private final WaitOptions waiting;
   private final Instant start = Instant.now();
 
   SetChange(KubernetesClient client, String namespace, CommandLine command, WaitOptions waiting) {
     this.client = client;
     this.namespace = namespace;
-    this.command = command;
+    this.runner = new PlanRunner(client, namespace, command.getCommandSpec());
     this.waiting = waiting;
   }
 
@@ -53,20 +52,14 @@ final class SetChange {
    * @param name the name, optionally as {@code unitset/NAME}
    */
   UnitSet read(String name) {
-    String plain = name.replaceFirst("^(unitsets?|us)/", "");
-    return Optional.ofNullable(
-            client.resources(UnitSet.class).inNamespace(namespace).withName(plain).get())
-        .orElseThrow(() -> ViewException.notFound("UnitSet", plain, namespace));
+    return runner.cluster().require(UnitSet.class, name.replaceFirst("^(unitsets?|us)/", ""));
   }
 
   /** Patches the set, and returns the name of the one that has the patch. */
   String patch(String name, Consumer<SetEdit> change) {
     for (int attempt = 1; ; attempt++) {
-      var edit = new SetEdit(read(name));
-      change.accept(edit);
-      try {
-        new Patches(client, namespace).apply(edit);
-        return edit.editedSet();
+      OperationPlan plan = planner(name).edit(change);
+try { runner.run(plan); return plan.writes().getFirst().name();
       } catch (KubernetesClientException e) {
         requireAdmitted(e);
         if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
@@ -98,7 +91,7 @@ final class SetChange {
     Snapshot now = new ClusterReader(client).read(namespace, edited);
     Optional<String> held =
         now.set().flatMap(set -> SetChangeProgress.holdsChanges(set, now.units()));
-    held.ifPresent(this::print);
+    
     if (held.isEmpty() && waiting.waits()) {
       awaitWithProxy(edited, _ -> true).forEach(this::printResult);
     }
@@ -138,18 +131,7 @@ final class SetChange {
    * @param checkCommand the command that shows the state after a timeout
    */
   <T> T await(String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
-    try (var changes = new ChangeSignal(client, namespace)) {
-      Poller.Result<T> result =
-          new Poller(changes, command.getErr())
-              .pollUntilDone(Duration.between(Instant.now(), start.plus(waiting.timeout())), check);
-      if (!result.done()) {
-        throw new CliException(
-            ExitCodes.FAILURE,
-            "timed out after %s. The operation continues; to check it, run: %s -n %s"
-                .formatted(DurationText.format(waiting.timeout()), checkCommand, namespace));
-      }
-      return result.value();
-    }
+    return runner.await(Duration.between(Instant.now(), start.plus(waiting.timeout())), checkCommand, check);
   }
 
   void printResult(Snapshot snapshot) {
@@ -169,23 +151,11 @@ final class SetChange {
     SetChangeProgress.restartNotice(snapshot).ifPresent(this::print);
   }
 
-  /** Returns the names of a set's PVCs. */
-  List<String> claims(String set) {
-    return client
-        .persistentVolumeClaims()
-        .inNamespace(namespace)
-        .withLabel(Names.LABEL_SET, set)
-        .list()
-        .getItems()
-        .stream()
-        .map(claim -> claim.getMetadata().getName())
-        .sorted()
-        .toList();
-  }
+PlanRunner runner() { return runner; }
+
+SetPlanner planner(String name) { return new SetPlanner(runner.cluster(), read(name)); }
 
   void print(String line) {
-    PrintWriter out = command.getOut();
-    out.println(line);
-    out.flush();
+    runner.print(line);
   }
 }

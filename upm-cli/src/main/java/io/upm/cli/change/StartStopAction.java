@@ -1,24 +1,22 @@
 package io.upm.cli.change;
 
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.ObjectWrite;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Unit;
-import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.cli.text.Printable;
-import io.upm.view.DurationText;
 import io.upm.view.operation.MoveMark;
-import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
-import io.upm.view.planner.StartStopPlanner;
-import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -42,22 +40,18 @@ final class StartStopAction {
   /** Stops units one at a time, with the primary last. */
   int stop() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-      Target target = new TargetReader(client, connection.namespace(client)).find(name);
+var runner = new PlanRunner(client, connection.namespace(client), spec);
+Target target = new TargetReader(client, connection.namespace(client)).find(name);
       if (target.hibernates()) {
-        print("%s is hibernated already".formatted(target.setName()));
+        runner.print("%s is hibernated already".formatted(target.setName()));
         return ExitCodes.OK;
       }
-      print(
+      OperationPlan plan = LifecyclePlanner.stop(target);
+runner.present(plan);
+ runner.print(
           "stopping %s: %s"
               .formatted(target.displayName(), String.join(", ", replicasFirst(target))));
-      for (var patch : StartStopPlanner.stop(target)) {
-        send(client, target, patch);
-        if (!await(
-            client,
-            target,
-            now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false))) {
-          return ExitCodes.FAILURE;
-        }
+      for (ObjectWrite patch : plan.writes()) { send(runner, target, patch); await(runner, target, now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false));
       }
       return ExitCodes.OK;
     }
@@ -66,31 +60,27 @@ final class StartStopAction {
   /** Starts units together, because none of them needs to wait until another is ready. */
   int start(Confirmation confirmation, boolean acceptDataLoss) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-      Target target = new TargetReader(client, connection.namespace(client)).find(name);
+var runner = new PlanRunner(client, connection.namespace(client), spec);
+Target target = new TargetReader(client, connection.namespace(client)).find(name);
       Map<String, String> lost =
           acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
-      List<StartStopPlanner.Patch> patches = StartStopPlanner.start(target, lost);
+      OperationPlan plan = LifecyclePlanner.start(target, lost);
+runner.present(plan);
       target
           .set()
           .filter(set -> !StandbySwitchover.isStandby(set))
           .flatMap(MoveMark::of)
-          .ifPresent(mark -> {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println(Printable.line(mark.startWarning(target.setName())));
-            err.flush();
-            confirmation.require(target.setName());
-          });
+          .ifPresent(_ -> confirmation.require(target.setName()));
       List<String> units =
           acceptDataLoss ? List.copyOf(lost.keySet()) : replicasFirst(target).reversed();
-      print(
+      runner.print(
           "starting %s: %s"
               .formatted(
                   acceptDataLoss ? "without the lost data" : target.displayName(),
                   String.join(", ", units)));
-      patches.forEach(patch -> send(client, target, patch));
-      return await(client, target, now -> StartStopProgress.check(now, units, /* running= */ true))
-          ? ExitCodes.OK
-          : ExitCodes.FAILURE;
+      plan.writes().forEach(patch -> send(runner, target, patch));
+await(runner, target, now -> StartStopProgress.check(now, units, /* running= */ true));
+return ExitCodes.OK;
     }
   }
 
@@ -98,12 +88,12 @@ final class StartStopAction {
     return target.replicasFirst().stream().map(unit -> unit.getMetadata().getName()).toList();
   }
 
-  private static void send(KubernetesClient client, Target target, StartStopPlanner.Patch patch) {
+  private static void send(PlanRunner runner, Target target, ObjectWrite patch) {
     try {
-      new Patches(client, target.namespace()).patch(patch.kind(), patch.name(), patch.body());
+      runner.send(patch);
     } catch (KubernetesClientException e) {
       // A scale-in may have deleted the unit since the read. The others still need their patches.
-      boolean oneOfSeveral = target.whole() && patch.kind().equals(Unit.class);
+      boolean oneOfSeveral = target.whole() && patch.kind().equals("Unit");
       if (!oneOfSeveral || e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
         throw e;
       }
@@ -113,48 +103,26 @@ final class StartStopAction {
   /** Has the runtime shut the set down and delete its Pods. */
   int hibernate() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-      Target target = new TargetReader(client, connection.namespace(client)).find(name);
-      send(client, target, StartStopPlanner.hibernate(target));
-      print("hibernating " + target.displayName());
+var runner = new PlanRunner(client, connection.namespace(client), spec);
+Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      runner.run(LifecyclePlanner.hibernate(target));
+      runner.print("hibernating " + target.displayName());
       if (!waiting.waits()) {
         return ExitCodes.OK;
       }
-      if (!await(client, target, StartStopProgress::checkHibernation)) {
-        return ExitCodes.FAILURE;
-      }
-      print(
+      await(runner, target, StartStopProgress::checkHibernation);
+      runner.print(
           "%1$s is hibernated. To start it, run: upm start %1$s -n %2$s"
               .formatted(target.name(), target.namespace()));
       return ExitCodes.OK;
     }
   }
 
-  private void print(String line) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(line);
-    out.flush();
-  }
 
-  private boolean await(
-      KubernetesClient client, Target target, Function<Target, Poller.Result<Target>> check)
-      throws InterruptedException {
-    if (!waiting.waits()) {
-      return true;
-    }
-    var reader = new TargetReader(client, target.namespace());
-    PrintWriter err = spec.commandLine().getErr();
-    try (var changes = new ChangeSignal(client, target.namespace())) {
-      var result =
-          new Poller(changes, err)
-              .pollUntilDone(waiting.timeout(), () -> check.apply(reader.refresh(target)));
-      if (!result.done()) {
-        err.printf(
-            "upm: timed out after %s (%s). The operation continues; to check it, run:"
-                + " upm status %s%n",
-            DurationText.format(waiting.timeout()), result.message(), target.name());
-        err.flush();
-      }
-      return result.done();
-    }
-  }
+
+private void await(PlanRunner runner, Target target, Function<Target, Poller.Result<Target>> check) throws InterruptedException {
+if (waiting.waits()) {
+var reader = new TargetReader(runner.cluster().client(), target.namespace());
+runner.await(waiting.timeout(), "upm status " + target.setName(), () -> check.apply(reader.refresh(target)));
+}}
 }

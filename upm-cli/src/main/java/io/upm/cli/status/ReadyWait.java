@@ -41,17 +41,18 @@ public final class ReadyWait {
   public static Snapshot await(
       Poller poller, Duration timeout, String name, Supplier<Snapshot> snapshots)
       throws InterruptedException {
-    var messages = new WaitMessages(name, Instant.now());
-    return poller
-        .pollUntilDone(
-            timeout,
+    return poller.pollUntilDone(timeout, check(name, snapshots)).value();
+}
+
+public static Supplier<Poller.Result<Snapshot>> check(String name, Supplier<Snapshot> snapshots) {
+var messages = new WaitMessages(name, Instant.now());
+return 
             () -> {
               Snapshot snapshot = snapshots.get();
               boolean ready =
                   snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
               return new Poller.Result<>(
                   snapshot, ready, ready ? "" : messages.next(snapshot, Instant.now()));
-            })
-        .value();
+            };
   }
 }

@@ -51,7 +51,7 @@ public final class Confirmation {
     return terminal.ask(prompt).strip();
   }
 
-  private static CliException declined(String expected) {
+  static CliException declined(String expected) {
     return new CliException(
         ExitCodes.FAILURE, "nothing was changed, because the answer was not " + expected);
   }

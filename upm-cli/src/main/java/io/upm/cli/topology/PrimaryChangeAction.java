@@ -1,25 +1,23 @@
 package io.upm.cli.topology;
 
-import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.TopologyPlanner;
+import java.util.function.BiFunction;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.FailoverRecord;
 import io.upm.api.FailoverRecordSpec;
 import io.upm.api.FailoverRecordSpec.Result;
-import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.cli.text.TopologyText;
-import io.upm.view.DurationText;
 import io.upm.view.Fields;
 import io.upm.view.operation.Poller;
-import io.upm.view.operation.TopologyEdit;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.operation.TopologyProgress;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -29,10 +27,7 @@ import picocli.CommandLine.Spec;
 
 /** The shared implementation of {@code upm switchover} and {@code upm promote}. */
 final class PrimaryChangeAction {
-  /** Builds the spec change for the command. */
-  interface EditFactory {
-    TopologyEdit edit(GenericKubernetesResource topology, String to);
-  }
+
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -46,7 +41,7 @@ final class PrimaryChangeAction {
   /**
    * @param requested the new primary; empty to choose the best replica
    */
-  int run(Optional<String> requested, EditFactory editFactory) throws InterruptedException {
+  int run(Optional<String> requested, BiFunction<TopologyPlanner, String, OperationPlan> operation) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
@@ -58,31 +53,23 @@ final class PrimaryChangeAction {
                 .formatted(name, namespace));
       }
       TopologyProgress before = finder.progress(topology);
-      String to = requested.orElseGet(before::bestSwitchoverTarget);
+      var planner = new TopologyPlanner(topology.kind(), before);
+var runner = new PlanRunner(client, namespace, spec);
+String to = requested.orElseGet(before::bestSwitchoverTarget);
       if (before.isReadySource(to)) {
         if (before.hasPendingSwitchoverAwayFrom(to)) {
-          finder.apply(topology, TopologyEdit.switchover(topology.object(), to));
-          print("the pending switchover is withdrawn");
+          runner.run(planner.switchover(to));
+          runner.print("the pending switchover is withdrawn");
         }
-        print("%s is already the primary".formatted(to));
+        runner.print("%s is already the primary".formatted(to));
         return ExitCodes.OK;
       }
-      requireNotPaused(topology);
+      
       long epoch = epoch(topology.object());
-      finder.apply(topology, editFactory.edit(topology.object(), to));
-      print("%s: making %s the primary".formatted(topology.displayName(), to));
-      if (!waiting.waits()) {
-        return ExitCodes.OK;
-      }
-      PrintWriter progress = spec.commandLine().getErr();
-      try (var changes = new ChangeSignal(client, namespace)) {
-        var result =
-            new Poller(changes, progress)
-                .pollUntilDone(
-                    waiting.timeout(),
-                    () -> checkProgress(finder, finder.refresh(topology), to, epoch));
-        return result.done() ? ExitCodes.OK : reportTimeout();
-      }
+      runner.run(operation.apply(planner, to));
+      runner.print("%s: making %s the primary".formatted(topology.displayName(), to));
+      if (waiting.waits()) { runner.await(waiting.timeout(), "upm topology " + name, () -> checkProgress(finder, finder.refresh(topology), to, epoch)); }
+return ExitCodes.OK;
     }
   }
 
@@ -132,31 +119,11 @@ final class PrimaryChangeAction {
     return epoch == null ? 0 : epoch;
   }
 
-  static void requireNotPaused(Found topology) {
-    Optional<Condition> paused = TopologyText.paused(topology.object());
-    if (paused.isPresent()) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "%s is paused, so the request would have no effect (%s)"
-              .formatted(topology.displayName(), paused.get().getMessage()));
-    }
-  }
 
-  private void print(String line) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(line);
-    out.flush();
-  }
 
-  private int reportTimeout() {
-    PrintWriter err = spec.commandLine().getErr();
-    err.printf(
-        "upm: timed out after %s. The operation continues; to check it, run: upm"
-            + " topology %s%n",
-        DurationText.format(waiting.timeout()), name);
-    err.flush();
-    return ExitCodes.FAILURE;
-  }
+
+
+
 
   StandbyChange betweenSets() {
     return new StandbyChange(spec.commandLine(), connection, waiting, name);

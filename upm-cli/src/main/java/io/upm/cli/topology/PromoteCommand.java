@@ -1,7 +1,6 @@
 package io.upm.cli.topology;
 
 import io.upm.cli.support.ExitCodes;
-import io.upm.view.operation.TopologyEdit;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +54,6 @@ public final class PromoteCommand implements Callable<Integer> {
         ? takeOver.betweenSets().promote(acceptDataLoss)
         : takeOver.run(
             Optional.of(to),
-            (topology, unit) -> TopologyEdit.promotion(topology, unit, acceptDataLoss));
+            (planner, unit) -> planner.promote( unit, acceptDataLoss));
   }
 }

@@ -1,22 +1,19 @@
 package io.upm.cli.topology;
 
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.TopologyPlanner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.cli.support.BaseCommand;
-import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.view.DurationText;
-import io.upm.view.ViewException;
-import io.upm.view.operation.Poller;
 import io.upm.view.operation.Rebuild;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,25 +54,17 @@ public final class RebuildCommand extends BaseCommand {
   public Integer call() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
-      Unit target = client.resources(Unit.class).inNamespace(namespace).withName(unit).get();
-      if (target == null) {
-        throw ViewException.notFound("Unit", unit, namespace);
-      }
+      var runner = new PlanRunner(client, namespace, spec);
+Unit target = runner.cluster().require(Unit.class, unit);
       String engine = EngineContainer.of(target).map(EngineContainer::type).orElse("");
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.findByNode(unit);
       GrpcCall call =
-          create(client, Rebuild.cloneCall(finder.progress(topology), engine, unit, from));
-      PrintWriter out = spec.commandLine().getOut();
-      out.printf(
-          "rebuilding %s from %s with GrpcCall %s%n",
-          unit,
-          call.getSpec().parameterTree().path("donor").asText(),
-          call.getMetadata().getName());
-      out.flush();
-      return !waiting.waits() || await(client, finder, topology, call)
-          ? ExitCodes.OK
-          : ExitCodes.FAILURE;
+          create(runner, Rebuild.cloneCall(finder.progress(topology), engine, unit, from));
+      String callName = call.getMetadata().getName();
+runner.print("rebuilding %s from %s with GrpcCall %s".formatted(unit, call.getSpec().parameterTree().path("donor").asText(), callName));
+if (waiting.waits()) { runner.await(waiting.timeout(), "kubectl get grpccall " + callName, () -> Rebuild.checkProgress(client.resource(call).require(), finder.refresh(topology).object())); }
+return ExitCodes.OK;
     }
   }
 
@@ -83,34 +72,13 @@ public final class RebuildCommand extends BaseCommand {
    * Not every plugin has a clone action. The runtime's rejection is translated into a message about
    * rebuilding.
    */
-  private static GrpcCall create(KubernetesClient client, GrpcCall call) {
+  private static GrpcCall create(PlanRunner runner, GrpcCall call) {
     try {
-      return client.resource(call).create();
+      return runner.create(TopologyPlanner.rebuild(call), GrpcCall.class);
     } catch (KubernetesClientException e) {
       throw Rebuild.explainRefusal(call, e);
     }
   }
 
-  private boolean await(
-      KubernetesClient client, TopologyFinder finder, Found topology, GrpcCall call)
-      throws InterruptedException {
-    PrintWriter err = spec.commandLine().getErr();
-    try (var changes = new ChangeSignal(client, call.getMetadata().getNamespace())) {
-      var result =
-          new Poller(changes, err)
-              .pollUntilDone(
-                  waiting.timeout(),
-                  () ->
-                      Rebuild.checkProgress(
-                          client.resource(call).require(), finder.refresh(topology).object()));
-      if (!result.done()) {
-        err.printf(
-            "upm: timed out after %s. The rebuild continues; to check it, run: kubectl"
-                + " get grpccall %s%n",
-            DurationText.format(waiting.timeout()), call.getMetadata().getName());
-        err.flush();
-      }
-      return result.done();
-    }
-  }
+
 }

@@ -1,22 +1,23 @@
 package io.upm.cli.topology;
 
+import io.upm.view.planner.OperationPlan;
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.TopologyPlanner;
+import io.upm.view.planner.StandbyPlanner;
+import io.upm.view.planner.ObjectWrite;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.BackupStore;
 import io.upm.api.Names;
-import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.view.DurationText;
 import io.upm.view.Fields;
-import io.upm.view.ViewException;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.TopologyFinder;
@@ -33,59 +34,40 @@ import picocli.CommandLine;
 record StandbyChange(CommandLine command, Connection connection, WaitOptions waiting, String name) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  private record Side(KubernetesClient client, String namespace, String name) {
-    UnitSet read() {
-      return Optional.ofNullable(
-              client.resources(UnitSet.class).inNamespace(namespace).withName(name).get())
-          .orElseThrow(() -> ViewException.notFound("UnitSet", name, namespace));
-    }
+private record Side(PlanRunner runner, String name) {
+UnitSet read() { return runner.cluster().require(UnitSet.class, name); }
 
-    String folder() {
-      UnitSet set = read();
-      return Optional.ofNullable(set.getSpec().backup())
-          .map(backup ->
-              client
-                  .resources(BackupStore.class)
-                  .inNamespace(namespace)
-                  .withName(backup.store())
-                  .get())
-          .map(store -> StandbyOfSpec.folderOf(store.getSpec(), set))
-          .orElseThrow(() ->
-              new CliException(
-                  ExitCodes.FAILURE,
-                  "%s/%s has no BackupStore in spec.backup, so it neither is nor has a standby."
-                      .formatted(namespace, name)));
-    }
+String namespace() { return runner.cluster().namespace(); }
 
-    void patch(ObjectNode patch) {
-      client
-          .resources(UnitSet.class)
-          .inNamespace(namespace)
-          .withName(name)
-          .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
-    }
-  }
+/** The role tells apart two sets of the same namespace and name. */
+StandbyPlanner.Side as(String role) {
+ UnitSet set = read();
+ String label = "%s/%s (the %s)".formatted(namespace(), name, role);
+ return Optional.ofNullable(set.getSpec().backup()).flatMap(backup -> runner.cluster().find(BackupStore.class, backup.store()))
+  .map(store -> new StandbyPlanner.Side(runner.cluster(), set, store.getSpec(), label))
+  .orElseThrow(() -> new CliException(ExitCodes.FAILURE, label + " has no BackupStore in spec.backup, so it neither is nor has a standby."));
+}
+}
+
+private Side side(KubernetesClient client, String namespace, String set) { return new Side(new PlanRunner(client, namespace, command.getCommandSpec()), set); }
 
   int switchOver(StandbyOptions to) throws InterruptedException {
     try (KubernetesClient here = connection.open();
         KubernetesClient there = connection.toOther(to.kubeconfig, to.context).open()) {
-      var source = new Side(here, connection.namespace(here), name);
+      var source = side(here, connection.namespace(here), name);
       var standby =
-          new Side(
-              there,
+          side(there,
               Objects.requireNonNullElse(to.namespace, source.namespace()),
               Objects.requireNonNullElse(to.name, name));
-      var request =
-          new StandbySwitchover(source.read(), source.folder(), standby.read(), standby.folder());
-      request
-          .obstacle()
-          .ifPresent(obstacle -> {
-            throw new CliException(ExitCodes.FAILURE, obstacle);
-          });
-      // This patch goes first, because admission may refuse its address.
-      source.patch(request.sourcePatch(Optional.ofNullable(to.address)));
-      standby.patch(StandbySwitchover.standbyPatch());
-      print(
+      var planner = new StandbyPlanner(source.as("source"), standby.as("target"));
+StandbySwitchover request = planner.switchover();
+OperationPlan demotion = planner.demotion(Optional.ofNullable(to.address));
+OperationPlan promotion = planner.promotion();
+source.runner().present(planner.check(), demotion, promotion);
+// This patch goes first, because admission may refuse its address.
+demotion.writes().forEach(source.runner()::send);
+promotion.writes().forEach(standby.runner()::send);
+      standby.runner().print(
           "Switching over from %s to %s."
               .formatted(request.sourceFolder(), request.standbyFolder()));
       return await(
@@ -102,15 +84,16 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
 
   int promote(boolean acceptsDataLoss) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-      var standby = new Side(client, connection.namespace(client), name);
-      Found topology = new TopologyFinder(client, standby.namespace()).findByName(name);
+      var standby = side(client, connection.namespace(client), name);
+      var finder = new TopologyFinder(client, standby.namespace());
+Found topology = finder.findByName(name);
       if (!isStandby(topology)) {
         throw new CliException(
             ExitCodes.USAGE,
             "%s is not a standby of another set. To promote one of its units, add --to UNIT."
                 .formatted(name));
       }
-      PrimaryChangeAction.requireNotPaused(topology);
+      new TopologyPlanner(topology.kind(), finder.progress(topology)).requireNotPaused();
       JsonNode units =
           client
               .getKubernetesSerialization()
@@ -125,7 +108,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
                           .formatted(name, standby.namespace())));
       highest(units, "dataUntil")
           .ifPresent(time ->
-              print(
+              standby.runner().print(
                   "%s has its source's commits up to at least %s. A promotion first applies what else the bucket has."
                       .formatted(name, Instant.ofEpochSecond(time))));
       if (!acceptsDataLoss) {
@@ -139,7 +122,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
               PatchContext.of(PatchType.JSON_MERGE),
               "{\"metadata\":{\"annotations\":{\"%s\":\"%d\"}}}"
                   .formatted(Names.ANNOTATION_PROMOTE_STANDBY, epoch));
-      standby.patch(StandbySwitchover.standbyPatch());
+      standby.runner().send(ObjectWrite.merge(standby.read(), StandbySwitchover.standbyPatch()));
       return await(() -> awaitedPromotion(standby), standby);
     }
   }
@@ -154,7 +137,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
 
   /** After a disaster other units may stay down, so this waits only for the primary. */
   private Optional<String> awaitedPromotion(Side standby) {
-    var finder = new TopologyFinder(standby.client(), standby.namespace());
+    var finder = new TopologyFinder(standby.runner().cluster().client(), standby.namespace());
     Found topology = finder.findByName(name);
     if (isStandby(topology) || StandbySwitchover.isStandby(standby.read())) {
       return Optional.of(Fields.text(Fields.at(topology.object(), "status", "message")));
@@ -170,22 +153,13 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
     if (!waiting.waits()) {
       return ExitCodes.OK;
     }
-    boolean isDone =
-        new Poller(() -> Thread.sleep(POLL_INTERVAL), command.getErr())
-            .pollUntilDone(
-                waiting.timeout(),
+    primary.runner().await(() -> Thread.sleep(POLL_INTERVAL), waiting.timeout(), "upm status " + primary.name(),
                 () -> {
                   Optional<String> message = awaited.get();
                   return new Poller.Result<>(message, message.isEmpty(), message.orElse(""));
                 })
-            .done();
-    if (!isDone) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "timed out after %s. The operation continues; to check it, run: upm status %s"
-              .formatted(DurationText.format(waiting.timeout()), name));
-    }
-    print(
+            ;
+primary.runner().print(
         "%s/%s accepts writes. %s"
             .formatted(
                 primary.namespace(),
@@ -196,8 +170,5 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
     return ExitCodes.OK;
   }
 
-  private void print(String line) {
-    command.getOut().println(line);
-    command.getOut().flush();
-  }
+
 }

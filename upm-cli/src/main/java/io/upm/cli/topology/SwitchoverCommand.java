@@ -1,8 +1,8 @@
 package io.upm.cli.topology;
 
+import io.upm.view.planner.TopologyPlanner;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.view.operation.TopologyEdit;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +55,6 @@ public final class SwitchoverCommand implements Callable<Integer> {
     }
     return standby.areGiven()
         ? takeOver.betweenSets().switchOver(standby)
-        : takeOver.run(Optional.ofNullable(to), TopologyEdit::switchover);
+        : takeOver.run(Optional.ofNullable(to), TopologyPlanner::switchover);
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.cli.backup;
 
+import io.upm.view.backup.SpecFields;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -196,7 +197,7 @@ class RestoreChoiceTest {
     var source = new StoredSet("shop", "orders", List.of(base), false);
     var fields =
         RestoreManifest.withEdition(
-            RestoreManifest.inheritedFrom(TestManifests.tree(sourceSpec)),
+            SpecFields.keptBy(SpecFields.Purpose.COPY, TestManifests.tree(sourceSpec)),
             List.of("fork"),
             Optional.ofNullable(ofBackup));
 

@@ -1,5 +1,7 @@
 package io.upm.cli.change;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.Names;
@@ -26,7 +28,7 @@ class StartStopActionIT {
       before.withObject("/metadata/labels").put(Names.LABEL_SET, "orders");
       for (String unit : List.of("orders-0", "orders-1", "orders-2")) {
         cluster.applyUnit(unit);
-        new Patches(cluster.client(), cluster.namespace()).patch(Unit.class, unit, before);
+        cluster.client().resources(Unit.class).inNamespace(cluster.namespace()).withName(unit).patch(PatchContext.of(PatchType.JSON_MERGE), before.toString());
       }
 
       RacingCommand.run(

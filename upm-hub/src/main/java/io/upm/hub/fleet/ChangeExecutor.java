@@ -1,5 +1,6 @@
 package io.upm.hub.fleet;
 
+import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -131,8 +132,7 @@ public final class ChangeExecutor {
         .ifPresent(tool -> {
           throw new ApiProblem(
               ApiProblem.Reason.MANAGED_EXTERNALLY,
-              "%s manages %s, and would revert this change. Commit the manifest of the preview instead."
-                  .formatted(tool, change.object()));
+              GitOpsTools.refusal(tool, change.object()));
         });
     change.confirmation().ifPresent(expected -> requireConfirmation(expected, confirmed));
   }

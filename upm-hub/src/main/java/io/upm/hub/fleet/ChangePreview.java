@@ -1,5 +1,6 @@
 package io.upm.hub.fleet;
 
+import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Backup;
 import io.upm.hub.api.HubJson;
@@ -40,11 +41,7 @@ public final class ChangePreview {
           : FieldChanges.between(before, after);
     }
 
-    /** A GitOps tool leaves annotations alone that it doesn't manage, such as that of a restart. */
-    Optional<String> gitOpsTool() {
-      return ManifestText.gitOpsTool(before)
-          .filter(_ -> !before.path("spec").equals(after.path("spec")) || after.isEmpty());
-    }
+
   }
 
   /**
@@ -109,7 +106,7 @@ public final class ChangePreview {
   }
 
   public Optional<String> managedBy() {
-    return effects.stream().flatMap(effect -> effect.gitOpsTool().stream()).findFirst();
+    return effects.stream().flatMap(effect -> GitOpsTools.reverting(effect.before(), effect.after()).stream()).findFirst();
   }
 
   /** Returns the created objects as they were requested, and the changed ones as they would be. */
@@ -275,7 +272,7 @@ public final class ChangePreview {
    * them.
    */
   public List<Risk> risks(Forecast forecast) {
-    var risks = new ArrayList<Risk>();
+    var risks = new ArrayList<>(change.risks());
     effects.forEach(effect ->
         risks.addAll(
             ObjectRisks.between(
@@ -289,11 +286,7 @@ public final class ChangePreview {
                     () -> change.cluster().list(Backup.class, change.project()),
                     Instant.now())
                 .ifPresent(risks::add));
-    if (change.mayLoseData()
-        && risks.stream().noneMatch(risk -> risk.kind() == Risk.Kind.LOSES_DATA)) {
-      risks.add(
-          new Risk(Risk.Kind.LOSES_DATA, "Data of %s may be lost.".formatted(change.object())));
-    }
+    if (change.mayLoseData()) { ObjectRisks.addDataLoss(risks, change.object()); }
     if (forecast.replacesPods()
         || (!forecast.complete()
             && effects.stream().anyMatch(effect -> !effect.before().isEmpty()))) {

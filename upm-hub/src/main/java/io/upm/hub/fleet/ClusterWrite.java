@@ -1,5 +1,6 @@
 package io.upm.hub.fleet;
 
+import io.upm.view.planner.ObjectWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -37,15 +38,12 @@ public record ClusterWrite(
     }
   }
 
-  public static ClusterWrite create(Class<? extends HasMetadata> type, JsonNode manifest) {
-    JsonNode metadata = manifest.path("metadata");
-    return new ClusterWrite(
-        Verb.CREATE,
-        ResourcePath.of(type),
-        metadata.path("namespace").asText(),
-        metadata.path("name").asText(metadata.path("generateName").asText()),
-        manifest);
-  }
+static ClusterWrite of(ObjectWrite write) {
+var resource = new ResourcePath(write.apiVersion(), write.kind(), write.type().getPlural());
+return new ClusterWrite(Verb.valueOf(write.verb().name()), resource, Objects.toString(write.namespace(), ""), write.name(), write.body());
+}
+
+public static ClusterWrite create(Class<? extends HasMetadata> type, JsonNode manifest) { return of(ObjectWrite.create(type, manifest)); }
 
   public static ClusterWrite create(HasMetadata object) {
     return create(object.getClass(), UserCluster.toJson(object));
@@ -58,14 +56,7 @@ public record ClusterWrite(
 
   /** Deletes this very object, and not a later one of the same name. */
   public static ClusterWrite delete(HasMetadata object) {
-    ObjectNode options = HubJson.object();
-    options.putObject("preconditions").put("uid", object.getMetadata().getUid());
-    return new ClusterWrite(
-        Verb.DELETE,
-        ResourcePath.of(object.getClass()),
-        Objects.toString(object.getMetadata().getNamespace(), ""),
-        object.getMetadata().getName(),
-        options);
+    return of(ObjectWrite.delete(object));
   }
 
   public static ClusterWrite delete(

@@ -4,24 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.HubJson;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/** Writes objects as people keep them in files, and says who else manages them. It does no I/O. */
+/** Writes objects as people keep them in files. It does no I/O. */
 public final class ManifestText {
-  private static final Map<String, String> GITOPS_TOOLS =
-      Map.of(
-          "argocd-controller",
-          "Argo CD",
-          "argocd-application-controller",
-          "Argo CD",
-          "kustomize-controller",
-          "Flux",
-          "helm-controller",
-          "Flux");
+  
 
   private ManifestText() {}
 
@@ -62,14 +51,5 @@ public final class ManifestText {
     return new Yaml(style).dump(HubJson.MAPPER.convertValue(object, Object.class));
   }
 
-  /** Returns the GitOps tool that would revert a change to an object. */
-  public static Optional<String> gitOpsTool(JsonNode object) {
-    return object
-        .at("/metadata/managedFields")
-        .valueStream()
-        .map(entry -> entry.path("manager").asText())
-        .filter(GITOPS_TOOLS::containsKey)
-        .findFirst()
-        .map(GITOPS_TOOLS::get);
-  }
+
 }

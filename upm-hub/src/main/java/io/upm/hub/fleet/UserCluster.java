@@ -1,5 +1,6 @@
 package io.upm.hub.fleet;
 
+import io.upm.view.planner.NamespaceReader;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -133,7 +134,9 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
     return GatewayHttpClient.clientFor(this);
   }
 
-  public static <T> T convert(JsonNode json, Class<T> type) {
+  public NamespaceReader reader(String project) { return new NamespaceReader(client(), ResourcePath.requireName("Project", project)); }
+
+public static <T> T convert(JsonNode json, Class<T> type) {
     return GatewayHttpClient.SERIALIZATION.convertValue(json, type);
   }
 

@@ -64,9 +64,9 @@ final class DecideSchedule {
             : view.times().flatMap(times -> times.next(view.now()));
     List<Backup> expired =
         Retention.withoutDependents(
-            Retention.isSuperseded(view.schedule())
+            new AdoptedBackups(view).withoutRetained(Retention.isSuperseded(view.schedule())
                 ? Retention.expiredByAge(view.backups(), spec, view.now())
-                : Retention.expired(view.backups(), spec, view.now()),
+                : Retention.expired(view.backups(), spec, view.now())),
             view.bases());
     return new ScheduleDecision(
         due,

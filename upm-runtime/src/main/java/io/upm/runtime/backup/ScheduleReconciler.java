@@ -1,5 +1,8 @@
 package io.upm.runtime.backup;
 
+import java.util.Map;
+import io.upm.runtime.kube.MetadataPatch;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -207,7 +210,11 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
       return UpdateControl.noUpdate();
     }
     ScheduleDecision decision = DecideSchedule.decide(view);
-    act(schedule, decision);
+    for (Backup backup : new AdoptedBackups(view).needingRecord()) {
+String period = AdoptedBackups.periodOf(schedule).orElseThrow();
+MetadataPatch.merge(client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_KEEP_FOR, period)));
+}
+act(schedule, decision);
     return statuses.write(schedule, ScheduleReport.status(view, decision), decision.recheck());
   }
 

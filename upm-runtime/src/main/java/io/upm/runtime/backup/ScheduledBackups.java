@@ -35,7 +35,8 @@ final class ScheduledBackups {
     FirstBackup.target(schedule)
         .ifPresent(
             id -> backup.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_TARGET, id));
-    backup.setSpec(schedule.getSpec().backup());
+    AdoptedBackups.periodOf(schedule).ifPresent(period -> backup.getMetadata().getAnnotations().put(Names.ANNOTATION_KEEP_FOR, period));
+backup.setSpec(schedule.getSpec().backup());
     return backup;
   }
 

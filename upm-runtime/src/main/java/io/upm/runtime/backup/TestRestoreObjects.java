@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.view.backup.SpecFields;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,7 +20,6 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.runtime.engine.DataCheck;
-import io.upm.view.backup.RestoreManifest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -81,18 +81,12 @@ final class TestRestoreObjects {
   private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
-    return inheritedByRestores(original).toBuilder()
+    return inheritedFrom(original).toBuilder()
         .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
-        .sharedConfigName(original.sharedConfigName())
+        
         .resources(verify.resources() == null ? original.resources() : verify.resources())
         .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
-        .emptyDir(original.emptyDir())
-        .secret(original.secret())
-        .certificateSecret(original.certificateSecret())
-        .podAntiAffinityPreset(original.podAntiAffinityPreset())
-        .certificateProfile(original.certificateProfile())
-        .plugin(original.plugin())
-        .topologySpreadConstraints(original.topologySpreadConstraints())
+        
         .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
         .persistentVolumeClaimRetentionPolicy(
             new ClaimRetentionSpec(
@@ -111,13 +105,12 @@ final class TestRestoreObjects {
   }
 
   /**
-   * Returns what {@code upm restore} takes from the original, without the short form of the
+   * Returns what the test takes from the original, without the short form of the
    * volumes.
    */
-  private static UnitSetSpec inheritedByRestores(UnitSetSpec original) {
+  private static UnitSetSpec inheritedFrom(UnitSetSpec original) {
     ObjectNode spec =
-        RestoreManifest.inheritedFrom(JSON.valueToTree(original))
-            .put("type", original.type())
+        SpecFields.keptBy(SpecFields.Purpose.TEST_RESTORE, JSON.valueToTree(original))
             .put("units", 1);
     return JSON.convertValue(
         spec.remove(List.of("storageSize", "storageClassName")), UnitSetSpec.class);

@@ -1,7 +1,6 @@
 package io.upm.view.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
@@ -10,40 +9,12 @@ import io.upm.view.ViewException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
 public final class RestoreManifest {
-  /**
-   * The fields that data may depend on, and those that a Pod needs to run and to reach the bucket.
-   */
-  private static final List<String> INHERITED =
-      List.of(
-          "edition",
-          "image",
-          "imagePullSecrets",
-          "serviceAccountName",
-          "tolerations",
-          "nodeSelector",
-          "nodeAffinityPreset",
-          "resources",
-          "parameters",
-          "storageSize",
-          "storageClassName",
-          "storages",
-          "priorityClassName",
-          "terminationGracePeriodSeconds",
-          "storagePolicy",
-          "env",
-          "extraVolume");
+  
 
-  /** These variables would give a copy the original's replication mode, cluster or log archive. */
-  private static final String VARIABLES_OF_ORIGINAL =
-      "ARCH_MODE|\\w+_CLUSTER|(WAL|BINLOG_ARCHIVE)_\\w+";
-
-  /** The volumes that can be mounted a second time without affecting the data of others. */
-  private static final List<String> SHAREABLE_VOLUMES =
-      List.of("configMap", "secret", "projected", "downwardAPI", "emptyDir");
+  
 
   /** Indexes and logs make the restored data larger than a dump. */
   private static final int VOLUME_PER_BACKUP_BYTE = 4;
@@ -52,31 +23,9 @@ public final class RestoreManifest {
 
   private RestoreManifest() {}
 
-  /** Returns the part of an existing set's spec that a restored copy of it keeps. */
-  public static ObjectNode inheritedFrom(JsonNode spec) {
-    ObjectNode inherited = JsonNodeFactory.instance.objectNode();
-    INHERITED.stream()
-        .filter(spec::has)
-        .forEach(field -> inherited.set(field, spec.get(field).deepCopy()));
-    retain(
-        inherited,
-        "env",
-        variable -> !variable.path("name").asText().matches(VARIABLES_OF_ORIGINAL));
-    retain(
-        inherited,
-        "extraVolume",
-        extra -> SHAREABLE_VOLUMES.stream().anyMatch(extra.path("volume")::has));
-    if (inherited.get("storagePolicy") instanceof ObjectNode policy) {
-      policy.remove("allowReplacement");
-    }
-    return inherited;
-  }
 
-  private static void retain(ObjectNode spec, String field, Predicate<JsonNode> isKept) {
-    if (spec.get(field) instanceof ArrayNode items && items.removeIf(isKept.negate()).isEmpty()) {
-      spec.remove(field);
-    }
-  }
+
+
 
   /**
    * @throws ViewException if a set like the original can't hold the backup

@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import io.upm.api.SetBackupSpec;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
@@ -39,7 +40,12 @@ public final class Retention {
 
   private Retention() {}
 
-  public static boolean isSuperseded(BackupSchedule schedule) {
+  /** Returns the retention that the backup's own set had; empty if it is unknown. */
+public static Optional<String> recordedPeriod(Backup backup) {
+ return Optional.ofNullable(backup.getMetadata().getAnnotations().get(Names.ANNOTATION_KEEP_FOR)).map(SetBackupSpec::normalPeriod).filter(period -> period.matches("[1-9]\\d{0,4}[hdw]"));
+}
+
+public static boolean isSuperseded(BackupSchedule schedule) {
     return schedule.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SUPERSEDED);
   }
 

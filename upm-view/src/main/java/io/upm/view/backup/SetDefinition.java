@@ -36,9 +36,8 @@ public record SetDefinition(JsonNode tree) {
   /** It must fit into an annotation. */
   private static final int MAX_LENGTH = 64_000;
 
-  /** The fields that only a replacement with the same name gets. */
-  private static final List<String> SHAPE =
-      List.of("units", "topology", "proxy", "podAntiAffinityPreset", "topologySpreadConstraints");
+  /** Lists the fields that a replacement lacks. 0.3.0 stored neither this nor the policies. */
+private static final String NOT_KEPT = "notKept";
 
   private static final Pattern SECRET_NAME =
       Pattern.compile(
@@ -69,14 +68,15 @@ public record SetDefinition(JsonNode tree) {
    */
   public static SetDefinition of(UnitSet set, List<? extends HasMetadata> declared) {
     JsonNode written = set.unknownSpec().addTo(JSON.valueToTree(set.getSpec()));
-    ObjectNode spec = RestoreManifest.inheritedFrom(written);
+    ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.REPLACEMENT, written);
     set.recordedDefaults()
         .filter(defaults -> !defaults.volumeSizes().isEmpty())
         .ifPresent(_ -> useGrownSizes(spec, set.effectiveSpec().storages()));
-    SHAPE.stream().filter(written::has).forEach(field -> spec.set(field, written.get(field)));
+    
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
-    for (HasMetadata object : declared) {
+    SpecFields.lostByReplacement(written).forEach(tree.putArray(NOT_KEPT)::add);
+for (HasMetadata object : declared) {
       JsonNode declaration = JSON.valueToTree(object).path("spec");
       // A database's owner is created by its Database.
       if (declaration.path("unitSet").asText().equals(set.getMetadata().getName())
@@ -180,13 +180,22 @@ public record SetDefinition(JsonNode tree) {
 
   /** Returns the fields of the spec for a restored set. */
   public ObjectNode specFor(String name) {
-    JsonNode stored = tree.path("spec");
-    ObjectNode spec = RestoreManifest.inheritedFrom(stored);
-    if (isReplacedBy(name)) {
-      SHAPE.stream().filter(stored::has).forEach(field -> spec.set(field, stored.get(field)));
-    }
-    return spec;
-  }
+    return SpecFields.keptBy(isReplacedBy(name) ? SpecFields.Purpose.REPLACEMENT : SpecFields.Purpose.COPY, tree.path("spec"));
+}
+
+/** Whether a missing policy means that the set had none. */
+public boolean recordsPolicies() { return tree.has(NOT_KEPT); }
+
+/** Returns the original's fields that a replacement doesn't get. */
+public List<String> fieldsNotKept() { return tree.path(NOT_KEPT).valueStream().map(JsonNode::asText).toList(); }
+
+/** Returns this definition with the policies of a later one. */
+public SetDefinition withPoliciesOf(SetDefinition later) {
+ ObjectNode merged = tree.deepCopy();
+ ObjectNode policies = later.tree.path("spec").deepCopy();
+ merged.withObjectProperty("spec").remove(SpecFields.POLICIES).setAll(policies.retain(SpecFields.POLICIES));
+ return new SetDefinition(merged.set(NOT_KEPT, later.tree.get(NOT_KEPT)));
+}
 
   /**
    * Returns the manifests of the Databases and DatabaseUsers for a restored set. The users of a

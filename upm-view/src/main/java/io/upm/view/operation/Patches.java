@@ -1,50 +1,20 @@
 package io.upm.view.operation;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
-import io.upm.api.Unit;
-import io.upm.api.UnitSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The merge patches that the tool sends. Each sets one field without reading the object first. */
+/** The merge patches of the planners. Each sets one field without reading the object first. */
 public final class Patches {
   public static final String FIELD_MANAGER = "upm-cli";
 
-  private final KubernetesClient client;
-  private final String namespace;
-
-  public Patches(KubernetesClient client, String namespace) {
-    this.client = client;
-    this.namespace = namespace;
-  }
-
-  /** Triggers a rolling restart of a set, as a spec change would. */
-  public void restartSet(String name, Instant now) {
-    patch(UnitSet.class, name, setRestart(now));
-  }
-
-  /** Triggers the replacement of one Unit's Pod. */
-  public void restartUnit(String name, Instant now) {
-    patch(Unit.class, name, unitRestart(now));
-  }
-
-  public void setPause(String set, boolean pause) {
-    patch(UnitSet.class, set, pause(pause));
-  }
-
-  /** Applies an edit of a set's spec. */
-  public void apply(SetEdit edit) {
-    patch(UnitSet.class, edit.editedSet(), edit.patch());
-  }
+  private Patches() {}
 
   public static ObjectNode setRestart(Instant now) {
     return annotation(Names.ANNOTATION_RESTART, now.truncatedTo(ChronoUnit.SECONDS).toString());
@@ -88,16 +58,17 @@ public final class Patches {
     return patch;
   }
 
-  public <T extends HasMetadata> void patch(Class<T> kind, String name, ObjectNode patch) {
-    client
-        .resources(kind)
-        .inNamespace(namespace)
-        .withName(name)
-        .patch(
-            new PatchContext.Builder()
-                .withPatchType(PatchType.JSON_MERGE)
-                .withFieldManager(FIELD_MANAGER)
-                .build(),
-            patch.toString());
-  }
+/** Applies a merge patch, and returns the target. */
+public static ObjectNode mergeInto(ObjectNode target, JsonNode patch) {
+    for (Map.Entry<String, JsonNode> field : patch.properties()) {
+      if (field.getValue().isObject() && target.get(field.getKey()) instanceof ObjectNode existing) {
+        mergeInto(existing, field.getValue());
+      } else if (field.getValue().isNull()) {
+        target.remove(field.getKey());
+      } else {
+        target.set(field.getKey(), field.getValue());
+      }
+    }
+    return target;
+}
 }

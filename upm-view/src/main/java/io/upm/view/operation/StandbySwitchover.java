@@ -29,9 +29,15 @@ public record StandbySwitchover(
     return Conditions.isTrue(conditions(set), ConditionTypes.STANDBY);
   }
 
-  /** Returns why the switchover can't start. One that was started can be requested again. */
+  /** Whether a set is a standby, or is being seeded as one. */
+public static boolean isOrBecomesStandby(UnitSet set) { return isStandby(set) || (set.getSpec().standbyOf() != null && conditionOf(set).isEmpty()); }
+
+/** Whether both specs ask for the switchover. */
+public boolean isRequested() { return names(source, standbyFolder) && standby.getSpec().standbyOf() == null; }
+
+/** Returns why the switchover can't start. One that was started can be requested again. */
   public Optional<String> obstacle() {
-    if (names(source, standbyFolder) && standby.getSpec().standbyOf() == null) {
+    if (isRequested()) {
       return Optional.empty();
     }
     if (isStandby(source)) {
@@ -61,7 +67,9 @@ public record StandbySwitchover(
   public ObjectNode sourcePatch(Optional<String> address) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode field = patch.putObject("spec").putObject("standbyOf").put("source", standbyFolder);
-    address.ifPresent(value -> field.put("address", value));
+    // An abandoned request may have left the settings for another standby.
+if (source.getSpec().standbyOf() != null) { field.putNull("delay").putNull("address"); }
+address.ifPresent(value -> field.put("address", value));
     return patch;
   }
 
@@ -94,7 +102,8 @@ public record StandbySwitchover(
                 .formatted(role, nameOf(set), messageOf(set, ConditionTypes.READY)));
   }
 
-  private static boolean names(UnitSet set, String folder) {
+  /** Whether {@code spec.standbyOf} has this folder. */
+public static boolean names(UnitSet set, String folder) {
     StandbyOfSpec field = set.getSpec().standbyOf();
     return field != null && field.sourceFolder().equals(folder);
   }

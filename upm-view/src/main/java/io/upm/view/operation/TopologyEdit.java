@@ -20,10 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It relies on the two layouts that {@link io.upm.spi.topology.TopologyDescriptor} documents.
  * Either {@code spec.source} is the preferred source and the other nodes are items of a list, or
  * all nodes are items and {@code spec.primary} names the preferred one.
- *
- * @param purpose the operation, for the message "doesn't support ..."
  */
-public record TopologyEdit(String purpose, ArrayNode patch) {
+public record TopologyEdit( ArrayNode patch) {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** A node in a list of the spec. */
@@ -69,7 +67,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
       requirePending(object, to);
       ArrayNode unchanged = JsonNodeFactory.instance.arrayNode();
       addOperation(unchanged, "test", "/spec/%s/name".formatted(sourceField(object)), to);
-      return new TopologyEdit("switchover", unchanged);
+      return new TopologyEdit(unchanged);
     }
     Item item = requireItem(object, to);
     if (Boolean.TRUE.equals(item.fields().get("isolated"))) {
@@ -82,7 +80,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
         preferredSource(object).isEmpty()
             ? setPrimaryName(object, item, to)
             : swapWithSource(object, item, to);
-    return new TopologyEdit("switchover", patch);
+    return new TopologyEdit(patch);
   }
 
   /**
@@ -157,7 +155,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     }
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
     addOperation(patch, "add", "/spec/promotion", promotionRequest(object, to, acceptDataLoss));
-    return new TopologyEdit("promotion. To change the primary, use upm switchover", patch);
+    return new TopologyEdit(patch);
   }
 
   private static Map<String, Object> promotionRequest(
@@ -193,7 +191,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
     addOperation(patch, "test", item.path() + "/name", node);
     addOperation(patch, "add", item.path() + "/isolated", isolated);
-    return new TopologyEdit("fencing", patch);
+    return new TopologyEdit(patch);
   }
 
   private static Item requireItem(GenericKubernetesResource object, String node) {

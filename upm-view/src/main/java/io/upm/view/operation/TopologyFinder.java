@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.api.FailoverRecord;
 import io.upm.view.Fields;
@@ -20,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds and patches the topology objects of a namespace, of any kind that a plugin installed. */
+/** Finds the topology objects of a namespace, of any kind that a plugin installed. */
 public final class TopologyFinder {
   private final KubernetesClient client;
   private final String namespace;
@@ -126,31 +124,7 @@ public final class TopologyFinder {
         .toList();
   }
 
-  /**
-   * Applies an edit. The API server rejects it if the values that it was computed from have
-   * changed.
-   *
-   * @throws ViewException if the topology's kind doesn't have the field
-   */
-  public void apply(Found topology, TopologyEdit edit) {
-    try {
-      resource(topology)
-          .patch(
-              new PatchContext.Builder()
-                  .withPatchType(PatchType.JSON)
-                  .withFieldManager(Patches.FIELD_MANAGER)
-                  .withFieldValidation("Strict")
-                  .build(),
-              edit.patch().toString());
-    } catch (KubernetesClientException e) {
-      if (String.valueOf(e.getMessage()).contains("unknown field")) {
-        throw new ViewException(
-            ViewException.Kind.REFUSED,
-            "%s doesn't support %s".formatted(topology.kind().getKind(), edit.purpose()));
-      }
-      throw e;
-    }
-  }
+
 
   private Resource<GenericKubernetesResource> resource(Found topology) {
     return client

@@ -56,8 +56,7 @@ public record BackupPlanner(
     return set + "-" + SECOND.format(now);
   }
 
-  /** Returns the Backup's manifest. */
-  public ObjectNode plan(Request request) {
+  public OperationPlan plan(Request request) {
     String owner = set.getMetadata().getName();
     String action = request.action().or(this::defaultAction).orElseThrow(this::noDefaultAction);
     ObjectNode manifest =
@@ -91,7 +90,7 @@ public record BackupPlanner(
           .withObject("/metadata/labels")
           .put(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(owner));
     }
-    return manifest;
+    return new OperationPlan().write(ObjectWrite.create(Backup.class, manifest));
   }
 
   private Optional<SetBackupSpec> policy() {

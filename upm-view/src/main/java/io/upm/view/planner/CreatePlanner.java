@@ -1,5 +1,7 @@
 package io.upm.view.planner;
 
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.upm.api.UnitSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -36,6 +38,8 @@ public final class CreatePlanner {
   /** The choices that a proxy has too. */
   public record Tuning(
       Optional<String> memory, Optional<String> cpu, Map<String, String> parameters) {
+public static final Tuning NONE = new Tuning(Optional.empty(), Optional.empty(), Map.of());
+
     /** The field {@code resources} replaces all defaults, so the omitted one is written too. */
     public ObjectNode addTo(ObjectNode spec, Optional<KnownEngine> engine) {
       Optional<EngineSpec.Defaults> defaults = engine.map(known -> known.spec().defaults());
@@ -77,13 +81,31 @@ public final class CreatePlanner {
     return request.tuning().addTo(spec, engine);
   }
 
-  /**
+  /** Plans the creation of these manifests. */
+public static OperationPlan plan(NamespaceReader cluster, JsonNode set, Optional<ObjectNode> database) {
+ var plan = new OperationPlan().write(ObjectWrite.create(UnitSet.class, set));
+ database.map(manifest -> ObjectWrite.create(Database.class, manifest))
+   .filter(write -> needsDatabase(write.body().path("spec"), cluster.find(Database.class, write.name()))).ifPresent(plan::write);
+ // It is no error, because PersistentVolumes that were created by hand may name any class.
+ Optional.ofNullable(set.at("/spec/storageClassName").textValue())
+   .filter(wanted -> NamespaceReader.ifReadable(() -> lacksStorageClass(cluster, wanted)).orElse(false))
+   .map("There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."::formatted).ifPresent(plan::warn);
+ String name = set.at("/metadata/name").asText();
+ existingData(name, set.path("spec"), cluster.pvcsOf(name)).ifPresent(plan::warn);
+ return plan;
+}
+
+private static boolean lacksStorageClass(NamespaceReader cluster, String name) {
+ return cluster.client().resources(StorageClass.class).list().getItems().stream().noneMatch(one -> one.getMetadata().getName().equals(name));
+}
+
+/**
    * Whether the Database must be created. One outlives its UnitSet, and applies to the next set of
    * that name.
    *
    * @throws ViewException if the retained one isn't the requested one
    */
-  public static boolean needsDatabase(JsonNode requestedSpec, Optional<Database> retained) {
+  private static boolean needsDatabase(JsonNode requestedSpec, Optional<Database> retained) {
     if (retained.isEmpty()) {
       return true;
     }
@@ -105,7 +127,7 @@ public final class CreatePlanner {
   }
 
   /** Warns if the units will find the PVCs of a deleted set. */
-  public static Optional<String> existingData(String set, JsonNode spec, List<String> pvcs) {
+  private static Optional<String> existingData(String set, JsonNode spec, List<String> pvcs) {
     return pvcs.stream()
         .filter(pvc ->
             IntStream.range(0, spec.path("units").asInt(1))

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.backup;
 
+import io.upm.view.planner.OperationPlan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -252,8 +253,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
             parameters,
             keep,
             verify);
-    ObjectNode manifest = KubernetesErrors.forField("action", () -> planner.plan(request));
-    String action = manifest.at("/spec/action").asText();
+    OperationPlan plan = KubernetesErrors.forField("action", () -> planner.plan(request));
+    String action = plan.writes().getFirst().body().at("/spec/action").asText();
     ShellCommand command =
         ShellCommand.upm("backup", set.name(), "--store", store, "--action", action)
             .flag("--verify", verify)
@@ -262,7 +263,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         .properties()
         .forEach(entry -> command.add("-p", entry.getKey() + "=" + entry.getValue().asText()));
     return set.change("backup.create")
-        .write(ClusterWrite.create(Backup.class, manifest))
+        .following(plan)
         .takingTime()
         .blame("spec.", "")
         .describe("Back up %s to %s.".formatted(set.name(), store), command.in(set.project()));

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.database;
 
+import io.upm.view.planner.LifecyclePlanner;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.SetBackupSpec;
@@ -8,7 +9,6 @@ import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.backup.BackupStoreRoutes;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.spi.action.ActionDescriptor;
@@ -84,9 +84,8 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
 
   private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
     Optional<String> named = fields.choice("unit", SetOperation.unitNames(snapshot));
-    Unit unit =
-        Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty())
-            .preferredUnit();
+    Target target = Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty());
+Unit unit = target.preferredUnit();
     String unitName = unit.getMetadata().getName();
     var request =
         new ActionCall.Request(
@@ -111,9 +110,9 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
     Optional<String> session =
         Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0])
             .filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
-    PlannedChange change =
+    return 
         set.change("operation." + action.name())
-            .write(ClusterWrite.create(call))
+            .following(LifecyclePlanner.runAction(target, call, action.destructive()))
             .takingTime()
             .blame("spec.parameters", "parameters.parameters")
             .blame("spec.parameters.", "parameters.parameters.")
@@ -130,6 +129,6 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
                         .option("--secret", request.secret())
                         .flag("--stop-engine", request.stopEngine())
                         .in(set.project()));
-    return action.destructive() ? change.losesData(unitName) : change;
+    
   }
 }

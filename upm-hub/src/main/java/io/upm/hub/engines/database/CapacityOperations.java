@@ -11,8 +11,6 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.engine.EngineVersion;
-import io.upm.view.Snapshot;
-import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.planner.KnownEngine;
 import java.util.List;
@@ -21,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The operations that change the spec: the number of units, their resources, and the version. */
-record CapacityOperations(RequestedSet set, Snapshot snapshot) {
+record CapacityOperations(RequestedSet set) {
   List<SetOperation> all() {
     return List.of(scale(), resize(), upgrade());
   }
@@ -42,14 +40,13 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
               fields
                   .integer("units", 1, NewSetRequest.MAX_UNITS)
                   .orElseThrow(() -> fields.missing("units"));
-          PlannedChange change =
-              change("scale", edit -> edit.units(units))
+          return change("scale", edit -> edit.units(units))
                   .blame("", "parameters.units")
                   .describe(
                       "Scale %s from %d to %d units.".formatted(set.name(), current, units),
                       ShellCommand.upm("scale", set.name(), "--units", String.valueOf(units))
                           .in(set.project()));
-          return set.warnOfScaleIn(change, units, /* whenScaled= */ Optional.empty());
+          
         });
   }
 
@@ -145,9 +142,7 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
   }
 
   private PlannedChange change(String id, Consumer<SetEdit> edit) {
-    PlannedChange change = set.change("operation." + id).write(set.edit(edit)).takingTime();
-    SetChangeProgress.holdsChanges(set.set(), snapshot.units()).ifPresent(change::warn);
-    return change;
+    return set.change("operation." + id).following(set.planner().edit(edit)).takingTime();
   }
 
   private static SetOperation operation(

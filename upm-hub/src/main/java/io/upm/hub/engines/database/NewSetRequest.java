@@ -1,8 +1,7 @@
 package io.upm.hub.engines.database;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.view.operation.Patches;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.Database;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
@@ -12,7 +11,6 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.backup.BackupRoutes;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
@@ -116,17 +114,12 @@ public final class NewSetRequest {
     fields
         .text("proxy")
         .ifPresent(type -> spec.putObject("proxy").put("type", type.toLowerCase(Locale.ROOT)));
-    mergeInto(spec, fields.object("spec").tree());
+    Patches.mergeInto(spec, fields.object("spec").tree());
     var change = new PlannedChange(cluster, "unitset.create", project, name).takingTime();
-    change.write(
-        ClusterWrite.create(
-            UnitSet.class,
-            ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec)));
-    addDatabase(change);
+    ObjectNode set = ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec);
+change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
     FIELD_OF_MANIFEST.forEach(change::blame);
-    missingStorageClass().ifPresent(change::warn);
-    CreatePlanner.existingData(name, spec, UnitSetRoutes.claimsOf(cluster, project, name))
-        .ifPresent(change::warn);
+    
     return change.describe(
         "Create the %s database %s in project %s."
             .formatted(
@@ -138,17 +131,7 @@ public final class NewSetRequest {
             : command.in(project));
   }
 
-  /** It is no error, because PersistentVolumes that were created by hand may name any class. */
-  private Optional<String> missingStorageClass() {
-    return fields
-        .text("storageClass")
-        .filter(wanted ->
-            cluster.listJson(ResourcePath.of(StorageClass.class).collection("")).stream()
-                .noneMatch(one -> one.at("/metadata/name").asText().equals(wanted)))
-        .map(
-            "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
-                ::formatted);
-  }
+
 
   /** For an engine that declares no editions, any edition is a suffix of the image's tag. */
   private Optional<String> edition() {
@@ -223,14 +206,13 @@ public final class NewSetRequest {
                 .put("type", type));
   }
 
-  private void addDatabase(PlannedChange change) {
+  private Optional<ObjectNode> database() {
     Optional<String> database = fields.text("database");
     if (database.isEmpty()) {
       if (fields.text("owner").isPresent()) {
         throw ApiProblem.invalid("owner", "An owner needs a database.");
       }
-      return;
-    }
+      return Optional.empty(); }
     EngineSpec.Provisioning support =
         Optional.ofNullable(engine.databases())
             .orElseThrow(() ->
@@ -244,25 +226,10 @@ public final class NewSetRequest {
         .or(() -> database.filter(_ -> support.owner()))
         .ifPresent(owner -> manifest.withObjectProperty("spec").put("owner", owner));
     command.option("--database", database).option("--owner", fields.text("owner"));
-    if (CreatePlanner.needsDatabase(
-        manifest.path("spec"),
-        cluster.find(Database.class, project, manifest.at("/metadata/name").asText()))) {
-      change.write(ClusterWrite.create(Database.class, manifest));
-    }
+    return Optional.of(manifest);
   }
 
-  private static void mergeInto(ObjectNode target, ObjectNode patch) {
-    for (Map.Entry<String, JsonNode> field : patch.properties()) {
-      if (field.getValue() instanceof ObjectNode nested
-          && target.get(field.getKey()) instanceof ObjectNode existing) {
-        mergeInto(existing, nested);
-      } else if (field.getValue().isNull()) {
-        target.remove(field.getKey());
-      } else {
-        target.set(field.getKey(), field.getValue());
-      }
-    }
-  }
+
 
   static Optional<String> size(RequestFields fields, String name) {
     return fields

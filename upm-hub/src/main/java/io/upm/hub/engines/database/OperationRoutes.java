@@ -75,7 +75,7 @@ public record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses
     return Stream.of(
             TopologyOperations.of(set, snapshot),
             new LifecycleOperations(set, snapshot, new MovedSourceGuard(sets.fleet())).all(),
-            new CapacityOperations(set, snapshot).all(),
+            new CapacityOperations(set).all(),
             new PolicyOperations(set).all(),
             ActionOperations.of(set, snapshot).all())
         .flatMap(List::stream)

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.database;
 
+import io.upm.view.planner.OperationPlan;
 import static io.upm.view.operation.SetEdit.parameterKey;
 
 import io.upm.api.ConditionTypes;
@@ -18,7 +19,6 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.telemetry.ActivityRoutes;
 import io.upm.hub.fleet.ClusterRoutes;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
@@ -199,8 +199,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
     RequestedSet set = sets.of(call);
     ShellCommand command = ShellCommand.upm("set", set.name());
     var names = new TreeSet<String>();
-    ClusterWrite write =
-        set.edit(edit ->
+    OperationPlan plan = set.planner().edit(edit ->
             fields
                 .tree()
                 .propertyStream()
@@ -221,7 +220,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
                 }));
     PlannedChange change =
         set.change("parameters.change")
-            .write(write)
+            .following(plan)
             .takingTime()
             .blame("spec.", "")
             .blame("spec.proxy.", "")

@@ -1,32 +1,25 @@
 package io.upm.hub.engines.database;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.api.Backup;
-import io.upm.api.Database;
-import io.upm.api.DatabaseUser;
-import io.upm.api.GrpcCall;
-import io.upm.api.Names;
+import io.upm.api.BackupStore;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.RestoreSource;
+import io.upm.view.planner.RestoreTarget;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
-import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.backup.StoreBucket;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.planner.CreatePlanner;
@@ -51,7 +44,9 @@ public final class RestoreRequest {
   private final String name;
   private final String from;
   private final String backup;
-  private String until;
+  private final RestoreTarget target;
+private String until;
+private Optional<UnitSet> failed = Optional.empty();
 
   public RestoreRequest(
       UserCluster cluster, EngineCatalog engines, BucketReads buckets, ApiCall call) {
@@ -73,7 +68,8 @@ public final class RestoreRequest {
             "memory",
             "parameters");
     this.name = ResourcePath.newName(fields, "name", ResourcePath.MAX_NAME_LENGTH);
-    this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
+    this.target = new RestoreTarget(cluster.reader(project), name);
+this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
     this.backup = target("backup");
     this.until = target("until");
   }
@@ -88,12 +84,8 @@ public final class RestoreRequest {
   }
 
   public PlannedChange plan() {
-    if (!UnitSetRoutes.claimsOf(cluster, project, name).isEmpty()) {
-      throw ApiProblem.invalid(
-          "name",
-          "%s has volumes already, and a restore never overwrites data. Use another name."
-              .formatted(name));
-    }
+    // A name whose volumes exist is an invalid field, and any other taken name a conflict.
+failed = target.cluster().pvcsOf(name).isEmpty() ? target.requireNoData(from) : KubernetesErrors.forField("name", () -> target.requireNoData(from));
     if (fields.text("store").isPresent()) {
       return planFromBucket(BackupRoutes.existingStore(cluster, project, fields));
     }
@@ -163,22 +155,9 @@ public final class RestoreRequest {
                 .orElseThrow(() ->
                     ApiProblem.invalid(
                         "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
-    RestoreChoice choice = choose(stored);
-    var planner =
-        new RestorePlanner(
-            stored,
-            choice,
-            SetDefinition.parse(choice.base().position().get(BackupDescriptor.DEFINITION)));
-    return describe(
-            planner,
-            manifest(planner, store),
-            fields.flag("copyDeclared").orElse(planner.replacesLostSet(name)))
-        .varies("spec.restoreFrom.parameters.source")
-        .warn(
-            "Its parameters and declared users are those of the backup. Repeat any later changes to them.")
-        .warn(
-            "It gets what the bucket has. If %s still runs, its newest changes may not be archived yet."
-                .formatted(path));
+    Optional<BackupStore> bucket = Optional.of(cluster.require(BackupStore.class, project, store));
+var source = new RestoreSource(stored, choose(stored), bucket, /* original= */ Optional.empty());
+return describe(source, store, fields.flag("copyDeclared")).varies("spec.restoreFrom.parameters.source");
   }
 
   private PlannedChange plan(SetBackups backups, StoredSet stored) {
@@ -189,52 +168,23 @@ public final class RestoreRequest {
             .findFirst()
             .map(one -> one.getSpec().store())
             .orElse("");
-    var planner = new RestorePlanner(stored, choice, findDefinition(backups, choice.base()));
-    ObjectNode manifest = manifest(planner, store);
-    // The Backup knows its store or its Secret, and the runtime knows the action that restores it.
-    ObjectNode restoreFrom =
-        manifest
-            .withObjectProperty("spec")
-            .putObject("restoreFrom")
-            .put("backup", choice.base().id());
-    if (!choice.until().isEmpty()) {
-      restoreFrom.putObject("parameters").put("until", choice.until());
-    }
-    return describe(planner, manifest, copiesDeclared());
-  }
+    var source = new RestoreSource(stored, choice, /* bucket= */ Optional.empty(), backups.live());
+return describe(source, store, Optional.of(copiesDeclared()));
+}
 
-  private ObjectNode manifest(RestorePlanner planner, String store) {
-    boolean continueBackups = fields.flag("continueBackups").orElse(false);
-    if (continueBackups && store.isEmpty()) {
-      throw ApiProblem.invalid(
-          "continueBackups",
-          "The backup was taken without a backup store. Schedule backups after the restore.");
-    }
-    ObjectNode given =
-        planner.inheritedFields(
-            name,
-            engines.describe(cluster, planner.choice().base().type(), /* pluginVersion= */ ""));
-    var tuning =
-        new CreatePlanner.Tuning(
-            NewSetRequest.size(fields, "memory"),
-            /* cpu= */ Optional.empty(),
-            fields.textMap("parameters"));
-    return planner.plan(
-        new RestorePlanner.Request(
-            HubJson.object().put("name", name).put("namespace", project),
-            store,
-            fields.integer("units", 1, NewSetRequest.MAX_UNITS),
-            NewSetRequest.size(fields, "storageSize"),
-            continueBackups),
-        tuning.addTo(given, /* engine= */ Optional.empty()));
-  }
+private OperationPlan plan(RestoreSource source, String store, Optional<Boolean> copyDeclared) {
+var request = new RestorePlanner.Request(store, /* manifest= */ Optional.empty(), !backup.isEmpty(), fields.integer("units", 1, NewSetRequest.MAX_UNITS), NewSetRequest.size(fields, "storageSize"),
+ new CreatePlanner.Tuning(NewSetRequest.size(fields, "memory"), /* cpu= */ Optional.empty(), fields.textMap("parameters")), fields.flag("continueBackups").orElse(false), copyDeclared);
+var planner = new RestorePlanner(target, source, request, engines.describe(cluster, source.choice().base().type(), /* pluginVersion= */ ""));
+planner.backupObstacle().filter(_ -> request.continueBackups()).ifPresent(reason -> { throw ApiProblem.invalid("continueBackups", reason + " Schedule backups after the restore."); });
+var _ = KubernetesErrors.forField("copyDeclared", planner::declared);
+return planner.plan(failed);
+}
 
-  private PlannedChange describe(
-      RestorePlanner planner, ObjectNode manifest, boolean withDeclared) {
-    RestoreChoice choice = planner.choice();
-    PlannedChange change =
-        new PlannedChange(cluster, "unitset.restore", project, name)
-            .write(ClusterWrite.create(UnitSet.class, manifest))
+private PlannedChange describe(RestoreSource source, String store, Optional<Boolean> copyDeclared) {
+return new PlannedChange(cluster, "unitset.restore", project, name).following(plan(source, store, copyDeclared))
+// The plans of 0.3.0 lack it, and must keep their approvals.
+.varies("spec.backup.keepFor")
             .takingTime()
             .blame("metadata.name", "name")
             .blame("spec.units", "units")
@@ -244,63 +194,20 @@ public final class RestoreRequest {
             .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
             .describe(
                 "Restore %s into the new database %s, from %s."
-                    .formatted(from, name, choice.description()),
+                    .formatted(from, name, source.choice().description()),
                 backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
                     ? command()
                     : ShellCommand.applyManifest());
-    planner.definition().flatMap(SetDefinition::omissions).ifPresent(change::warn);
-    if (withDeclared) {
-      addDeclared(change, planner);
-      change.warn(
-          "Users whose generated Secrets are gone get new passwords. Their applications must read the new connection Secrets.");
-    }
-    planner
-        .source()
-        .lastOfPreviousGeneration(choice.base())
-        .filter(_ -> backup.isEmpty())
-        .ifPresent(previous ->
-            change.warn(
-                "An earlier database had the name %s too. To restore that one, choose its last backup, %s."
-                    .formatted(from, previous.id())));
-    return manifest.at("/spec/backup").isMissingNode()
-        ? change.warn("The new database has no scheduled backups.")
-        : change;
+    
   }
 
   private boolean copiesDeclared() {
     return fields.flag("copyDeclared").orElse(false);
   }
 
-  /** A deleted set's definition is on the call that took the backup, and later on the Backup. */
-  private Optional<SetDefinition> findDefinition(SetBackups backups, StoredBackup base) {
-    return backups
-        .live()
-        .map(set ->
-            copiesDeclared()
-                ? SetDefinition.read(cluster.client(), set)
-                : SetDefinition.of(set, List.of()))
-        .or(() ->
-            cluster
-                .find(Backup.class, project, base.id())
-                .map(one ->
-                    Optional.ofNullable(one.getStatus().call())
-                        .<HasMetadata>flatMap(call -> cluster.find(GrpcCall.class, project, call))
-                        .orElse(one))
-                .flatMap(call ->
-                    SetDefinition.parse(
-                        call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))));
-  }
 
-  private void addDeclared(PlannedChange change, RestorePlanner planner) {
-    for (ObjectNode manifest :
-        KubernetesErrors.forField("copyDeclared", () -> planner.declared(project, name))) {
-      Class<? extends HasMetadata> type =
-          manifest.path("kind").asText().equals("Database") ? Database.class : DatabaseUser.class;
-      if (cluster.find(type, project, manifest.at("/metadata/name").asText()).isEmpty()) {
-        change.write(ClusterWrite.create(type, manifest));
-      }
-    }
-  }
+
+
 
   private ShellCommand command() {
     return ShellCommand.upm("restore", name, "--from", from)

@@ -1,5 +1,7 @@
 package io.upm.hub.engines.database;
 
+import io.upm.view.planner.OperationPlan;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.upm.api.UnitLabels;
 import io.upm.hub.api.HubPermission;
@@ -51,7 +53,9 @@ record SetOperation(
     }
   }
 
-  static Optional<String> when(boolean blocked, String reason) {
+  static Optional<String> obstacleOf(Supplier<OperationPlan> planner) { return refusalOf(planner::get).or(() -> planner.get().obstacle()); }
+
+static Optional<String> when(boolean blocked, String reason) {
     return Optional.of(reason).filter(_ -> blocked);
   }
 

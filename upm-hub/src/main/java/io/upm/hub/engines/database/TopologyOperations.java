@@ -1,22 +1,20 @@
 package io.upm.hub.engines.database;
 
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.TopologyPlanner;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
-import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.Rebuild;
-import io.upm.view.operation.TopologyEdit;
 import io.upm.view.operation.TopologyProgress;
 import io.upm.view.status.ServiceRows;
 import io.upm.view.status.StatusAssembly;
@@ -32,7 +30,8 @@ final class TopologyOperations {
   private final GenericKubernetesResource topology;
   private final EngineSpec.Topology kind;
   private final TopologyProgress progress;
-  private final List<String> nodes;
+  private final TopologyPlanner planner;
+private final List<String> nodes;
   private final List<String> replicas;
   private final Optional<String> topologyObstacle;
 
@@ -51,10 +50,9 @@ final class TopologyOperations {
             endpoints(snapshot, "readonlyService"));
     this.nodes = List.copyOf(Fields.entries(Fields.at(topology, "status", "topology")).keySet());
     this.replicas = nodes.stream().filter(node -> !node.equals(primary(topology))).toList();
-    this.topologyObstacle =
-        Conditions.find(Fields.conditions(topology), ConditionTypes.PAUSED)
-            .filter(one -> Conditions.TRUE.equals(one.getStatus()))
-            .map(one -> "The topology is paused: " + one.getMessage())
+    String[] api = topology.getApiVersion().split("/", 2);
+this.planner = new TopologyPlanner(new ResourceDefinitionContext.Builder().withGroup(api[0]).withVersion(api[1]).withKind(kind.kind()).withPlural(kind.plural()).build(), progress);
+this.topologyObstacle = planner.pause()
             .or(() ->
                 Optional.of(
                         "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby. If its source is lost, use upm promote.")
@@ -126,12 +124,12 @@ final class TopologyOperations {
         obstacle,
         fields -> {
           String to = fields.choice("to", replicas).orElseGet(progress::bestSwitchoverTarget);
-          return edit("switchover", TopologyEdit.switchover(topology, to))
+          return edit("switchover", planner.switchover(to))
               .describe(
                   "Switch the primary of %s over from %s to %s."
                       .formatted(set.name(), primary(topology), to),
                   ShellCommand.upm("switchover", name(), "--to", to).in(set.project()))
-              .warn("Writes pause during the switchover, and clients must reconnect.");
+              ;
         });
   }
 
@@ -143,10 +141,7 @@ final class TopologyOperations {
             .flag("acceptDataLoss", "Promotes the unit even if it may lack acknowledged writes.");
     Optional<String> obstacle =
         topologyObstacle
-            .or(() ->
-                SetOperation.when(
-                    progress.isReadySource(primary(topology)),
-                    "The primary is healthy. Use a switchover instead."))
+            .or(planner::promotionObstacle)
             .or(() -> SetOperation.when(nodes.isEmpty(), "The topology has no units yet."));
     return operation(
         "promote",
@@ -157,18 +152,13 @@ final class TopologyOperations {
         fields -> {
           String to = fields.choice("to", nodes).orElseThrow(() -> fields.missing("to"));
           boolean acceptDataLoss = fields.flag("acceptDataLoss").orElse(false);
-          PlannedChange change =
-              edit("promote", TopologyEdit.promotion(topology, to, acceptDataLoss))
+          return edit("promote", planner.promote( to, acceptDataLoss))
                   .describe(
                       "Promote %s to the primary of %s.".formatted(to, set.name()),
                       ShellCommand.upm("promote", name(), "--to", to)
                           .flag("--accept-data-loss", acceptDataLoss)
                           .in(set.project()));
-          return acceptDataLoss
-              ? change
-                  .losesData(to)
-                  .warn("Acknowledged writes that %s doesn't have are lost.".formatted(to))
-              : change;
+          
         });
   }
 
@@ -183,13 +173,11 @@ final class TopologyOperations {
         SetOperation.when(candidates.isEmpty(), withoutCandidates),
         fields -> {
           String unit = fields.choice("unit", candidates).orElseThrow(() -> fields.missing("unit"));
-          PlannedChange change =
-              edit(id, TopologyEdit.fencing(topology, unit, isolated))
+          return edit(id, planner.setFenced( unit, isolated))
                   .describe(
                       "%s %s.".formatted(isolated ? "Fence" : "Unfence", unit),
                       ShellCommand.upm(id, unit).in(set.project()));
-          topologyObstacle.ifPresent(change::warn);
-          return change;
+          
         });
   }
 
@@ -213,17 +201,14 @@ final class TopologyOperations {
           Optional<String> from =
               fields.choice("from", nodes.stream().filter(node -> !node.equals(unit)).toList());
           GrpcCall call = Rebuild.cloneCall(progress, set.spec().type(), unit, from.orElse(""));
-          return set.change("operation.rebuild")
-              .write(ClusterWrite.create(call))
-              .losesData(unit)
-              .takingTime()
+          return edit("rebuild", TopologyPlanner.rebuild(call))
               .describe(
                   "Rebuild %s from %s."
                       .formatted(
                           unit,
                           call.getSpec().parameterTree().path(ActionDescriptor.DONOR).asText()),
                   ShellCommand.upm("rebuild", unit).option("--from", from).in(set.project()))
-              .warn("%s is stopped during the copy, and its data is replaced.".formatted(unit));
+              ;
         });
   }
 
@@ -245,17 +230,7 @@ final class TopologyOperations {
         planner);
   }
 
-  private PlannedChange edit(String id, TopologyEdit edit) {
-    return set.change("operation." + id)
-        .takingTime()
-        .write(
-            new ClusterWrite(
-                ClusterWrite.Verb.EDIT,
-                new ResourcePath(topology.getApiVersion(), kind.kind(), kind.plural()),
-                set.project(),
-                name(),
-                edit.patch()));
-  }
+private PlannedChange edit(String id, OperationPlan plan) { return set.change("operation." + id).takingTime().following(plan); }
 
   private String name() {
     return topology.getMetadata().getName();

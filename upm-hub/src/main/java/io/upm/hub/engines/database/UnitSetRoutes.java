@@ -1,10 +1,9 @@
 package io.upm.hub.engines.database;
 
+import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.upm.api.Names;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -17,7 +16,6 @@ import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.engines.set.UnitSetRow;
 import io.upm.hub.fleet.ClusterRoutes;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
@@ -26,10 +24,8 @@ import io.upm.hub.fleet.UserCluster;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.operation.MoveMark;
-import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.SetRollout;
-import io.upm.view.operation.UndrainedSet;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -100,7 +96,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
             status,
             UserCluster.toJson(set.copyWith(set.effectiveSpec())).withObjectProperty("spec"),
             pinned.isEmpty() ? null : pinned,
-            ManifestText.gitOpsTool(json).orElse(null),
+            GitOpsTools.managing(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),
             cluster
                 .cluster()
@@ -144,17 +140,13 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
             .describe(
                 "Change the spec of %s.".formatted(set.name()),
                 ShellCommand.patch("unitset", set.name(), patch).in(set.project()))
-            .write(set.patch(patch))
+            .following(set.planner().patch(patch))
             .takingTime();
     if (set.isStandby() && spec.path("standbyOf").has("source")) {
       change.warn(
           "A unit with commits that this source lacks is reseeded. Its old data stays in replaced-… on its volume, which needs space for both.");
     }
-    return set.warnOfScaleIn(
-        change,
-        spec.path("units").asInt(Integer.MAX_VALUE),
-        Optional.ofNullable(
-            spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled").textValue()));
+    return change;
   }
 
   private PlannedChange delete(ApiCall call) {
@@ -169,49 +161,11 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                 ShellCommand.upm("delete", set.name())
                     .flag("--delete-volumes", deleteVolumes)
                     .in(set.project()));
-    Optional<String> database = SetEdit.databaseOf(set.set());
-    if (database.isPresent()) {
-      return change
-          .write(set.edit(SetEdit::removeProxy))
-          .warn(
-              "This removes spec.proxy from %s, and disconnects the proxy's clients. The database keeps its data."
-                  .formatted(database.get()));
-    }
-    List<String> claims = claimsOf(set.cluster(), set.project(), set.name());
-    Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), set.name());
-    UndrainedSet.check(set.cluster().client(), snapshot, deleteVolumes).ifPresent(change::warn);
     // The request of anyone but an owner must get as far as its audited refusal.
-    SetDeletion deletion =
-        SetDeletion.of(
-            snapshot,
-            claims,
-            deleteVolumes,
-            secret ->
-                set.may(HubPermission.OWN)
-                    ? set.cluster().find(Secret.class, set.project(), secret)
-                    : Optional.empty());
-    deletion.deleted().forEach(line -> change.warn("Deleted: " + line));
-    deletion.kept().forEach(line -> change.warn("Kept: " + line));
-    change.write(ClusterWrite.delete(set.set()));
-    deletion
-        .pvcs()
-        .forEach(pvc ->
-            change.write(ClusterWrite.delete(PersistentVolumeClaim.class, set.project(), pvc)));
-    deletion
-        .passwords()
-        .ifPresent(
-            secret -> change.write(ClusterWrite.delete(Secret.class, set.project(), secret)));
-    return deletion.losesData() ? change.losesData(set.name()) : change;
+return change.following(set.planner().delete(statuses.snapshot(set.cluster(), set.project(), set.name()), deleteVolumes,
+ secret -> set.may(HubPermission.OWN) ? set.cluster().find(Secret.class, set.project(), secret) : Optional.empty(),
+ inventory -> { inventory.deleted().forEach(line -> change.warn("Deleted: " + line)); inventory.kept().forEach(line -> change.warn("Kept: " + line)); }));
   }
 
-  public static List<String> claimsOf(UserCluster cluster, String project, String set) {
-    return cluster
-        .listJson(
-            ResourcePath.of(PersistentVolumeClaim.class)
-                .labelled(project, Names.LABEL_SET + "=" + set))
-        .stream()
-        .map(claim -> claim.at("/metadata/name").asText())
-        .sorted()
-        .toList();
-  }
+
 }

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.move;
 
+import io.upm.view.plan.GitOpsTools;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.EngineSpec;
@@ -12,7 +13,6 @@ import io.upm.api.Unit;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.Snapshot;
@@ -122,7 +122,7 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
     if (!obstacles.isEmpty()) {
       throw ApiProblem.conflict(String.join(" ", obstacles));
     }
-    ManifestText.gitOpsTool(UserCluster.toJson(set.set()))
+    GitOpsTools.managing(UserCluster.toJson(set.set()))
         .ifPresent(tool -> {
           throw new ApiProblem(
               ApiProblem.Reason.MANAGED_EXTERNALLY,

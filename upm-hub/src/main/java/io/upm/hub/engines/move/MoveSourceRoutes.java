@@ -1,5 +1,6 @@
 package io.upm.hub.engines.move;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Backup;
 import io.upm.api.GrpcCall;
@@ -51,7 +52,7 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
           "retire");
   private static final int FINISH_RETRIES = 2;
 
-  private record Check(
+  private record Check(@Nullable JsonNode safeguards, 
       String targetCluster,
       String targetProject,
       String targetStore,
@@ -142,7 +143,7 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             : MoveMethod.of(fields);
     MoveTarget target = checkedTarget(source, method, fields);
     return ApiReply.ok(
-        new Check(
+        new Check(target.objects().safeguards().orElse(null), 
             target.cluster().name(),
             target.objects().project(),
             target.objects().store(),

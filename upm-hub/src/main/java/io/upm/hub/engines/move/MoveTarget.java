@@ -13,7 +13,6 @@ import io.upm.api.SecretSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.RequestFields;
-import io.upm.hub.engines.database.UnitSetRoutes;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStore;
 import io.upm.hub.fleet.ChangePreview;
@@ -76,7 +75,7 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
             project,
             engine,
             chooseStore(source, cluster, project, fields),
-            fields.text("storageClass")));
+            fields.text("storageClass"), fields.flag("deferSafeguards").orElse(false)));
   }
 
   static String place(UserCluster cluster, String project) {
@@ -214,7 +213,7 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
           "%s has already been moved to %s, and may have newer writes there. Check which of the two is current before you delete one."
               .formatted(source.name(), place()));
     } else if (existing.isPresent()
-        || !UnitSetRoutes.claimsOf(cluster, objects.project(), source.name()).isEmpty()) {
+        || !cluster.reader(objects.project()).pvcsOf( source.name()).isEmpty()) {
       obstacles.add(
           "%s has a database %s, or its volumes, and a move never overwrites data. Delete it with its volumes, or choose another project."
               .formatted(place(), source.name()));

@@ -13,7 +13,6 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.RequestFields;
-import io.upm.hub.engines.database.UnitSetRoutes;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
@@ -72,7 +71,7 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             "method",
             "backup",
             "targetStore",
-            "storageClass",
+            "storageClass", "deferSafeguards",
             "testName");
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
@@ -87,7 +86,7 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
     MoveTarget target = MoveTarget.of(source.set(), source.snapshot(), cluster, project, fields);
     if (method == MoveMethod.STANDBY) {
       fields.only(
-          "sourceCluster", "sourceProject", "name", "method", "targetStore", "storageClass");
+          "sourceCluster", "sourceProject", "name", "method", "targetStore", "storageClass", "deferSafeguards");
       return createStandby(source, target);
     }
     String location = source.backupLocation(fields.requiredText("backup"));
@@ -118,7 +117,7 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
   private static PlannedChange createTest(MoveTarget target, String name, String location) {
     String project = target.objects().project();
     // The deletion of the test would take these volumes with it.
-    if (!UnitSetRoutes.claimsOf(target.cluster(), project, name).isEmpty()) {
+    if (!target.cluster().reader(project).pvcsOf( name).isEmpty()) {
       throw ApiProblem.invalid(
           "testName", "%s has volumes already. Use another name.".formatted(name));
     }

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.move;
 
+import io.upm.view.backup.SpecFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param engine the engine in the target cluster
  * @param store the BackupStore in the target project
  * @param storageClass replaces the storage classes of the source
+ * @param deferSafeguards whether the workflow adds them later, which that of 0.3.0 doesn't
  */
 record MovedObjects(
     Snapshot source,
@@ -37,28 +39,12 @@ record MovedObjects(
     String project,
     EngineSpec engine,
     String store,
-    Optional<String> storageClass) {
+    Optional<String> storageClass, boolean deferSafeguards) {
   /** These annotations describe the state of the original object. */
   private static final List<String> LOCAL_ANNOTATIONS =
       List.of("upm.io/", "unit-operator/", "kubectl.kubernetes.io/", "meta.helm.sh/");
 
-  /**
-   * A test restore has no clients and no replicas, writes nothing to the bucket, and has its own
-   * passwords.
-   */
-  private static final List<String> NOT_IN_TEST =
-      List.of(
-          "backup",
-          "proxy",
-          "externalService",
-          "unitService",
-          "topology",
-          "podMonitor",
-          "secret",
-          "storagePolicy",
-          "deletionProtection",
-          "finalBackup",
-          "maintenanceWindow");
+  
 
   private UnitSet set() {
     return source.set().orElseThrow();
@@ -102,13 +88,14 @@ record MovedObjects(
         .toList();
   }
 
-  private ObjectNode emptySet() {
+  /** Returns the source's safeguards against deletion, if it has any. */
+Optional<ObjectNode> safeguards() { return Optional.of(UserCluster.toJson(set().getSpec()).retain(SpecFields.SAFEGUARD.names())).filter(fields -> !fields.isEmpty()); }
+
+private ObjectNode emptySet() {
     ObjectNode manifest = copyOf(set());
     manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);
-    ObjectNode spec =
-        manifest
-            .withObjectProperty("spec")
-            .remove(List.of("hibernate", "pause", "restoreFrom", "standbyOf"));
+    ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.MOVE, manifest.path("spec"));
+manifest.set("spec", deferSafeguards ? spec.remove(SpecFields.SAFEGUARD.names()) : spec);
     pinDefaults(spec);
     storageClass.ifPresent(name -> {
       if (spec.has("storageSize")) {
@@ -149,8 +136,10 @@ record MovedObjects(
 
   /** Returns a UnitSet with one unit that restores all that is archived so far. */
   ObjectNode testSet(String name, String backupLocation) {
-    ObjectNode spec = restoredSet(backupLocation, "latest").withObjectProperty("spec");
-    spec.remove(NOT_IN_TEST)
+    JsonNode restored = restoredSet(backupLocation, "latest").path("spec");
+ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.MOVE_TEST, restored);
+spec.set("restoreFrom", restored.path("restoreFrom"));
+spec
         .put("units", 1)
         .putObject("persistentVolumeClaimRetentionPolicy")
         .put("whenDeleted", "Delete");

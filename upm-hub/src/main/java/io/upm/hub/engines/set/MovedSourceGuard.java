@@ -1,6 +1,5 @@
 package io.upm.hub.engines.set;
 
-import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.FleetCluster;
@@ -10,22 +9,7 @@ import java.time.Instant;
 
 /** Keeps the source of a move from starting while its target may accept writes. */
 public record MovedSourceGuard(ClusterFleet fleet) {
-  /**
-   * Returns what the user must know before starting the source of a move.
-   *
-   * @throws ApiProblem if both databases would accept writes
-   */
-  public String checkStart(MoveMark mark, RequestedSet set) {
-    // Only a move by restore records a position, and its source has never handed over.
-    if (set.spec().hibernate()
-        && set.desiredSource().isPresent()
-        && !set.set().getMetadata().getAnnotations().containsKey(Names.ANNOTATION_MOVED_POSITION)) {
-      return "%s was moved to %s. It starts as a read-only standby of that database."
-          .formatted(set.name(), mark.target());
-    }
-    requireTargetStopped(mark, set.name());
-    return mark.startWarning(set.name());
-  }
+
 
   /**
    * It reads the target's row, because the user may have no role there. The last row of an
@@ -33,7 +17,7 @@ public record MovedSourceGuard(ClusterFleet fleet) {
    *
    * @throws ApiProblem if the target exists and isn't stopped
    */
-  private void requireTargetStopped(MoveMark mark, String name) {
+  public void requireTargetStopped(MoveMark mark, String name) {
     String[] target = mark.target().split("/", 2);
     for (FleetCluster cluster : fleet.all()) {
       FeedItem.SetSummary row =

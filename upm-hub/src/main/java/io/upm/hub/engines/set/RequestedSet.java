@@ -1,9 +1,9 @@
 package io.upm.hub.engines.set;
 
+import io.upm.view.planner.SetPlanner;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
@@ -21,12 +21,10 @@ import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.planner.KnownEngine;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +56,7 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
 
   /** Whether the set is a standby of another, or is being seeded as one. */
   public boolean isStandby() {
-    return StandbySwitchover.isStandby(set)
-        || (set.getSpec().standbyOf() != null && StandbySwitchover.conditionOf(set).isEmpty());
+    return StandbySwitchover.isOrBecomesStandby(set);
   }
 
   /** Returns the folder in {@code spec.standbyOf}. */
@@ -157,35 +154,13 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     };
   }
 
-  /**
-   * Adds what happens to the volumes if a change removes units.
-   *
-   * @param whenScaled the retention policy that the change sets; empty if it sets none
-   */
-  public PlannedChange warnOfScaleIn(PlannedChange change, int units, Optional<String> whenScaled) {
-    if (units >= spec().units()) {
-      return change;
-    }
-    boolean deletes =
-        whenScaled
-            .map("Delete"::equals)
-            .orElseGet(() ->
-                ClaimRetentionSpec.orDefault(spec().persistentVolumeClaimRetentionPolicy())
-                    .deletesWhenScaled());
-    return deletes
-        ? change.warn("The volumes of the removed units are deleted.").losesData(name())
-        : change.warn("The volumes of the removed units are kept.");
-  }
+
 
   public ClusterWrite patch(JsonNode patch) {
     return ClusterWrite.merge(UnitSet.class, project(), name(), patch);
   }
 
-  public ClusterWrite edit(Consumer<SetEdit> change) {
-    var edit = new SetEdit(set);
-    change.accept(edit);
-    return ClusterWrite.merge(UnitSet.class, project(), edit.editedSet(), edit.patch());
-  }
+public SetPlanner planner() { return new SetPlanner(cluster.reader(project()), set); }
 
   public boolean hasUnit(@Nullable String unit) {
     return unit != null && unit.matches(Pattern.quote(name()) + "-\\d{1,3}");

@@ -1,21 +1,17 @@
 package io.upm.hub.engines.set;
 
-import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.StandbyOfSpec;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.fleet.UserCluster;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A BackupStore, as the place where a UnitSet keeps its backups and logs. */
 public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec) {
-  private static final String ENCRYPTION_KEY = "encryptionKey";
+  
 
   /** Returns the store of a set's {@code spec.backup}. */
   public static Optional<SetStore> find(RequestedSet set) {
@@ -47,7 +43,7 @@ public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec
    * Whether this store can decrypt what another one writes now. Needs the right to read Secrets.
    */
   public boolean hasCurrentKeyOf(SetStore other) {
-    return !other.spec.encrypts() || keys().containsValue(other.keys().get(ENCRYPTION_KEY));
+    return cluster.reader(project).canDecrypt(spec, other.cluster.reader(other.project), other.spec);
   }
 
   /** Whether this store can also decrypt what another one wrote before a key rotation. */
@@ -56,14 +52,6 @@ public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec
   }
 
   private Map<String, String> keys() {
-    return spec.secretName().flatMap(name -> cluster.find(Secret.class, project, name)).stream()
-        .flatMap(secret -> secret.getData().entrySet().stream())
-        .filter(entry -> entry.getKey().startsWith(ENCRYPTION_KEY))
-        .collect(
-            Collectors.toMap(
-                Map.Entry::getKey,
-                entry ->
-                    new String(Base64.getDecoder().decode(entry.getValue()), StandardCharsets.UTF_8)
-                        .strip()));
+    return cluster.reader(project).encryptionKeys(spec);
   }
 }

@@ -1,19 +1,18 @@
 package io.upm.hub.engines.standby;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.StandbyPlanner;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStore;
-import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
-import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.StandbySwitchover;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  * @param source the set that is, or was, the primary
  */
 public record SwitchoverPair(
-    RequestedSet source, RequestedSet standby, SetStore sourceStore, SetStore standbyStore) {
+    RequestedSet source, RequestedSet standby, StandbyPlanner planner) {
   /**
    * The schema SwitchoverProgress of the API.
    *
@@ -36,137 +35,36 @@ public record SwitchoverPair(
   public record Progress(boolean promoted, boolean done, boolean failed, String message) {}
 
   public static SwitchoverPair of(RequestedSet source, RequestedSet standby) {
-    return new SwitchoverPair(source, standby, SetStore.require(source), SetStore.require(standby));
-  }
+    return new SwitchoverPair(source, standby, new StandbyPlanner(side(source), side(standby)));
+}
 
-  private StandbySwitchover switchover() {
-    return new StandbySwitchover(
-        source.set(), sourceStore.folderOf(source), standby.set(), standbyStore.folderOf(standby));
-  }
+private static StandbyPlanner.Side side(RequestedSet set) {
+ return new StandbyPlanner.Side(set.cluster().reader(set.project()), set.set(), SetStore.require(set).spec(), set.qualifiedName());
+}
 
-  private boolean sourceNamesStandby() {
-    return source.desiredSource().equals(Optional.of(standbyStore.folderOf(standby)));
-  }
+void requireRequestable() { requireNoRefusal(planner.check()); }
 
-  private boolean isRequested() {
-    return sourceNamesStandby() && standby.desiredSource().isEmpty();
-  }
+/** Neither set is patched, or even previewed, if a GitOps tool manages one of them. */
+private static void requireNoRefusal(OperationPlan plan) {
+ plan.refusals().stream().findFirst().ifPresent(refusal -> {
+  throw refusal.reason() == OperationPlan.Reason.STATE ? ApiProblem.conflict(refusal.message()) : new ApiProblem(ApiProblem.Reason.MANAGED_EXTERNALLY, refusal.message());
+ });
+}
 
-  /** Checks what a new request needs, so that both sets end up ready. */
-  void requireRequestable() {
-    if (progress().promoted()) {
-      throw ApiProblem.conflict(
-          "%s is the primary already, and %s is its standby."
-              .formatted(standby.qualifiedName(), source.qualifiedName()));
-    }
-    requirePatchable();
-    requireNoObstacle();
-    if (!sourceStore.hasCurrentKeyOf(standbyStore)) {
-      throw ApiProblem.conflict(
-          "%s could not follow %s afterwards, because its backup store lacks that set's encryption key. Add the key to the store's Secret, as encryptionKey.1."
-              .formatted(source.qualifiedName(), standby.qualifiedName()));
-    }
-  }
+PlannedChange demotion(Optional<String> address) {
+ return patching(source, "switchover.demote", planner.demotion(address), "Make %s a standby of %s.".formatted(source.qualifiedName(), standby.qualifiedName())).blame("spec.standbyOf.address", "address");
+}
 
-  private void requireNoObstacle() {
-    switchover()
-        .obstacle()
-        .ifPresent(obstacle -> {
-          throw ApiProblem.conflict(obstacle);
-        });
-  }
+PlannedChange promotion() {
+ return patching(standby, "switchover.promote", planner.promotion(), "Make %s the primary, once it has every commit of %s.".formatted(standby.qualifiedName(), source.qualifiedName()));
+}
 
-  private void requirePatchable() {
-    requireUncontrolled(source);
-    requireUncontrolled(standby);
-    if (isRequested()) {
-      return;
-    }
-    String folder = sourceStore.folderOf(source);
-    boolean follows = StandbyStatus.read(standby).followedFolder().equals(Optional.of(folder));
-    // After the first patch, one missed probe must not leave the request half made.
-    if (follows && sourceNamesStandby() && !StandbySwitchover.isStandby(source.set())) {
-      return;
-    }
-    requireNoObstacle();
-    if (!follows) {
-      throw ApiProblem.conflict(
-          "%s doesn't follow %s. Set its spec.standbyOf.source to %s"
-              .formatted(standby.qualifiedName(), source.qualifiedName(), folder));
-    }
-  }
-
-  private static void requireUncontrolled(RequestedSet set) {
-    ManifestText.gitOpsTool(UserCluster.toJson(set.set()))
-        .ifPresent(tool -> {
-          throw new ApiProblem(
-              ApiProblem.Reason.MANAGED_EXTERNALLY,
-              "%s manages %s, and would revert the switchover. Commit it instead: remove spec.standbyOf from the standby, and add it to the source."
-                  .formatted(tool, set.qualifiedName()));
-        });
-    if (set.spec().pause() || set.spec().hibernate()) {
-      throw ApiProblem.conflict(
-          "%s can't change its role while it is %s it first."
-              .formatted(
-                  set.qualifiedName(),
-                  set.spec().pause() ? "paused. Resume" : "hibernated. Start"));
-    }
-  }
-
-  /**
-   * Plans the source's patch.
-   *
-   * @param address where it streams from afterwards
-   */
-  PlannedChange demotion(Optional<String> address) {
-    requirePatchable();
-    ObjectNode patch = switchover().sourcePatch(address);
-    // An abandoned request may have left the address of another standby.
-    if (source.desiredSource().isPresent()) {
-      patch.withObject("/spec/standbyOf").putNull("delay").put("address", address.orElse(null));
-    }
-    PlannedChange change =
-        patching(
-                source,
-                "switchover.demote",
-                patch,
-                "Make %s a standby of %s."
-                    .formatted(source.qualifiedName(), standby.qualifiedName()))
-            .blame("spec.standbyOf.address", "address")
-            .warn(
-                "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
-                    .formatted(standby.qualifiedName()))
-            .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
-            .warn(
-                "Any other standby stops following until its spec.standbyOf names the new primary.");
-    new UserPasswords(source, standby).warnings().forEach(change::warn);
-    return change;
-  }
-
-  /** Plans the standby's patch. */
-  PlannedChange promotion() {
-    requirePatchable();
-    PlannedChange change =
-        patching(
-            standby,
-            "switchover.promote",
-            StandbySwitchover.standbyPatch(),
-            "Make %s the primary, once it has every commit of %s."
-                .formatted(standby.qualifiedName(), source.qualifiedName()));
-    Optional.ofNullable(standby.spec().standbyOf())
-        .map(StandbyOfSpec::delay)
-        .ifPresent(delay ->
-            change.warn(
-                "The standby first applies the commits that its delay of %s holds back. The new standby has no delay."
-                    .formatted(delay)));
-    return change;
-  }
-
-  private PlannedChange patching(
-      RequestedSet set, String action, ObjectNode patch, String summary) {
-    // A retry must also pass once the roles have changed, so this is not limited to a standby.
+private PlannedChange patching(RequestedSet set, String action, OperationPlan plan, String summary) {
+requireNoRefusal(plan);
+JsonNode patch = plan.writes().getFirst().body();
+// A retry must also pass once the roles have changed, so this is not limited to a standby.
     return new PlannedChange(set.cluster(), action, set.project(), set.name())
-        .write(set.patch(patch))
+        .following(plan)
         .takingTime()
         .confirmWith(source.name())
         .describe(summary, ShellCommand.patch("unitset", set.name(), patch).in(set.project()));
@@ -178,7 +76,7 @@ public record SwitchoverPair(
       return new Progress(
           /* promoted= */ false, /* done= */ false, /* failed= */ true, failure.get());
     }
-    Optional<String> awaited = switchover().awaited();
+    Optional<String> awaited = planner.switchover().awaited();
     return new Progress(
         StandbySwitchover.isStandby(source.set()) && !standby.isStandby(),
         awaited.isEmpty(),
@@ -189,7 +87,7 @@ public record SwitchoverPair(
   }
 
   private Optional<String> failure() {
-    if (!isRequested()) {
+    if (!planner.switchover().isRequested()) {
       return Optional.of(
           "The specs don't ask for this switchover: %s must name %s in spec.standbyOf, and that set must not have the field. Request a new ticket."
               .formatted(source.qualifiedName(), standby.qualifiedName()));

@@ -1,5 +1,6 @@
 package io.upm.hub.workflows.run;
 
+import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -150,8 +151,7 @@ final class RunPlanner {
         .ifPresent(tool -> {
           throw new ApiProblem(
               ApiProblem.Reason.MANAGED_EXTERNALLY,
-              "%s manages %s, and would revert this change. Commit the change to its repository instead."
-                  .formatted(tool, change.object()));
+              GitOpsTools.refusal(tool, change.object()));
         });
     ChangePreview.Forecast forecast = preview.forecast();
     String manifest = preview.manifest(secrets::json);
