@@ -15,6 +15,7 @@ KEYCLOAK_DIR=$UPM_CACHE/bin/keycloak-$KEYCLOAK_VERSION
 MINIO_VERSION=2025.01.20.14.49.07
 MINIO_DIR=$UPM_CACHE/bin/minio-$MINIO_VERSION
 PREVIOUS_RELEASE_DIR=$UPM_CACHE/bin/upm-0.2.0
+LAST_RELEASE_DIR=$UPM_CACHE/bin/upm-0.3.0
 
 do_browser() {
   lower_priority
@@ -90,6 +91,11 @@ install_azurite() {
 do_previous_release() {
   lower_priority
   "$REPO/hack/upm/previous-release" "$PREVIOUS_RELEASE_DIR"
+}
+
+do_last_release() {
+  lower_priority
+  "$REPO/hack/upm/previous-release" "$LAST_RELEASE_DIR" 0.3.0
 }
 
 use_cli_test_tools() {

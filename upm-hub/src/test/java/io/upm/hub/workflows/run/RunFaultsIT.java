@@ -1,5 +1,6 @@
 package io.upm.hub.workflows.run;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.hub.recorded.RecordedCluster;
@@ -265,7 +266,23 @@ class RunFaultsIT {
     System.out.printf("%s: %d times %s%n", scenario.workflow(), met.size(), failure);
   }
 
-  private void cause(Failure failure, long ticket) {
+  @ParameterizedTest
+@ValueSource(strings = {"standby", "restore"})
+void aMoveProtectsItsTargetOnlyOnceThatHasTheData(String method) {
+hub.fault = RunHarness.Fault.NONE;
+hub.writes.clear();
+cluster.reset();
+allowMoves();
+cluster.server().patch(PlayedOperator.pathOf("shop", "unitsets/orders"), "{\"spec\":{\"deletionProtection\":true,\"finalBackup\":true}}").orThrow();
+
+RunView run = hub.finish(hub.startApproved("move-database", TO_SANDBOX.formatted(",'method':'%s'".formatted(method))));
+
+assertThat(run.state()).as(run.message()).isEqualTo(RunState.DONE);
+assertThat(hub.writes).filteredOn(write -> write.body().contains("deletionProtection")).map(RunHarness.Write::request).containsExactly("PATCH sandbox/unitsets/orders");
+assertThat(cluster.server().get(PlayedOperator.pathOf("sandbox", "unitsets/orders")).orThrow().path("spec").toString()).contains("\"deletionProtection\":true", "\"finalBackup\":true");
+}
+
+private void cause(Failure failure, long ticket) {
     switch (failure) {
       case KILL -> throw new RunHarness.Killed();
       case LOST_CONNECTION -> throw new RunHarness.Disconnected();
