@@ -88,8 +88,10 @@ public final class Names {
   /** On a backup's GrpcCall: the spec and the declared objects of its UnitSet, as JSON. */
   public static final String ANNOTATION_DEFINITION = "upm.io/definition";
 
-/** On a Backup, the retention of its set. It still applies after another set adopts the Backup. */
-public static final String ANNOTATION_KEEP_FOR = "upm.io/keep-for";
+  /**
+   * On a Backup, the retention of its set. It still applies after another set adopts the Backup.
+   */
+  public static final String ANNOTATION_KEEP_FOR = "upm.io/keep-for";
 
   /** On the PVCs of a set's first unit: the unit that was its primary last. */
   public static final String ANNOTATION_LAST_PRIMARY = "upm.io/last-primary";

@@ -1,50 +1,58 @@
 package io.upm.hub;
 
-import io.upm.hub.recorded.RecordedStandbys;
-import io.upm.view.backup.SetDefinition;
-import io.upm.api.Names;
-import org.junit.jupiter.api.BeforeEach;
-import io.upm.spi.action.BackupDescriptor;
-import io.upm.hub.fleet.UserCluster;
-import java.util.function.Consumer;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Collections;
-import java.util.TreeMap;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.HashSet;
-import java.util.stream.Collectors;
-import io.upm.api.UnitSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.fleet.UserCluster;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
+import io.upm.hub.recorded.RecordedStandbys;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.SetDefinition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Makes each change through the hub, and again with the command that the hub shows for it. Both must have the same refusals, warnings, risks and writes. */
+/**
+ * Makes each change through the hub, and again with the command that the hub shows for it. Both
+ * must have the same refusals, warnings, risks and writes.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SameWritesIT extends OnRecordedHub {
-  private static final String SWITCHOVER = "switchover orders -n shop --to-namespace sandbox --wait=false";
-private static final String CHECK = ApiProbe.ORDERS + "/switchover-check?peerCluster=local&peerProject=sandbox";
-private static final String LEDGER = "{'name':'ledger','store':'s3','from':'lost/ledger','units':2,'continueBackups':true}";
-private static final String DEFINITION_OF_0_3 = json("{'name':'ledger','spec':{'serviceAccountName':'chosen','storageSize':'1Gi','topology':{'mode':'rpl_sync','service':{'type':'LoadBalancer'}}}}");
+  private static final String SWITCHOVER =
+      "switchover orders -n shop --to-namespace sandbox --wait=false";
+  private static final String CHECK =
+      ApiProbe.ORDERS + "/switchover-check?peerCluster=local&peerProject=sandbox";
+  private static final String LEDGER =
+      "{'name':'ledger','store':'s3','from':'lost/ledger','units':2,'continueBackups':true}";
+  private static final String DEFINITION_OF_0_3 =
+      json(
+          "{'name':'ledger','spec':{'serviceAccountName':'chosen','storageSize':'1Gi','topology':{'mode':'rpl_sync','service':{'type':'LoadBalancer'}}}}");
 
   private final CliUser tool;
 
@@ -54,9 +62,12 @@ private static final String DEFINITION_OF_0_3 = json("{'name':'ledger','spec':{'
         new CliUser(folder.resolve("home"), Map.of("KUBECONFIG", cluster.kubeconfig().toString()));
   }
 
-  @BeforeEach void needsTheTool() { CliUser.assumeBuilt(); }
+  @BeforeEach
+  void needsTheTool() {
+    CliUser.assumeBuilt();
+  }
 
-@AfterAll
+  @AfterAll
   void stop() throws IOException {
     try (cluster) {
       hub.close();
@@ -84,12 +95,12 @@ private static final String DEFINITION_OF_0_3 = json("{'name':'ledger','spec':{'
   @ValueSource(
       strings = {
         "'stop'",
-        "'hibernate'","'pause'",
-"'restart','parameters':{'unit':'orders-1'}",
-"'switchover','parameters':{'to':'orders-2'}",
-"'fence','parameters':{'unit':'orders-2'}",
-"'rebuild','parameters':{'unit':'orders-2'}",
-
+        "'hibernate'",
+        "'pause'",
+        "'restart','parameters':{'unit':'orders-1'}",
+        "'switchover','parameters':{'to':'orders-2'}",
+        "'fence','parameters':{'unit':'orders-2'}",
+        "'rebuild','parameters':{'unit':'orders-2'}",
         "'scale','parameters':{'units':2}",
         "'resize','parameters':{'memory':'2Gi'}",
         "'upgrade','parameters':{'version':'17.11'}"
@@ -110,7 +121,9 @@ private static final String DEFINITION_OF_0_3 = json("{'name':'ledger','spec':{'
 
   private HubTestClient.Answer operate(String request) {
     return owner.post(
-        ApiProbe.ORDERS + "/operations?confirm=" + (request.contains("rebuild") ? "orders-2" : "orders"),
+        ApiProbe.ORDERS
+            + "/operations?confirm="
+            + (request.contains("rebuild") ? "orders-2" : "orders"),
         json("{'operation':%s}".formatted(request)));
   }
 
@@ -123,113 +136,171 @@ private static final String DEFINITION_OF_0_3 = json("{'name':'ledger','spec':{'
   }
 
   @Test
-void aReplacementKeepsItsNewestPolicies() throws IOException {
-String policies = "'networkPolicy':{},'deletionProtection':true,'finalBackup':true,'backup':{'store':'s3','keepFor':'90d','verify':true}";
-UnitSet lost = UserCluster.convert(tree("{'metadata':{'name':'ledger'},'spec':{'type':'postgresql','units':1,'storageSize':'1Gi','secret':{'name':'own'},%s}}".formatted(policies)), UnitSet.class);
-withBucket(List.of(DEFINITION_OF_0_3, SetDefinition.of(lost, List.of()).storedForm()), useBucket -> {
- assertThat(assertSameWrites(useBucket, this::restoreLedger)).contains("Repeat any later changes", "doesn't take: secret");
- assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
- assertThat(owner.get(ApiProbe.SHOP + "/backup-stores/s3/content").each("path")).containsExactly("lost/ledger");
- assertThat(developer.get(ApiProbe.SHOP + "/backup-stores/s3/content").status()).isEqualTo(403);
+  void aReplacementKeepsItsNewestPolicies() throws IOException {
+    String policies =
+        "'networkPolicy':{},'deletionProtection':true,'finalBackup':true,'backup':{'store':'s3','keepFor':'90d','verify':true}";
+    UnitSet lost =
+        UserCluster.convert(
+            tree(
+                "{'metadata':{'name':'ledger'},'spec':{'type':'postgresql','units':1,'storageSize':'1Gi','secret':{'name':'own'},%s}}"
+                    .formatted(policies)),
+            UnitSet.class);
+    withBucket(
+        List.of(DEFINITION_OF_0_3, SetDefinition.of(lost, List.of()).storedForm()),
+        useBucket -> {
+          assertThat(assertSameWrites(useBucket, this::restoreLedger))
+              .contains("Repeat any later changes", "doesn't take: secret");
+          assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
+          assertThat(owner.get(ApiProbe.SHOP + "/backup-stores/s3/content").each("path"))
+              .containsExactly("lost/ledger");
+          assertThat(developer.get(ApiProbe.SHOP + "/backup-stores/s3/content").status())
+              .isEqualTo(403);
 
- cluster.reset();
- useBucket.run();
- CliUser.Result earlier = tool.run("restore ledger --from lost/ledger -n shop --store s3 --wait=false --backup 20260122T020000Z-ledger-0");
- earlier.ok();
- assertHas(stored("shop/unitsets/ledger").path("spec"), "{'serviceAccountName':'chosen','networkPolicy':{},'backup':null,'finalBackup':null}");
- patch("shop/unitsets/ledger", earlier.err().replaceFirst("(?s).* -p '([^']*)'.*", "$1"));
- assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
-});
-}
+          cluster.reset();
+          useBucket.run();
+          CliUser.Result earlier =
+              tool.run(
+                  "restore ledger --from lost/ledger -n shop --store s3 --wait=false --backup 20260122T020000Z-ledger-0");
+          earlier.ok();
+          assertHas(
+              stored("shop/unitsets/ledger").path("spec"),
+              "{'serviceAccountName':'chosen','networkPolicy':{},'backup':null,'finalBackup':null}");
+          patch("shop/unitsets/ledger", earlier.err().replaceFirst("(?s).* -p '([^']*)'.*", "$1"));
+          assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
+        });
+  }
 
-@Test void aReplacementFromOldBackupsSaysWhatItCannotKnowOrTrust() throws IOException {
-withBucket(Collections.nCopies(4, DEFINITION_OF_0_3), useBucket -> {
- assertThat(assertSameWrites(useBucket, this::restoreLedger)).contains("has no networkPolicy", "not authenticated", "serviceAccountName: \"chosen\"", "reachable from outside");
- assertHas(stored("shop/unitsets/ledger"), "{'spec':{'backup':{'keepFor':'91d'}}}");
-});
-}
+  @Test
+  void aReplacementFromOldBackupsSaysWhatItCannotKnowOrTrust() throws IOException {
+    withBucket(
+        Collections.nCopies(4, DEFINITION_OF_0_3),
+        useBucket -> {
+          assertThat(assertSameWrites(useBucket, this::restoreLedger))
+              .contains(
+                  "has no networkPolicy",
+                  "not authenticated",
+                  "serviceAccountName: \"chosen\"",
+                  "reachable from outside");
+          assertHas(stored("shop/unitsets/ledger"), "{'spec':{'backup':{'keepFor':'91d'}}}");
+        });
+  }
 
-@Test void retryOfAFailedRestore() throws IOException {
-withBucket(List.of(DEFINITION_OF_0_3), useBucket -> {
- assertSameWrites(() -> {
-  useBucket.run();
-  JsonNode parameters = created("unitsets", restoreLedger()).at("/spec/restoreFrom/parameters");
-  server.apply(pathOf("shop/grpccalls/failed"), "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: GrpcCall, metadata: {name: failed, labels: {%s: ledger-0}}, spec: {targetUnit: ledger-0, type: postgresql, action: restore, parameters: %s}}".formatted(Names.LABEL_RESTORES, parameters));
-  patch("shop/grpccalls/failed/status", "{'status':{'phase':'Failed'}}");
- }, this::restoreLedger);
- assertThat(exists("shop/grpccalls/failed")).isFalse();
- assertProblem(restoreLedger(), Reason.CONFLICT, "never overwrites data");
-});
-}
+  @Test
+  void retryOfAFailedRestore() throws IOException {
+    withBucket(
+        List.of(DEFINITION_OF_0_3),
+        useBucket -> {
+          assertSameWrites(
+              () -> {
+                useBucket.run();
+                JsonNode parameters =
+                    created("unitsets", restoreLedger()).at("/spec/restoreFrom/parameters");
+                server.apply(
+                    pathOf("shop/grpccalls/failed"),
+                    "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: GrpcCall, metadata: {name: failed, labels: {%s: ledger-0}}, spec: {targetUnit: ledger-0, type: postgresql, action: restore, parameters: %s}}"
+                        .formatted(Names.LABEL_RESTORES, parameters));
+                patch("shop/grpccalls/failed/status", "{'status':{'phase':'Failed'}}");
+              },
+              this::restoreLedger);
+          assertThat(exists("shop/grpccalls/failed")).isFalse();
+          assertProblem(restoreLedger(), Reason.CONFLICT, "never overwrites data");
+        });
+  }
 
-private HubTestClient.Answer restoreLedger() { return owner.post(ApiProbe.SHOP + "/restores", json(LEDGER)); }
+  private HubTestClient.Answer restoreLedger() {
+    return owner.post(ApiProbe.SHOP + "/restores", json(LEDGER));
+  }
 
-@Test void theToolWarnsOfWhatOnlyTheHubRefuses() {
-cluster.reset();
-assertWarns(operate("'resume'").problem(Reason.CONFLICT), "resume orders -n shop");
-assertWarns(operate("'promote','parameters':{'to':'orders-2'}").problem(Reason.CONFLICT), "promote orders --to orders-2 -n shop --wait=false");
-patch("shop/unitsets/orders?fieldManager=argocd-controller", "{'spec':{'minReadySeconds':7}}");
-assertWarns(operate("'pause'").problem(Reason.MANAGED_EXTERNALLY), "pause orders -n shop");
-assertHas(stored("shop/unitsets/orders"), "{'spec':{'pause':true}}");
-}
+  @Test
+  void theToolWarnsOfWhatOnlyTheHubRefuses() {
+    cluster.reset();
+    assertWarns(operate("'resume'").problem(Reason.CONFLICT), "resume orders -n shop");
+    assertWarns(
+        operate("'promote','parameters':{'to':'orders-2'}").problem(Reason.CONFLICT),
+        "promote orders --to orders-2 -n shop --wait=false");
+    patch("shop/unitsets/orders?fieldManager=argocd-controller", "{'spec':{'minReadySeconds':7}}");
+    assertWarns(operate("'pause'").problem(Reason.MANAGED_EXTERNALLY), "pause orders -n shop");
+    assertHas(stored("shop/unitsets/orders"), "{'spec':{'pause':true}}");
+  }
 
-private void assertWarns(String refusal, String command) {
-CliUser.Result result = tool.run(command);
-result.ok();
-assertThat(result.err()).contains("Warning: " + refusal.replaceFirst(".* for orders now: ", ""));
-}
+  private void assertWarns(String refusal, String command) {
+    CliUser.Result result = tool.run(command);
+    result.ok();
+    assertThat(result.err())
+        .contains("Warning: " + refusal.replaceFirst(".* for orders now: ", ""));
+  }
 
-@Test void bothRefuseWhatNobodyMayDo() {
-cluster.reset();
-patch("shop/unitsets/orders", "{'spec':{'deletionProtection':true}}");
-assertUnchanged(() -> assertThat(tool.run("delete orders -n shop --yes").failure(1)).endsWith(owner.delete(ApiProbe.ORDERS + "?confirm=orders").problem(Reason.CONFLICT)));
-}
+  @Test
+  void bothRefuseWhatNobodyMayDo() {
+    cluster.reset();
+    patch("shop/unitsets/orders", "{'spec':{'deletionProtection':true}}");
+    assertUnchanged(() ->
+        assertThat(tool.run("delete orders -n shop --yes").failure(1))
+            .endsWith(owner.delete(ApiProbe.ORDERS + "?confirm=orders").problem(Reason.CONFLICT)));
+  }
 
-@Test void switchoverToAStandby() {
-addStandby();
-List<JsonNode> changes = List.of(
- admin.post(ApiProbe.ORDERS + "/switchover?confirm=orders", json("{'role':'standby','peerCluster':'local','peerProject':'sandbox'}")).ok(),
- admin.post(ApiProbe.ORDERS.replace("shop", "sandbox") + "/switchover?confirm=orders", json("{'role':'source','peerCluster':'local','peerProject':'shop'}")).ok());
-List<String> afterHub = objects();
+  @Test
+  void switchoverToAStandby() {
+    addStandby();
+    List<JsonNode> changes =
+        List.of(
+            admin
+                .post(
+                    ApiProbe.ORDERS + "/switchover?confirm=orders",
+                    json("{'role':'standby','peerCluster':'local','peerProject':'sandbox'}"))
+                .ok(),
+            admin
+                .post(
+                    ApiProbe.ORDERS.replace("shop", "sandbox") + "/switchover?confirm=orders",
+                    json("{'role':'source','peerCluster':'local','peerProject':'shop'}"))
+                .ok());
+    List<String> afterHub = objects();
 
-addStandby();
-String printed = switchOver();
+    addStandby();
+    String printed = switchOver();
 
-assertThat(objects()).isEqualTo(afterHub).noneMatch(object -> object.contains("abandoned"));
-assertHas(stored("sandbox/unitsets/orders"), "{'spec':{'standbyOf':null}}");
-assertThat(printed).contains("unlogged", "orders-reader-password");
-assertSameNotes(printed, changes);
-}
+    assertThat(objects()).isEqualTo(afterHub).noneMatch(object -> object.contains("abandoned"));
+    assertHas(stored("sandbox/unitsets/orders"), "{'spec':{'standbyOf':null}}");
+    assertThat(printed).contains("unlogged", "orders-reader-password");
+    assertSameNotes(printed, changes);
+  }
 
-@Test void refusalsOfASwitchoverToAStandby() {
-addStandby();
-patch("sandbox/backupstores/west", "{'spec':{'encryption':'AES256','secretRef':{'name':'keys'}}}");
-addSecret("sandbox", "keys", "encryptionKey: two");
-String key = admin.get(CHECK).problem(Reason.CONFLICT);
-patch("sandbox/unitsets/orders", "{'spec':{'pause':true}}");
-String paused = admin.get(CHECK).problem(Reason.CONFLICT);
-patch("shop/unitsets/orders?fieldManager=argocd-controller", "{'spec':{'minReadySeconds':7}}");
-String managed = admin.get(CHECK).problem(Reason.MANAGED_EXTERNALLY);
+  @Test
+  void refusalsOfASwitchoverToAStandby() {
+    addStandby();
+    patch(
+        "sandbox/backupstores/west",
+        "{'spec':{'encryption':'AES256','secretRef':{'name':'keys'}}}");
+    addSecret("sandbox", "keys", "encryptionKey: two");
+    String key = admin.get(CHECK).problem(Reason.CONFLICT);
+    patch("sandbox/unitsets/orders", "{'spec':{'pause':true}}");
+    String paused = admin.get(CHECK).problem(Reason.CONFLICT);
+    patch("shop/unitsets/orders?fieldManager=argocd-controller", "{'spec':{'minReadySeconds':7}}");
+    String managed = admin.get(CHECK).problem(Reason.MANAGED_EXTERNALLY);
 
-assertThat(switchOver()).contains(key, "encryption key", paused, "paused", managed);
-assertThat(managed).contains("remove spec.standbyOf from local/sandbox/orders", RecordedStandbys.STANDBY_FOLDER);
-}
+    assertThat(switchOver()).contains(key, "encryption key", paused, "paused", managed);
+    assertThat(managed)
+        .contains(
+            "remove spec.standbyOf from local/sandbox/orders", RecordedStandbys.STANDBY_FOLDER);
+  }
 
-/** Returns the messages, with the hub's names for the sets. */
-private String switchOver() {
-CliUser.Result result = tool.run(SWITCHOVER);
-result.ok();
-return result.err().replaceAll("(\\w+/orders) \\(the \\w+\\)", "local/$1");
-}
+  /** Returns the messages, with the hub's names for the sets. */
+  private String switchOver() {
+    CliUser.Result result = tool.run(SWITCHOVER);
+    result.ok();
+    return result.err().replaceAll("(\\w+/orders) \\(the \\w+\\)", "local/$1");
+  }
 
-private void addStandby() {
-cluster.reset();
-patch("shop/unitsets/orders", "{'spec':{'standbyOf':{'source':'s3://backups/other/shop/orders','address':'abandoned','delay':'1h'}}}");
-var standbys = new RecordedStandbys(server);
-standbys.addStore();
-standbys.addStandby();
-addSecret("sandbox", "orders-reader-password", "password: previous");
-}
+  private void addStandby() {
+    cluster.reset();
+    patch(
+        "shop/unitsets/orders",
+        "{'spec':{'standbyOf':{'source':'s3://backups/other/shop/orders','address':'abandoned','delay':'1h'}}}");
+    var standbys = new RecordedStandbys(server);
+    standbys.addStore();
+    standbys.addStandby();
+    addSecret("sandbox", "orders-reader-password", "password: previous");
+  }
 
   @Test
   void stopsReadingABucketThatKeepsPaging() throws IOException {
@@ -265,50 +336,80 @@ addSecret("sandbox", "orders-reader-password", "password: previous");
     }
   }
 
-/** Serves a monthly backup for each definition. The test gets the step that points a store at it. */
-private void withBucket(List<String> definitions, Consumer<Runnable> test) throws IOException {
-var manifests = new TreeMap<String, String>();
-for (String definition : definitions) {
- int month = manifests.size() + 1;
- ObjectNode manifest = tree("{'engine':'postgresql','version':'17.10','method':'physical-backup','ended':'2026-%02d-22T02:01:00Z'}".formatted(month)).deepCopy();
- manifest.putObject("position").put(BackupDescriptor.DEFINITION, definition);
- manifests.put("lost/ledger/2026%02d22T020000Z-ledger-0/manifest.json".formatted(month), manifest.toString());
-}
-HttpServer bucket = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> serve(manifests, exchange));
-bucket.start();
-try {
- test.accept(() -> patch("shop/backupstores/s3", "{'spec':{'prefix':null,'endpoint':'http://127.0.0.1:%d'}}".formatted(bucket.getAddress().getPort())));
-} finally { bucket.stop(0); }
-}
+  /**
+   * Serves a monthly backup for each definition. The test gets the step that points a store at it.
+   */
+  private void withBucket(List<String> definitions, Consumer<Runnable> test) throws IOException {
+    var manifests = new TreeMap<String, String>();
+    for (String definition : definitions) {
+      int month = manifests.size() + 1;
+      ObjectNode manifest =
+          tree("{'engine':'postgresql','version':'17.10','method':'physical-backup','ended':'2026-%02d-22T02:01:00Z'}"
+                  .formatted(month))
+              .deepCopy();
+      manifest.putObject("position").put(BackupDescriptor.DEFINITION, definition);
+      manifests.put(
+          "lost/ledger/2026%02d22T020000Z-ledger-0/manifest.json".formatted(month),
+          manifest.toString());
+    }
+    HttpServer bucket =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0,
+            "/",
+            exchange -> serve(manifests, exchange));
+    bucket.start();
+    try {
+      test.accept(() ->
+          patch(
+              "shop/backupstores/s3",
+              "{'spec':{'prefix':null,'endpoint':'http://127.0.0.1:%d'}}"
+                  .formatted(bucket.getAddress().getPort())));
+    } finally {
+      bucket.stop(0);
+    }
+  }
 
-private static void serve(Map<String, String> objects, HttpExchange exchange) throws IOException {
-String query = exchange.getRequestURI().getQuery();
-String body = objects.getOrDefault(exchange.getRequestURI().getPath().replaceFirst("/[^/]*/", ""), "");
-if (query != null) {
- String prefix = query.replaceFirst(".*prefix=([^&]*).*", "$1");
- body = objects.keySet().stream().filter(key -> key.startsWith(prefix)).map(key -> key.substring(0, key.indexOf('/', prefix.length()) + 1)).filter(folder -> !folder.isEmpty()).distinct()
-  .map("<CommonPrefixes><Prefix>%s</Prefix></CommonPrefixes>"::formatted).collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
-}
-try (exchange) {
- exchange.sendResponseHeaders(body.isEmpty() ? 404 : 200, 0);
- exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
-}
-}
+  private static void serve(Map<String, String> objects, HttpExchange exchange) throws IOException {
+    String query = exchange.getRequestURI().getQuery();
+    String body =
+        objects.getOrDefault(exchange.getRequestURI().getPath().replaceFirst("/[^/]*/", ""), "");
+    if (query != null) {
+      String prefix = query.replaceFirst(".*prefix=([^&]*).*", "$1");
+      body =
+          objects.keySet().stream()
+              .filter(key -> key.startsWith(prefix))
+              .map(key -> key.substring(0, key.indexOf('/', prefix.length()) + 1))
+              .filter(folder -> !folder.isEmpty())
+              .distinct()
+              .map("<CommonPrefixes><Prefix>%s</Prefix></CommonPrefixes>"::formatted)
+              .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
+    }
+    try (exchange) {
+      exchange.sendResponseHeaders(body.isEmpty() ? 404 : 200, 0);
+      exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+    }
+  }
 
-/** The tool shows what a deletion removes and keeps as two lists. */
-private static void assertSameNotes(String printed, List<JsonNode> changes) {
-var expected = new HashSet<String>();
-for (JsonNode change : changes) {
- change.path("warnings").forEach(one -> expected.add(("Warning: " + one.asText()).replaceFirst("^Warning: (Deleted|Kept):", " ")));
- change.path("risks").forEach(one -> expected.add("Risk: " + one.path("message").asText()));
-}
-assertThat(printed.lines().filter(line -> line.matches("(Warning:|Risk:| ) .*"))).containsExactlyInAnyOrderElementsOf(expected);
-}
+  /** The tool shows what a deletion removes and keeps as two lists. */
+  private static void assertSameNotes(String printed, List<JsonNode> changes) {
+    var expected = new HashSet<String>();
+    for (JsonNode change : changes) {
+      change
+          .path("warnings")
+          .forEach(one ->
+              expected.add(
+                  ("Warning: " + one.asText()).replaceFirst("^Warning: (Deleted|Kept):", " ")));
+      change.path("risks").forEach(one -> expected.add("Risk: " + one.path("message").asText()));
+    }
+    assertThat(printed.lines().filter(line -> line.matches("(Warning:|Risk:| ) .*")))
+        .containsExactlyInAnyOrderElementsOf(expected);
+  }
 
   /** Returns what the tool has printed. */
-private String assertSameWrites(
+  private String assertSameWrites(
       Runnable setup, Supplier<HubTestClient.Answer> request, Object... options) {
-    
+
     cluster.reset();
     setup.run();
     List<String> before = objects();
@@ -320,20 +421,26 @@ private String assertSameWrites(
     setup.run();
     assertThat(objects()).isEqualTo(before).isNotEqualTo(afterHub);
     String command = answer.json().path("command").asText().replaceFirst("^upm ", "");
-CliUser.Result result = tool.run(command + (answer.status() == 202 ? " --wait=false" : ""), options);
-String printed = result.ok() + result.err();
-assertThat(objects()).containsExactlyElementsOf(afterHub);
-assertSameNotes(printed, List.of(answer.json()));
-return printed;
+    CliUser.Result result =
+        tool.run(command + (answer.status() == 202 ? " --wait=false" : ""), options);
+    String printed = result.ok() + result.err();
+    assertThat(objects()).containsExactlyElementsOf(afterHub);
+    assertSameNotes(printed, List.of(answer.json()));
+    return printed;
   }
 
-  /** Some names and a restart have the time of their request, and a recreated PVC has another volume. */
+  /**
+   * Some names and a restart have the time of their request, and a recreated PVC has another
+   * volume.
+   */
   private List<String> objects() {
     return Stream.of(
             "unitsets",
             "units",
             "databases",
-            "databaseusers", "postgresreplications", "grpccalls",
+            "databaseusers",
+            "postgresreplications",
+            "grpccalls",
             "backups",
             "persistentvolumeclaims",
             "secrets")
@@ -342,7 +449,11 @@ return printed;
         .map(object ->
             object.at("/metadata/name").asText().replaceFirst("(\\d{12}|rebuild-\\w+)$", "")
                 + object.at("/metadata/labels")
-                + object.path("spec").toString().replaceFirst(",\"volumeName\":\"[^\"]*\"", "").replaceFirst("restartedAt[^Z]*Z", "restartedAt"))
+                + object
+                    .path("spec")
+                    .toString()
+                    .replaceFirst(",\"volumeName\":\"[^\"]*\"", "")
+                    .replaceFirst("restartedAt[^Z]*Z", "restartedAt"))
         .toList();
   }
 }

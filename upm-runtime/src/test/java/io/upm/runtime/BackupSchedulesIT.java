@@ -162,24 +162,34 @@ class BackupSchedulesIT {
         .containsExactly(BackupStatus.Phase.SUCCEEDED, "s3://shelf/old/");
   }
 
-  @Test void aSetsScheduleKeepsItsRetentionRecordedOnItsBackups() {
-schedule("of-set", "'0 2 * * *'", "suspend: true, retention: {keepFor: 30d}, ");
-create(
+  @Test
+  void aSetsScheduleKeepsItsRetentionRecordedOnItsBackups() {
+    schedule("of-set", "'0 2 * * *'", "suspend: true, retention: {keepFor: 30d}, ");
+    create(
         """
         apiVersion: upm.syntropycloud.io/v1alpha1
         kind: Backup
         metadata: {name: unrecorded, namespace: %s, labels: {upm.io/backup-schedule: of-set}}
         spec: {unit: solo-0, type: acme, action: copy}
         """);
-succeed("unrecorded");
+    succeed("unrecorded");
 
-for (String period : List.of("30d", "90d")) {
-object(BackupSchedule.class, "of-set").patch(PatchContext.of(PatchType.JSON_MERGE), "{'metadata':{'labels':{'%s':'solo'}},'spec':{'retention':{'keepFor':'%s'}}}".formatted(Names.LABEL_SET, period).replace('\'', '"'));
-await().atMost(SOON).untilAsserted(() -> assertThat(backup("unrecorded").require().getMetadata().getAnnotations()).containsEntry(Names.ANNOTATION_KEEP_FOR, period));
-}
-}
+    for (String period : List.of("30d", "90d")) {
+      object(BackupSchedule.class, "of-set")
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{'metadata':{'labels':{'%s':'solo'}},'spec':{'retention':{'keepFor':'%s'}}}"
+                  .formatted(Names.LABEL_SET, period)
+                  .replace('\'', '"'));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() ->
+              assertThat(backup("unrecorded").require().getMetadata().getAnnotations())
+                  .containsEntry(Names.ANNOTATION_KEEP_FOR, period));
+    }
+  }
 
-private void schedule(String name, String cron, String more) {
+  private void schedule(String name, String cron, String more) {
     create(
         """
         apiVersion: upm.syntropycloud.io/v1alpha1

@@ -27,16 +27,23 @@ import org.jspecify.annotations.Nullable;
  * @param observed if so, when this window was last reported; null if it never was
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RecoveryWindow(Instant from, @Nullable Instant until, boolean failing, List<Gap> gaps, boolean unknown, @Nullable Instant observed) {
+public record RecoveryWindow(
+    Instant from,
+    @Nullable Instant until,
+    boolean failing,
+    List<Gap> gaps,
+    boolean unknown,
+    @Nullable Instant observed) {
   /** A period that can't be restored. */
   public record Gap(Instant from, Instant until) {}
 
   /** Returns empty without a full backup, and if the set archives no logs. */
   public static Optional<RecoveryWindow> of(StoredSet set) {
     return set.archive()
-        .or(() -> set.logArchive()
-            ? Optional.of(ArchiveReport.of(State.UNKNOWN))
-            : set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of())))
+        .or(() ->
+            set.logArchive()
+                ? Optional.of(ArchiveReport.of(State.UNKNOWN))
+                : set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of())))
         .filter(_ -> !set.bases().isEmpty())
         .map(archive -> of(set, archive));
   }
@@ -45,26 +52,41 @@ public record RecoveryWindow(Instant from, @Nullable Instant until, boolean fail
     StoredBackup newest = set.bases().getLast();
     Instant observed = archive.lastObserved();
     if (archive.state() == State.UNCHECKED) {
-      return new RecoveryWindow(newest.time(), newest.time(), /* failing= */ true, List.of(), /* unknown= */ true, observed);
+      return new RecoveryWindow(
+          newest.time(),
+          newest.time(),
+          /* failing= */ true,
+          List.of(),
+          /* unknown= */ true,
+          observed);
     }
     Instant from = set.bases().getFirst().time();
-    Instant logsEnd = archive.state() == State.CURRENT ? observed : Objects.requireNonNullElse(archive.until(), newest.completeUntil());
+    Instant logsEnd =
+        archive.state() == State.CURRENT
+            ? observed
+            : Objects.requireNonNullElse(archive.until(), newest.completeUntil());
     boolean failing = archive.state() == State.FAILING;
     var gaps = new ArrayList<>(archive.gaps());
     gaps.addAll(CatalogCodec.recordedGaps(set));
     // A backup after the end of the logs can be restored, but not the time between them.
     // The next scheduled log backup closes that gap, unless it fails.
- if (logsEnd != null && (failing || archive.state() == State.STORED) && set.archive().isPresent()) {
+    if (logsEnd != null
+        && (failing || archive.state() == State.STORED)
+        && set.archive().isPresent()) {
       gaps.add(new Gap(logsEnd, newest.time()));
     }
-    return new RecoveryWindow(from, logsEnd == null ? null : later(logsEnd, newest.time()), failing,
+    return new RecoveryWindow(
+        from,
+        logsEnd == null ? null : later(logsEnd, newest.time()),
+        failing,
         gaps.stream()
             .map(gap -> new Gap(later(gap.from(), from), gap.until()))
             .filter(gap -> gap.until().isAfter(gap.from()))
             .distinct()
             .sorted(Comparator.comparing(Gap::from))
             .toList(),
-        observed != null || archive.state() == State.UNKNOWN, observed);
+        observed != null || archive.state() == State.UNKNOWN,
+        observed);
   }
 
   /**
@@ -72,7 +94,9 @@ public record RecoveryWindow(Instant from, @Nullable Instant until, boolean fail
    * restorable, the time between the two is one.
    */
   public List<Gap> gapsSince(Instant backup) {
-    return backup.isBefore(from) ? List.of(new Gap(backup, from)) : gaps.stream().filter(gap -> gap.until().isAfter(backup)).toList();
+    return backup.isBefore(from)
+        ? List.of(new Gap(backup, from))
+        : gaps.stream().filter(gap -> gap.until().isAfter(backup)).toList();
   }
 
   /** Whether nothing at all was reported about the logs. */
@@ -83,19 +107,26 @@ public record RecoveryWindow(Instant from, @Nullable Instant until, boolean fail
   /** Returns complete sentences for people. */
   public String describe() {
     Instant first = seconds(from.plusNanos(999_999_999));
-    String exceptions = gaps.stream()
-        .map(gap -> ", except between %s and %s".formatted(seconds(gap.from()), seconds(gap.until())))
-        .collect(Collectors.joining());
+    String exceptions =
+        gaps.stream()
+            .map(gap ->
+                ", except between %s and %s".formatted(seconds(gap.from()), seconds(gap.until())))
+            .collect(Collectors.joining());
     if (lacksReport()) {
-      return "The end of the archived logs is unknown. A restore can reach times from %s%s.".formatted(first, exceptions);
+      return "The end of the archived logs is unknown. A restore can reach times from %s%s."
+          .formatted(first, exceptions);
     }
-    return "%s reach %s%s.%s".formatted(
-        observed == null ? "A restore can" : "The end of the archived logs is unknown. At the last report, of %s, a restore could".formatted(observed),
-        until != null && !until.isAfter(first)
-            ? "only the backup of " + first
-            : "any time from %s to %s".formatted(first, until == null ? "now" : seconds(until)),
-        exceptions,
-        failing ? " Later changes are not known to be archived." : "");
+    return "%s reach %s%s.%s"
+        .formatted(
+            observed == null
+                ? "A restore can"
+                : "The end of the archived logs is unknown. At the last report, of %s, a restore could"
+                    .formatted(observed),
+            until != null && !until.isAfter(first)
+                ? "only the backup of " + first
+                : "any time from %s to %s".formatted(first, until == null ? "now" : seconds(until)),
+            exceptions,
+            failing ? " Later changes are not known to be archived." : "");
   }
 
   private static Instant later(Instant one, Instant other) {

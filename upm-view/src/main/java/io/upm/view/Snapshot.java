@@ -51,11 +51,17 @@ public record Snapshot(
   /** Returns the times that the set can be restored to, if it archives logs. */
   public Optional<RecoveryWindow> recoveryWindow() {
     return set.flatMap(one -> {
-      StoredSet stored = CatalogCodec.fromObjects(one.getMetadata().getNamespace(), one.getMetadata().getName(), related.backups(), units);
+      StoredSet stored =
+          CatalogCodec.fromObjects(
+              one.getMetadata().getNamespace(),
+              one.getMetadata().getName(),
+              related.backups(),
+              units);
       boolean archives = one.getSpec().backup() != null && one.getSpec().backup().archivesLogs();
-      boolean hasGeneration = stored.bases().stream().anyMatch(base -> !base.generation().isEmpty());
+      boolean hasGeneration =
+          stored.bases().stream().anyMatch(base -> !base.generation().isEmpty());
       return RecoveryWindow.of(hasGeneration ? stored.withLogArchive() : stored)
           .filter(window -> archives || !window.lacksReport());
     });
-}
+  }
 }

@@ -88,8 +88,12 @@ class RecoveryWindowTest {
     Unit lost = lostAt(5, "now %s/%s".formatted(hour(2), hour(3)));
 
     assertThat(describe(List.of(lostAt(4, "now"), lost), FULL))
-        .contains("is unknown", "last report, of " + hour(5), "to %s, except between %s".formatted(hour(5), hour(2)));
-    assertThat(describe(List.of(lostAt(5, hour(2))), FULL)).contains("to " + hour(2), "not known to be archived");
+        .contains(
+            "is unknown",
+            "last report, of " + hour(5),
+            "to %s, except between %s".formatted(hour(5), hour(2)));
+    assertThat(describe(List.of(lostAt(5, hour(2))), FULL))
+        .contains("to " + hour(2), "not known to be archived");
     assertThat(describe(List.of(lost, primary("now").getFirst()), FULL)).endsWith("to now.");
     assertThat(describe(List.of(lost), FULL, logs(6, ""))).endsWith("to %s.".formatted(hour(6)));
   }
@@ -102,8 +106,13 @@ class RecoveryWindowTest {
   }
 
   private static Unit lostAt(int hour, String report) {
-    Condition kept = ArchiveReportCodec.keepLast(primary(report).getFirst().getStatus().conditions(), Optional.of(Instant.parse(hour(hour)))).orElseThrow();
-    return Serialization.unmarshal("status: {conditions: [%s]}".formatted(Serialization.asJson(kept)), Unit.class);
+    Condition kept =
+        ArchiveReportCodec.keepLast(
+                primary(report).getFirst().getStatus().conditions(),
+                Optional.of(Instant.parse(hour(hour))))
+            .orElseThrow();
+    return Serialization.unmarshal(
+        "status: {conditions: [%s]}".formatted(Serialization.asJson(kept)), Unit.class);
   }
 
   private static Optional<RecoveryWindow> window(List<Unit> units, Backup... backups) {

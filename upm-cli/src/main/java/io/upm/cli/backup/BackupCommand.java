@@ -1,7 +1,5 @@
 package io.upm.cli.backup;
 
-import io.upm.cli.support.PlanRunner;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
@@ -15,6 +13,7 @@ import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
 import io.upm.view.ViewException;
@@ -25,6 +24,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,7 +89,7 @@ public final class BackupCommand extends BaseCommand {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var runner = new PlanRunner(client, namespace, spec);
-UnitSet set =
+      UnitSet set =
           StoreOptions.liveSet(client, namespace, setName)
               .orElseThrow(() -> ViewException.notFound("UnitSet", setName, namespace));
       String owner = set.getMetadata().getName();
@@ -120,8 +120,16 @@ UnitSet set =
   }
 
   private void await(PlanRunner runner, String backup) throws InterruptedException {
-Supplier<CliException> deleted = () -> new CliException(ExitCodes.FAILURE, "Backup %s was deleted".formatted(backup));
-BackupStatus status = runner.await(() -> Thread.sleep(POLL_INTERVAL), waiting.timeout(), "kubectl get backup " + backup, () -> progress(runner.cluster().find(Backup.class, backup).orElseThrow(deleted))).getStatus();
+    Supplier<CliException> deleted =
+        () -> new CliException(ExitCodes.FAILURE, "Backup %s was deleted".formatted(backup));
+    BackupStatus status =
+        runner
+            .await(
+                () -> Thread.sleep(POLL_INTERVAL),
+                waiting.timeout(),
+                "kubectl get backup " + backup,
+                () -> progress(runner.cluster().find(Backup.class, backup).orElseThrow(deleted)))
+            .getStatus();
     if (status.phase() != BackupStatus.Phase.SUCCEEDED) {
       throw new CliException(ExitCodes.FAILURE, "the backup failed: " + status.message());
     }
@@ -158,6 +166,4 @@ BackupStatus status = runner.await(() -> Thread.sleep(POLL_INTERVAL), waiting.ti
     return new Poller.Result<>(
         backup, done, done || trial == null ? "" : "test restore: " + trial.message());
   }
-
-
 }

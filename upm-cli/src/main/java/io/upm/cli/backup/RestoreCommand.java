@@ -1,13 +1,5 @@
 package io.upm.cli.backup;
 
-import io.upm.cli.support.PlanRunner;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import io.upm.view.planner.ObjectWrite;
-import io.upm.view.planner.OperationPlan;
-import io.upm.view.planner.RestoreSource;
-import io.upm.view.planner.CreatePlanner;
-import io.upm.view.planner.RestoreTarget;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -21,12 +13,18 @@ import io.upm.cli.command.ManifestFile;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.StoredSet;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.RestorePlanner;
+import io.upm.view.planner.RestoreSource;
+import io.upm.view.planner.RestoreTarget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -37,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 import picocli.CommandLine.Command;
@@ -132,7 +132,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--continue-backups",
-      description = "Turns on spec.backup of the new set, with the same store. A replacement keeps the schedule and retention of the lost set.")
+      description =
+          "Turns on spec.backup of the new set, with the same store. A replacement keeps the schedule and retention of the lost set.")
   private boolean continueBackups;
 
   @Option(
@@ -143,8 +144,6 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(names = "--dry-run", description = "Prints the manifest instead of creating the set.")
   private boolean dryRun;
-
-  
 
   @Override
   public Integer call() throws InterruptedException {
@@ -162,24 +161,29 @@ public final class RestoreCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var runner = new PlanRunner(client, namespace, spec);
-var target = new RestoreTarget(runner.cluster(), name);
-String selector = from == null ? name : from.strip();
-Optional<UnitSet> failed = dryRun ? Optional.empty() : target.requireNoData(selector);
-RestorePlanner planner = planner(target, selector);
-OperationPlan plan = planner.plan(failed);
-runner.present(plan);
-if (dryRun) {
- Stream.concat(Stream.of(planner.manifest()), planner.declared().stream()).forEach(one -> runner.print(Serialization.asYaml(one).stripTrailing()));
- return ExitCodes.OK;
-}
-Predicate<ObjectWrite> isDeclared = write -> write.kind().startsWith("Database");
-plan.writes().stream().filter(isDeclared.negate()).forEach(runner::send);
-runner.print("%s UnitSet %s".formatted(failed.isPresent() ? "updated" : "created", name));
-plan.writes().stream().filter(isDeclared).forEach(one -> runner.print(createDeclared(runner, one)));
-if (waiting.waits()) {
- runner.print(new RestoreWait(runner, target).await(waiting.timeout()));
- runner.print("UnitSet %1$s is ready. To connect, run: upm connect %1$s -n %2$s".formatted(name, namespace));
-}
+      var target = new RestoreTarget(runner.cluster(), name);
+      String selector = from == null ? name : from.strip();
+      Optional<UnitSet> failed = dryRun ? Optional.empty() : target.requireNoData(selector);
+      RestorePlanner planner = planner(target, selector);
+      OperationPlan plan = planner.plan(failed);
+      runner.present(plan);
+      if (dryRun) {
+        Stream.concat(Stream.of(planner.manifest()), planner.declared().stream())
+            .forEach(one -> runner.print(Serialization.asYaml(one).stripTrailing()));
+        return ExitCodes.OK;
+      }
+      Predicate<ObjectWrite> isDeclared = write -> write.kind().startsWith("Database");
+      plan.writes().stream().filter(isDeclared.negate()).forEach(runner::send);
+      runner.print("%s UnitSet %s".formatted(failed.isPresent() ? "updated" : "created", name));
+      plan.writes().stream()
+          .filter(isDeclared)
+          .forEach(one -> runner.print(createDeclared(runner, one)));
+      if (waiting.waits()) {
+        runner.print(new RestoreWait(runner, target).await(waiting.timeout()));
+        runner.print(
+            "UnitSet %1$s is ready. To connect, run: upm connect %1$s -n %2$s"
+                .formatted(name, namespace));
+      }
       return ExitCodes.OK;
     }
   }
@@ -193,14 +197,11 @@ if (waiting.waits()) {
     }
   }
 
-
-
-
-
-  private RestorePlanner planner(RestoreTarget target, String selector) throws InterruptedException {
-KubernetesClient client = target.cluster().client();
-String namespace = target.cluster().namespace();
-Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
+  private RestorePlanner planner(RestoreTarget target, String selector)
+      throws InterruptedException {
+    KubernetesClient client = target.cluster().client();
+    String namespace = target.cluster().namespace();
+    Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
     Optional<UnitSet> original = StoreOptions.liveSet(client, namespace, selector);
     BackupStore store = stores.find(client, namespace, original);
     PrintWriter err = spec.commandLine().getErr();
@@ -216,17 +217,33 @@ Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readU
     RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
     err.flush();
-var request = new RestorePlanner.Request(store.getMetadata().getName(), given, !backup.isBlank(), Optional.ofNullable(units), Optional.ofNullable(storageSize), CreatePlanner.Tuning.NONE, continueBackups, copyDeclared ? Optional.of(true) : Optional.empty());
-return new RestorePlanner(target, new RestoreSource(source, choice, Optional.of(store), original), request, given.isPresent() ? Optional.empty() : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
+    var request =
+        new RestorePlanner.Request(
+            store.getMetadata().getName(),
+            given,
+            !backup.isBlank(),
+            Optional.ofNullable(units),
+            Optional.ofNullable(storageSize),
+            CreatePlanner.Tuning.NONE,
+            continueBackups,
+            copyDeclared ? Optional.of(true) : Optional.empty());
+    return new RestorePlanner(
+        target,
+        new RestoreSource(source, choice, Optional.of(store), original),
+        request,
+        given.isPresent()
+            ? Optional.empty()
+            : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
   }
 
   /** The restore is already running, so a failure is only reported. */
-  private static String createDeclared(PlanRunner runner, ObjectWrite object) { try { runner.send(object);
+  private static String createDeclared(PlanRunner runner, ObjectWrite object) {
+    try {
+      runner.send(object);
       return "created " + object;
     } catch (KubernetesClientException e) {
-      return  "Warning: %s was not created: %s"
-              .formatted(
-                  object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+      return "Warning: %s was not created: %s"
+          .formatted(object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
     }
   }
 
@@ -267,8 +284,4 @@ return new RestorePlanner(target, new RestoreSource(source, choice, Optional.of(
     }
     return JSON.valueToTree(sets.getFirst());
   }
-
-
-
-
 }

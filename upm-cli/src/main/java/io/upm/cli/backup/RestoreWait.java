@@ -1,7 +1,5 @@
 package io.upm.cli.backup;
 
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.RestoreTarget;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
@@ -12,9 +10,11 @@ import io.upm.api.UnitSet;
 import io.upm.cli.status.ReadyWait;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.text.BackupText;
 import io.upm.view.DurationText;
 import io.upm.view.operation.Poller;
+import io.upm.view.planner.RestoreTarget;
 import io.upm.view.status.ClusterReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +34,8 @@ record RestoreWait(PlanRunner runner, RestoreTarget target) {
   String await(Duration timeout) throws InterruptedException {
     Instant deadline = Instant.now().plus(timeout);
     String name = target.name();
-String follow = "upm status %s --wait 1h".formatted(name);
-GrpcCallStatus result = runner.await(timeout, follow, this::check).orElseThrow();
+    String follow = "upm status %s --wait 1h".formatted(name);
+    GrpcCallStatus result = runner.await(timeout, follow, this::check).orElseThrow();
     if (result.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
       throw new CliException(
           ExitCodes.FAILURE,
@@ -43,17 +43,17 @@ GrpcCallStatus result = runner.await(timeout, follow, this::check).orElseThrow()
               .formatted(result.message(), name));
     }
     var reader = new ClusterReader(runner.cluster().client());
-runner.await(Duration.between(Instant.now(), deadline), follow, ReadyWait.check(name, () -> reader.read(runner.cluster().namespace(), name)));
+    runner.await(
+        Duration.between(Instant.now(), deadline),
+        follow,
+        ReadyWait.check(name, () -> reader.read(runner.cluster().namespace(), name)));
     return String.valueOf(result.message());
   }
 
-
-
-
-
   private Poller.Result<Optional<GrpcCallStatus>> check() {
     UnitSet set = runner.cluster().require(UnitSet.class, target.name());
-Optional<GrpcCallStatus> status = target.calls(set.getSpec().restoreFrom()).findFirst().map(GrpcCall::getStatus);
+    Optional<GrpcCallStatus> status =
+        target.calls(set.getSpec().restoreFrom()).findFirst().map(GrpcCall::getStatus);
     boolean ended = status.filter(GrpcCallStatus::ended).isPresent();
     return new Poller.Result<>(
         status,
@@ -65,7 +65,8 @@ Optional<GrpcCallStatus> status = target.calls(set.getSpec().restoreFrom()).find
                 .orElseGet(() -> beforeRestore(set)));
   }
 
-  private static String beforeRestore(UnitSet set) { return Optional.ofNullable(set.getStatus())
+  private static String beforeRestore(UnitSet set) {
+    return Optional.ofNullable(set.getStatus())
         .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.VALID))
         .filter(valid -> Conditions.FALSE.equals(valid.getStatus()))
         .map(Condition::getMessage)
@@ -96,6 +97,4 @@ Optional<GrpcCallStatus> status = target.calls(set.getSpec().restoreFrom()).find
                 ", about %s left".formatted(DurationText.format(Duration.ofSeconds(seconds))))
             .orElse("");
   }
-
-
 }

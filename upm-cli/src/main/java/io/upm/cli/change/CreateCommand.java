@@ -1,8 +1,5 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.ObjectWrite;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,6 +11,7 @@ import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.ConnectText;
 import io.upm.view.InstalledKinds;
@@ -22,6 +20,8 @@ import io.upm.view.StatusView;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.util.List;
@@ -221,20 +221,26 @@ public final class CreateCommand implements Callable<Integer> {
               .formatted(set.name(), namespace));
     }
     PlanRunner runner = change.runner();
-OperationPlan plan = CreatePlanner.plan(runner.cluster(), set.tree(Optional.of(namespace)), declared.map(one -> one.tree(Optional.of(namespace))));
-runner.present(plan);
-Optional<ObjectWrite> missing = plan.writes().stream().skip(1).findFirst();
-try {
- missing.flatMap(_ -> declared).ifPresent(one -> one.in(client, namespace).dryRun().create());
- runner.send(plan.writes().getFirst());
-} catch (KubernetesClientException e) { SetChange.requireAdmitted(e); throw e; }
-missing.ifPresent(one -> createDatabaseObject(runner, set, one));
-change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
+    OperationPlan plan =
+        CreatePlanner.plan(
+            runner.cluster(),
+            set.tree(Optional.of(namespace)),
+            declared.map(one -> one.tree(Optional.of(namespace))));
+    runner.present(plan);
+    Optional<ObjectWrite> missing = plan.writes().stream().skip(1).findFirst();
+    try {
+      missing.flatMap(_ -> declared).ifPresent(one -> one.in(client, namespace).dryRun().create());
+      runner.send(plan.writes().getFirst());
+    } catch (KubernetesClientException e) {
+      SetChange.requireAdmitted(e);
+      throw e;
+    }
+    missing.ifPresent(one -> createDatabaseObject(runner, set, one));
+    change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
   }
 
   /** The engine's own checks of a database need its UnitSet, so the dry run has skipped them. */
-  private static void createDatabaseObject(
-      PlanRunner runner, Manifest set, ObjectWrite database) {
+  private static void createDatabaseObject(PlanRunner runner, Manifest set, ObjectWrite database) {
     try {
       runner.send(database);
     } catch (KubernetesClientException e) {
@@ -243,7 +249,8 @@ change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespa
           "UnitSet %1$s was created, but its database was refused: %2$s. To start again, run: upm delete %1$s -n %3$s"
               .formatted(
                   set.name(),
-                  e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage(), database.namespace()));
+                  e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage(),
+                  database.namespace()));
     }
   }
 

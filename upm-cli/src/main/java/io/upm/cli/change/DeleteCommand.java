@@ -1,10 +1,5 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.SetPlanner;
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
-import java.util.function.Predicate;
-import io.upm.view.planner.ObjectWrite;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -14,14 +9,19 @@ import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.advice.WaitingRollout;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.SetPlanner;
 import io.upm.view.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,12 +67,18 @@ public final class DeleteCommand extends BaseCommand {
       UnitSet set = change.read(name);
       String setName = set.getMetadata().getName();
       PlanRunner runner = change.runner();
-OperationPlan plan = new SetPlanner(runner.cluster(), set).delete(new ClusterReader(client).read(namespace, setName), deleteVolumes, secret -> findSecret(client, secret), inventory -> print(change, inventory));
-runner.present(plan);
-confirmation.require(setName);
-// The units need their passwords to shut down.
-Predicate<ObjectWrite> isSecret = write -> write.kind().equals("Secret");
-plan.writes().stream().filter(isSecret.negate()).forEach(runner::send);
+      OperationPlan plan =
+          new SetPlanner(runner.cluster(), set)
+              .delete(
+                  new ClusterReader(client).read(namespace, setName),
+                  deleteVolumes,
+                  secret -> findSecret(client, secret),
+                  inventory -> print(change, inventory));
+      runner.present(plan);
+      confirmation.require(setName);
+      // The units need their passwords to shut down.
+      Predicate<ObjectWrite> isSecret = write -> write.kind().equals("Secret");
+      plan.writes().stream().filter(isSecret.negate()).forEach(runner::send);
       if (waiting.waits()) {
         change.await("kubectl get pods", () -> checkGone(client, change, set));
       }
@@ -109,7 +115,9 @@ plan.writes().stream().filter(isSecret.negate()).forEach(runner::send);
           live.flatMap(WaitingRollout::ofDeletion).orElse(setName + " is shutting down"));
     }
     boolean done =
-        !deleteVolumes || SetEdit.databaseOf(set).isPresent() || change.runner().cluster().pvcsOf(setName).isEmpty();
+        !deleteVolumes
+            || SetEdit.databaseOf(set).isPresent()
+            || change.runner().cluster().pvcsOf(setName).isEmpty();
     return new Poller.Result<>(set, done, done ? "" : "its volumes are being deleted");
   }
 

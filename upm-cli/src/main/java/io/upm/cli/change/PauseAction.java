@@ -1,11 +1,11 @@
 package io.upm.cli.change;
 
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.LifecyclePlanner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
+import io.upm.view.planner.LifecyclePlanner;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -24,13 +24,13 @@ final class PauseAction {
   int setPaused(boolean pause) {
     try (KubernetesClient client = connection.open()) {
       var runner = new PlanRunner(client, connection.namespace(client), spec);
-runner.run(LifecyclePlanner.setPaused(runner.cluster().require(UnitSet.class, name), pause));
-runner.print(
+      runner.run(LifecyclePlanner.setPaused(runner.cluster().require(UnitSet.class, name), pause));
+      runner.print(
           pause
               ? "UnitSet %s is paused. Spec changes are not applied until you run: upm resume %s"
                   .formatted(name, name)
               : "UnitSet %s is no longer paused".formatted(name));
-      
+
       return ExitCodes.OK;
     }
   }

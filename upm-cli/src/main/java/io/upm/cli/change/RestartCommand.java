@@ -1,17 +1,16 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.LifecyclePlanner;
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
-
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,20 +55,19 @@ public final class RestartCommand extends BaseCommand {
       Target target = reader.find(name);
       Restart restart = Restart.of(target, force);
       var runner = new PlanRunner(client, namespace, spec);
-OperationPlan plan = LifecyclePlanner.restart(target, restart, Instant.now());
-runner.present(plan);
-runner.print("restarting %s: %s".formatted(target.displayName(), String.join(", then ", restart.units())));
-plan.writes().forEach(runner::send);
-if (waiting.waits()) { runner.await(waiting.timeout(), "upm status " + target.setName(), () -> restart.checkProgress(reader.refresh(target))); }
-return ExitCodes.OK;
+      OperationPlan plan = LifecyclePlanner.restart(target, restart, Instant.now());
+      runner.present(plan);
+      runner.print(
+          "restarting %s: %s"
+              .formatted(target.displayName(), String.join(", then ", restart.units())));
+      plan.writes().forEach(runner::send);
+      if (waiting.waits()) {
+        runner.await(
+            waiting.timeout(),
+            "upm status " + target.setName(),
+            () -> restart.checkProgress(reader.refresh(target)));
+      }
+      return ExitCodes.OK;
     }
   }
-
-
-
-
-
-
-
-
 }

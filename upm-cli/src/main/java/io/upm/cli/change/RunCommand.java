@@ -1,7 +1,5 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.LifecyclePlanner;
-import io.upm.view.planner.OperationPlan;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
@@ -17,6 +15,8 @@ import io.upm.view.Fields;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -89,8 +89,10 @@ public final class RunCommand extends BaseCommand {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
       String unit = planned.getSpec().targetUnit();
-      OperationPlan plan = LifecyclePlanner.runAction(target, planned, mayLoseData(client, planned.getSpec().type()));
-if (plan.dataLoss().isPresent()) {
+      OperationPlan plan =
+          LifecyclePlanner.runAction(
+              target, planned, mayLoseData(client, planned.getSpec().type()));
+      if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();
         change.runner().present(plan);

@@ -1,6 +1,5 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.OperationPlan;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
@@ -10,6 +9,7 @@ import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
+import io.upm.view.planner.OperationPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,8 +59,8 @@ public final class ScaleCommand extends BaseCommand {
       UnitSetSpec current = set.effectiveSpec();
       String setName = set.getMetadata().getName();
       OperationPlan plan = change.planner(name).edit(edit -> edit.units(units));
-change.runner().present(plan);
-plan.dataLoss().ifPresent(confirmation::require);
+      change.runner().present(plan);
+      plan.dataLoss().ifPresent(confirmation::require);
       return change.apply(
           name,
           edit -> edit.units(units),

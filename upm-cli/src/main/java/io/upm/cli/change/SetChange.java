@@ -1,23 +1,22 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.SetPlanner;
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.DurationText;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
-import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.WaitMessages;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.SetPlanner;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.StatusAssembly;
 import java.net.HttpURLConnection;
@@ -59,7 +58,9 @@ final class SetChange {
   String patch(String name, Consumer<SetEdit> change) {
     for (int attempt = 1; ; attempt++) {
       OperationPlan plan = planner(name).edit(change);
-try { runner.run(plan); return plan.writes().getFirst().name();
+      try {
+        runner.run(plan);
+        return plan.writes().getFirst().name();
       } catch (KubernetesClientException e) {
         requireAdmitted(e);
         if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
@@ -91,7 +92,7 @@ try { runner.run(plan); return plan.writes().getFirst().name();
     Snapshot now = new ClusterReader(client).read(namespace, edited);
     Optional<String> held =
         now.set().flatMap(set -> SetChangeProgress.holdsChanges(set, now.units()));
-    
+
     if (held.isEmpty() && waiting.waits()) {
       awaitWithProxy(edited, _ -> true).forEach(this::printResult);
     }
@@ -131,7 +132,8 @@ try { runner.run(plan); return plan.writes().getFirst().name();
    * @param checkCommand the command that shows the state after a timeout
    */
   <T> T await(String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
-    return runner.await(Duration.between(Instant.now(), start.plus(waiting.timeout())), checkCommand, check);
+    return runner.await(
+        Duration.between(Instant.now(), start.plus(waiting.timeout())), checkCommand, check);
   }
 
   void printResult(Snapshot snapshot) {
@@ -151,9 +153,13 @@ try { runner.run(plan); return plan.writes().getFirst().name();
     SetChangeProgress.restartNotice(snapshot).ifPresent(this::print);
   }
 
-PlanRunner runner() { return runner; }
+  PlanRunner runner() {
+    return runner;
+  }
 
-SetPlanner planner(String name) { return new SetPlanner(runner.cluster(), read(name)); }
+  SetPlanner planner(String name) {
+    return new SetPlanner(runner.cluster(), read(name));
+  }
 
   void print(String line) {
     runner.print(line);

@@ -1,15 +1,11 @@
 package io.upm.cli.change;
 
-import io.upm.view.planner.LifecyclePlanner;
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.ObjectWrite;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Unit;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Poller;
@@ -17,6 +13,9 @@ import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +39,23 @@ final class StartStopAction {
   /** Stops units one at a time, with the primary last. */
   int stop() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-var runner = new PlanRunner(client, connection.namespace(client), spec);
-Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      var runner = new PlanRunner(client, connection.namespace(client), spec);
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
       if (target.hibernates()) {
         runner.print("%s is hibernated already".formatted(target.setName()));
         return ExitCodes.OK;
       }
       OperationPlan plan = LifecyclePlanner.stop(target);
-runner.present(plan);
- runner.print(
+      runner.present(plan);
+      runner.print(
           "stopping %s: %s"
               .formatted(target.displayName(), String.join(", ", replicasFirst(target))));
-      for (ObjectWrite patch : plan.writes()) { send(runner, target, patch); await(runner, target, now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false));
+      for (ObjectWrite patch : plan.writes()) {
+        send(runner, target, patch);
+        await(
+            runner,
+            target,
+            now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false));
       }
       return ExitCodes.OK;
     }
@@ -60,12 +64,12 @@ runner.present(plan);
   /** Starts units together, because none of them needs to wait until another is ready. */
   int start(Confirmation confirmation, boolean acceptDataLoss) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-var runner = new PlanRunner(client, connection.namespace(client), spec);
-Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      var runner = new PlanRunner(client, connection.namespace(client), spec);
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
       Map<String, String> lost =
           acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
       OperationPlan plan = LifecyclePlanner.start(target, lost);
-runner.present(plan);
+      runner.present(plan);
       target
           .set()
           .filter(set -> !StandbySwitchover.isStandby(set))
@@ -79,8 +83,8 @@ runner.present(plan);
                   acceptDataLoss ? "without the lost data" : target.displayName(),
                   String.join(", ", units)));
       plan.writes().forEach(patch -> send(runner, target, patch));
-await(runner, target, now -> StartStopProgress.check(now, units, /* running= */ true));
-return ExitCodes.OK;
+      await(runner, target, now -> StartStopProgress.check(now, units, /* running= */ true));
+      return ExitCodes.OK;
     }
   }
 
@@ -103,8 +107,8 @@ return ExitCodes.OK;
   /** Has the runtime shut the set down and delete its Pods. */
   int hibernate() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-var runner = new PlanRunner(client, connection.namespace(client), spec);
-Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      var runner = new PlanRunner(client, connection.namespace(client), spec);
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
       runner.run(LifecyclePlanner.hibernate(target));
       runner.print("hibernating " + target.displayName());
       if (!waiting.waits()) {
@@ -118,11 +122,15 @@ Target target = new TargetReader(client, connection.namespace(client)).find(name
     }
   }
 
-
-
-private void await(PlanRunner runner, Target target, Function<Target, Poller.Result<Target>> check) throws InterruptedException {
-if (waiting.waits()) {
-var reader = new TargetReader(runner.cluster().client(), target.namespace());
-runner.await(waiting.timeout(), "upm status " + target.setName(), () -> check.apply(reader.refresh(target)));
-}}
+  private void await(
+      PlanRunner runner, Target target, Function<Target, Poller.Result<Target>> check)
+      throws InterruptedException {
+    if (waiting.waits()) {
+      var reader = new TargetReader(runner.cluster().client(), target.namespace());
+      runner.await(
+          waiting.timeout(),
+          "upm status " + target.setName(),
+          () -> check.apply(reader.refresh(target)));
+    }
+  }
 }

@@ -42,17 +42,15 @@ public final class ReadyWait {
       Poller poller, Duration timeout, String name, Supplier<Snapshot> snapshots)
       throws InterruptedException {
     return poller.pollUntilDone(timeout, check(name, snapshots)).value();
-}
+  }
 
-public static Supplier<Poller.Result<Snapshot>> check(String name, Supplier<Snapshot> snapshots) {
-var messages = new WaitMessages(name, Instant.now());
-return 
-            () -> {
-              Snapshot snapshot = snapshots.get();
-              boolean ready =
-                  snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
-              return new Poller.Result<>(
-                  snapshot, ready, ready ? "" : messages.next(snapshot, Instant.now()));
-            };
+  public static Supplier<Poller.Result<Snapshot>> check(String name, Supplier<Snapshot> snapshots) {
+    var messages = new WaitMessages(name, Instant.now());
+    return () -> {
+      Snapshot snapshot = snapshots.get();
+      boolean ready = snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
+      return new Poller.Result<>(
+          snapshot, ready, ready ? "" : messages.next(snapshot, Instant.now()));
+    };
   }
 }

@@ -1,142 +1,197 @@
 package io.upm.cli.support;
 
-import io.upm.view.planner.NamespaceReader;
-import java.util.Set;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.text.Printable;
-import java.util.function.Supplier;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.view.DurationText;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable;
-import io.upm.view.operation.Patches;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.cli.text.Printable;
+import io.upm.view.DurationText;
+import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
-import java.util.HashSet;
-import java.net.HttpURLConnection;
+import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Presents a planner's result, sends its writes, and waits for their effect. */
 public final class PlanRunner {
 
+  private final NamespaceReader cluster;
+  private final CommandSpec command;
+  private final Set<String> shown = new HashSet<>();
 
-private final NamespaceReader cluster;
-private final CommandSpec command;
-private final Set<String> shown = new HashSet<>();
-
-public PlanRunner(KubernetesClient client, String namespace, CommandSpec command) {
- this.cluster = new NamespaceReader(client, namespace);
- this.command = command;
-}
-
-public NamespaceReader cluster() { return cluster; }
-
-/**
- * Prints each warning, risk and refusal once. After a refusal it asks on a terminal. Otherwise it goes ahead, because released scripts rely on that.
- *
- * @throws CliException if the user declines
- */
-public void present(OperationPlan... plans) {
- boolean refused = false;
- for (OperationPlan plan : plans) {
-  plan.warnings().forEach(warning -> show("Warning: " + warning));
-  plan.risks().forEach(risk -> show("Risk: " + risk.message()));
- }
- for (OperationPlan plan : plans) {
-  for (OperationPlan.Refusal refusal : plan.refusals()) { refused |= show("Warning: " + refusal.message()); }
- }
- UserTerminal terminal = UserTerminal.of(command);
- if (refused && terminal.isInteractive() && !command.commandLine().getParseResult().matchedOptionValue("--yes", false)
-    && !terminal.ask("Go ahead anyway? [y/N] ").strip().matches("(?i)y|yes")) { throw Confirmation.declined("yes"); }
-}
-
-private boolean show(String line) {
- boolean isNew = shown.add(line);
- if (isNew) {
-  command.commandLine().getErr().println(Printable.line(line));
-  command.commandLine().getErr().flush();
- }
- return isNew;
-}
-
-/** Presents the plan, and sends all its writes. */
-public void run(OperationPlan plan) {
- present(plan);
- plan.writes().forEach(this::send);
-}
-
-/** Runs a plan that creates one object, and returns that. */
-public <T> T create(OperationPlan plan, Class<T> type) {
- present(plan);
- return cluster.client().getKubernetesSerialization().convertValue(create(plan.writes().getFirst()), type);
-}
-
-private GenericKubernetesResource create(ObjectWrite write) {
- var manifest = new JsonMapper().convertValue(write.body(), GenericKubernetesResource.class);
- return cluster.client().genericKubernetesResources(write.type()).inNamespace(write.namespace()).resource(manifest).fieldValidation(FieldValidateable.Validation.STRICT).create();
-}
-
-public void send(ObjectWrite write) {
- var patch = new PatchContext.Builder().withFieldManager(Patches.FIELD_MANAGER);
- switch (write.verb()) {
-  case CREATE -> create(write);
-  case MERGE -> patch(write, patch.withPatchType(PatchType.JSON_MERGE));
-  case EDIT -> patch(write, patch.withPatchType(PatchType.JSON).withFieldValidation("Strict"));
-  case DELETE -> delete(write);
- }
-}
-
-private void patch(ObjectWrite write, PatchContext.Builder how) {
- try {
-  cluster.client().genericKubernetesResources(write.type()).inNamespace(write.namespace()).withName(write.name()).patch(how.build(), write.body().toString());
- } catch (KubernetesClientException e) {
-  if (write.verb() == ObjectWrite.Verb.EDIT && String.valueOf(e.getMessage()).contains("unknown field")) {
-   throw new CliException(ExitCodes.FAILURE, "%s doesn't support upm %s%s".formatted(write.kind(), command.name(), command.name().equals("promote") ? ". To change the primary, use upm switchover" : ""));
+  public PlanRunner(KubernetesClient client, String namespace, CommandSpec command) {
+    this.cluster = new NamespaceReader(client, namespace);
+    this.command = command;
   }
-  throw e;
- }
-}
 
-/** The client's own deletion can't have a UID as its precondition. */
-private void delete(ObjectWrite write) {
- String api = (write.apiVersion().contains("/") ? "/apis/" : "/api/") + write.apiVersion();
- try {
-  cluster.client().raw(String.join("/", api, "namespaces", write.namespace(), write.type().getPlural(), write.name()), "DELETE", write.body().toString());
- } catch (KubernetesClientException e) {
-  // A Pod that has been replaced needs no further restart.
-  boolean replaced = e.getCode() == HttpURLConnection.HTTP_CONFLICT && write.kind().equals("Pod");
-  if (!replaced && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) { throw e; }
- }
-}
+  public NamespaceReader cluster() {
+    return cluster;
+  }
 
-/**
- * Polls until the check is done, and prints its progress.
- *
- * @param checkCommand the command that shows the state after a timeout
- * @throws CliException if the timeout expires
- */
-public <T> T await(Duration timeout, String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
- try (var changes = new ChangeSignal(cluster.client(), cluster.namespace())) {
-  return await(changes, timeout, checkCommand, check);
- }
-}
+  /**
+   * Prints each warning, risk and refusal once. After a refusal it asks on a terminal. Otherwise it
+   * goes ahead, because released scripts rely on that.
+   *
+   * @throws CliException if the user declines
+   */
+  public void present(OperationPlan... plans) {
+    boolean refused = false;
+    for (OperationPlan plan : plans) {
+      plan.warnings().forEach(warning -> show("Warning: " + warning));
+      plan.risks().forEach(risk -> show("Risk: " + risk.message()));
+    }
+    for (OperationPlan plan : plans) {
+      for (OperationPlan.Refusal refusal : plan.refusals()) {
+        refused |= show("Warning: " + refusal.message());
+      }
+    }
+    UserTerminal terminal = UserTerminal.of(command);
+    if (refused
+        && terminal.isInteractive()
+        && !command.commandLine().getParseResult().matchedOptionValue("--yes", false)
+        && !terminal.ask("Go ahead anyway? [y/N] ").strip().matches("(?i)y|yes")) {
+      throw Confirmation.declined("yes");
+    }
+  }
 
-/** Waits for something that changes no Unit or UnitSet of this namespace. */
-public <T> T await(Poller.Pause pause, Duration timeout, String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
- Poller.Result<T> result = new Poller(pause, command.commandLine().getErr()).pollUntilDone(timeout, check);
- if (!result.done()) {
-  throw new CliException(ExitCodes.FAILURE, "timed out after %s. The operation continues; to check it, run: %s -n %s".formatted(DurationText.format(command.findOption("--timeout").<Duration>getValue()), checkCommand, cluster.namespace()));
- }
- return result.value();
-}
+  private boolean show(String line) {
+    boolean isNew = shown.add(line);
+    if (isNew) {
+      command.commandLine().getErr().println(Printable.line(line));
+      command.commandLine().getErr().flush();
+    }
+    return isNew;
+  }
 
-public void print(String line) {
- command.commandLine().getOut().println(line);
- command.commandLine().getOut().flush();
-}
+  /** Presents the plan, and sends all its writes. */
+  public void run(OperationPlan plan) {
+    present(plan);
+    plan.writes().forEach(this::send);
+  }
+
+  /** Runs a plan that creates one object, and returns that. */
+  public <T> T create(OperationPlan plan, Class<T> type) {
+    present(plan);
+    return cluster
+        .client()
+        .getKubernetesSerialization()
+        .convertValue(create(plan.writes().getFirst()), type);
+  }
+
+  private GenericKubernetesResource create(ObjectWrite write) {
+    var manifest = new JsonMapper().convertValue(write.body(), GenericKubernetesResource.class);
+    return cluster
+        .client()
+        .genericKubernetesResources(write.type())
+        .inNamespace(write.namespace())
+        .resource(manifest)
+        .fieldValidation(FieldValidateable.Validation.STRICT)
+        .create();
+  }
+
+  public void send(ObjectWrite write) {
+    var patch = new PatchContext.Builder().withFieldManager(Patches.FIELD_MANAGER);
+    switch (write.verb()) {
+      case CREATE -> create(write);
+      case MERGE -> patch(write, patch.withPatchType(PatchType.JSON_MERGE));
+      case EDIT -> patch(write, patch.withPatchType(PatchType.JSON).withFieldValidation("Strict"));
+      case DELETE -> delete(write);
+    }
+  }
+
+  private void patch(ObjectWrite write, PatchContext.Builder how) {
+    try {
+      cluster
+          .client()
+          .genericKubernetesResources(write.type())
+          .inNamespace(write.namespace())
+          .withName(write.name())
+          .patch(how.build(), write.body().toString());
+    } catch (KubernetesClientException e) {
+      if (write.verb() == ObjectWrite.Verb.EDIT
+          && String.valueOf(e.getMessage()).contains("unknown field")) {
+        throw new CliException(
+            ExitCodes.FAILURE,
+            "%s doesn't support upm %s%s"
+                .formatted(
+                    write.kind(),
+                    command.name(),
+                    command.name().equals("promote")
+                        ? ". To change the primary, use upm switchover"
+                        : ""));
+      }
+      throw e;
+    }
+  }
+
+  /** The client's own deletion can't have a UID as its precondition. */
+  private void delete(ObjectWrite write) {
+    String api = (write.apiVersion().contains("/") ? "/apis/" : "/api/") + write.apiVersion();
+    try {
+      cluster
+          .client()
+          .raw(
+              String.join(
+                  "/",
+                  api,
+                  "namespaces",
+                  write.namespace(),
+                  write.type().getPlural(),
+                  write.name()),
+              "DELETE",
+              write.body().toString());
+    } catch (KubernetesClientException e) {
+      // A Pod that has been replaced needs no further restart.
+      boolean replaced =
+          e.getCode() == HttpURLConnection.HTTP_CONFLICT && write.kind().equals("Pod");
+      if (!replaced && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Polls until the check is done, and prints its progress.
+   *
+   * @param checkCommand the command that shows the state after a timeout
+   * @throws CliException if the timeout expires
+   */
+  public <T> T await(Duration timeout, String checkCommand, Supplier<Poller.Result<T>> check)
+      throws InterruptedException {
+    try (var changes = new ChangeSignal(cluster.client(), cluster.namespace())) {
+      return await(changes, timeout, checkCommand, check);
+    }
+  }
+
+  /** Waits for something that changes no Unit or UnitSet of this namespace. */
+  public <T> T await(
+      Poller.Pause pause, Duration timeout, String checkCommand, Supplier<Poller.Result<T>> check)
+      throws InterruptedException {
+    Poller.Result<T> result =
+        new Poller(pause, command.commandLine().getErr()).pollUntilDone(timeout, check);
+    if (!result.done()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "timed out after %s. The operation continues; to check it, run: %s -n %s"
+              .formatted(
+                  DurationText.format(command.findOption("--timeout").<Duration>getValue()),
+                  checkCommand,
+                  cluster.namespace()));
+    }
+    return result.value();
+  }
+
+  public void print(String line) {
+    command.commandLine().getOut().println(line);
+    command.commandLine().getOut().flush();
+  }
 }

@@ -40,15 +40,19 @@ public final class BackupText {
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
     for (StoredSet set : sets) {
-      lines.add(set.path() + ": " + RecoveryWindow.of(set).map(RecoveryWindow::describe).orElse("no logs are archived, so only these backups can be restored."));
-      set.bases().reversed().stream().findFirst()
+      lines.add(
+          set.path()
+              + ": "
+              + RecoveryWindow.of(set)
+                  .map(RecoveryWindow::describe)
+                  .orElse("no logs are archived, so only these backups can be restored."));
+      set.bases().reversed().stream()
+          .findFirst()
           .flatMap(set::previousGenerationWarning)
           .ifPresent(lines::add);
     }
     return lines;
   }
-
-
 
   /** Formats a number of bytes. */
   public static String size(long bytes) {

@@ -1,14 +1,14 @@
 package io.upm.cli.topology;
 
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.TopologyPlanner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.operation.TopologyProgress;
+import io.upm.view.planner.TopologyPlanner;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -30,22 +30,24 @@ final class FenceAction {
       var finder = new TopologyFinder(client, connection.namespace(client));
       Found topology = finder.findByNode(unit);
       var runner = new PlanRunner(client, connection.namespace(client), spec);
-var planner = new TopologyPlanner(topology.kind(), finder.progress(topology));
-runner.run(planner.setFenced(unit, isolated));
-runner.print(
+      var planner = new TopologyPlanner(topology.kind(), finder.progress(topology));
+      runner.run(planner.setFenced(unit, isolated));
+      runner.print(
           isolated
               ? ("Fencing %s: it will accept no writes, serve no clients and not be"
                       + " promoted. To undo this, run: upm unfence %s -n %s")
                   .formatted(unit, unit, topology.object().getMetadata().getNamespace())
               : "%s is no longer fenced".formatted(unit));
-      if (waiting.waits() && planner.pause().isEmpty()) { runner.await(waiting.timeout(), "upm topology " + topology.object().getMetadata().getName(),
-          () -> {
-            TopologyProgress progress = finder.progress(finder.refresh(topology));
-            return isolated ? progress.ofFence(unit) : progress.ofSpecChange();
-          }); }
-return ExitCodes.OK;
+      if (waiting.waits() && planner.pause().isEmpty()) {
+        runner.await(
+            waiting.timeout(),
+            "upm topology " + topology.object().getMetadata().getName(),
+            () -> {
+              TopologyProgress progress = finder.progress(finder.refresh(topology));
+              return isolated ? progress.ofFence(unit) : progress.ofSpecChange();
+            });
+      }
+      return ExitCodes.OK;
     }
   }
-
-
 }

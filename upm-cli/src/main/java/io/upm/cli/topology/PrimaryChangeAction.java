@@ -1,9 +1,5 @@
 package io.upm.cli.topology;
 
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.TopologyPlanner;
-import java.util.function.BiFunction;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.FailoverRecord;
@@ -12,14 +8,18 @@ import io.upm.api.FailoverRecordSpec.Result;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.Fields;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.operation.TopologyProgress;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.TopologyPlanner;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -27,7 +27,6 @@ import picocli.CommandLine.Spec;
 
 /** The shared implementation of {@code upm switchover} and {@code upm promote}. */
 final class PrimaryChangeAction {
-
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -41,7 +40,8 @@ final class PrimaryChangeAction {
   /**
    * @param requested the new primary; empty to choose the best replica
    */
-  int run(Optional<String> requested, BiFunction<TopologyPlanner, String, OperationPlan> operation) throws InterruptedException {
+  int run(Optional<String> requested, BiFunction<TopologyPlanner, String, OperationPlan> operation)
+      throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
@@ -54,8 +54,8 @@ final class PrimaryChangeAction {
       }
       TopologyProgress before = finder.progress(topology);
       var planner = new TopologyPlanner(topology.kind(), before);
-var runner = new PlanRunner(client, namespace, spec);
-String to = requested.orElseGet(before::bestSwitchoverTarget);
+      var runner = new PlanRunner(client, namespace, spec);
+      String to = requested.orElseGet(before::bestSwitchoverTarget);
       if (before.isReadySource(to)) {
         if (before.hasPendingSwitchoverAwayFrom(to)) {
           runner.run(planner.switchover(to));
@@ -64,12 +64,17 @@ String to = requested.orElseGet(before::bestSwitchoverTarget);
         runner.print("%s is already the primary".formatted(to));
         return ExitCodes.OK;
       }
-      
+
       long epoch = epoch(topology.object());
       runner.run(operation.apply(planner, to));
       runner.print("%s: making %s the primary".formatted(topology.displayName(), to));
-      if (waiting.waits()) { runner.await(waiting.timeout(), "upm topology " + name, () -> checkProgress(finder, finder.refresh(topology), to, epoch)); }
-return ExitCodes.OK;
+      if (waiting.waits()) {
+        runner.await(
+            waiting.timeout(),
+            "upm topology " + name,
+            () -> checkProgress(finder, finder.refresh(topology), to, epoch));
+      }
+      return ExitCodes.OK;
     }
   }
 
@@ -118,12 +123,6 @@ return ExitCodes.OK;
     Long epoch = Fields.number(Fields.at(topology, "status", "epoch"));
     return epoch == null ? 0 : epoch;
   }
-
-
-
-
-
-
 
   StandbyChange betweenSets() {
     return new StandbyChange(spec.commandLine(), connection, waiting, name);

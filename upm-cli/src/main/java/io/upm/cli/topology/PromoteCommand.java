@@ -52,8 +52,6 @@ public final class PromoteCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     return to == null
         ? takeOver.betweenSets().promote(acceptDataLoss)
-        : takeOver.run(
-            Optional.of(to),
-            (planner, unit) -> planner.promote( unit, acceptDataLoss));
+        : takeOver.run(Optional.of(to), (planner, unit) -> planner.promote(unit, acceptDataLoss));
   }
 }

@@ -1,7 +1,5 @@
 package io.upm.cli.topology;
 
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.TopologyPlanner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineContainer;
@@ -10,10 +8,12 @@ import io.upm.api.Unit;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.Rebuild;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
+import io.upm.view.planner.TopologyPlanner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,16 +55,25 @@ public final class RebuildCommand extends BaseCommand {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var runner = new PlanRunner(client, namespace, spec);
-Unit target = runner.cluster().require(Unit.class, unit);
+      Unit target = runner.cluster().require(Unit.class, unit);
       String engine = EngineContainer.of(target).map(EngineContainer::type).orElse("");
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.findByNode(unit);
       GrpcCall call =
           create(runner, Rebuild.cloneCall(finder.progress(topology), engine, unit, from));
       String callName = call.getMetadata().getName();
-runner.print("rebuilding %s from %s with GrpcCall %s".formatted(unit, call.getSpec().parameterTree().path("donor").asText(), callName));
-if (waiting.waits()) { runner.await(waiting.timeout(), "kubectl get grpccall " + callName, () -> Rebuild.checkProgress(client.resource(call).require(), finder.refresh(topology).object())); }
-return ExitCodes.OK;
+      runner.print(
+          "rebuilding %s from %s with GrpcCall %s"
+              .formatted(unit, call.getSpec().parameterTree().path("donor").asText(), callName));
+      if (waiting.waits()) {
+        runner.await(
+            waiting.timeout(),
+            "kubectl get grpccall " + callName,
+            () ->
+                Rebuild.checkProgress(
+                    client.resource(call).require(), finder.refresh(topology).object()));
+      }
+      return ExitCodes.OK;
     }
   }
 
@@ -79,6 +88,4 @@ return ExitCodes.OK;
       throw Rebuild.explainRefusal(call, e);
     }
   }
-
-
 }

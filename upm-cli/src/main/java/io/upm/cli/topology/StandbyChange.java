@@ -1,10 +1,5 @@
 package io.upm.cli.topology;
 
-import io.upm.view.planner.OperationPlan;
-import io.upm.cli.support.PlanRunner;
-import io.upm.view.planner.TopologyPlanner;
-import io.upm.view.planner.StandbyPlanner;
-import io.upm.view.planner.ObjectWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,12 +11,17 @@ import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.Fields;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.StandbyPlanner;
+import io.upm.view.planner.TopologyPlanner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -34,42 +34,56 @@ import picocli.CommandLine;
 record StandbyChange(CommandLine command, Connection connection, WaitOptions waiting, String name) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-private record Side(PlanRunner runner, String name) {
-UnitSet read() { return runner.cluster().require(UnitSet.class, name); }
+  private record Side(PlanRunner runner, String name) {
+    UnitSet read() {
+      return runner.cluster().require(UnitSet.class, name);
+    }
 
-String namespace() { return runner.cluster().namespace(); }
+    String namespace() {
+      return runner.cluster().namespace();
+    }
 
-/** The role tells apart two sets of the same namespace and name. */
-StandbyPlanner.Side as(String role) {
- UnitSet set = read();
- String label = "%s/%s (the %s)".formatted(namespace(), name, role);
- return Optional.ofNullable(set.getSpec().backup()).flatMap(backup -> runner.cluster().find(BackupStore.class, backup.store()))
-  .map(store -> new StandbyPlanner.Side(runner.cluster(), set, store.getSpec(), label))
-  .orElseThrow(() -> new CliException(ExitCodes.FAILURE, label + " has no BackupStore in spec.backup, so it neither is nor has a standby."));
-}
-}
+    /** The role tells apart two sets of the same namespace and name. */
+    StandbyPlanner.Side as(String role) {
+      UnitSet set = read();
+      String label = "%s/%s (the %s)".formatted(namespace(), name, role);
+      return Optional.ofNullable(set.getSpec().backup())
+          .flatMap(backup -> runner.cluster().find(BackupStore.class, backup.store()))
+          .map(store -> new StandbyPlanner.Side(runner.cluster(), set, store.getSpec(), label))
+          .orElseThrow(() ->
+              new CliException(
+                  ExitCodes.FAILURE,
+                  label
+                      + " has no BackupStore in spec.backup, so it neither is nor has a standby."));
+    }
+  }
 
-private Side side(KubernetesClient client, String namespace, String set) { return new Side(new PlanRunner(client, namespace, command.getCommandSpec()), set); }
+  private Side side(KubernetesClient client, String namespace, String set) {
+    return new Side(new PlanRunner(client, namespace, command.getCommandSpec()), set);
+  }
 
   int switchOver(StandbyOptions to) throws InterruptedException {
     try (KubernetesClient here = connection.open();
         KubernetesClient there = connection.toOther(to.kubeconfig, to.context).open()) {
       var source = side(here, connection.namespace(here), name);
       var standby =
-          side(there,
+          side(
+              there,
               Objects.requireNonNullElse(to.namespace, source.namespace()),
               Objects.requireNonNullElse(to.name, name));
       var planner = new StandbyPlanner(source.as("source"), standby.as("target"));
-StandbySwitchover request = planner.switchover();
-OperationPlan demotion = planner.demotion(Optional.ofNullable(to.address));
-OperationPlan promotion = planner.promotion();
-source.runner().present(planner.check(), demotion, promotion);
-// This patch goes first, because admission may refuse its address.
-demotion.writes().forEach(source.runner()::send);
-promotion.writes().forEach(standby.runner()::send);
-      standby.runner().print(
-          "Switching over from %s to %s."
-              .formatted(request.sourceFolder(), request.standbyFolder()));
+      StandbySwitchover request = planner.switchover();
+      OperationPlan demotion = planner.demotion(Optional.ofNullable(to.address));
+      OperationPlan promotion = planner.promotion();
+      source.runner().present(planner.check(), demotion, promotion);
+      // This patch goes first, because admission may refuse its address.
+      demotion.writes().forEach(source.runner()::send);
+      promotion.writes().forEach(standby.runner()::send);
+      standby
+          .runner()
+          .print(
+              "Switching over from %s to %s."
+                  .formatted(request.sourceFolder(), request.standbyFolder()));
       return await(
           () ->
               new StandbySwitchover(
@@ -86,7 +100,7 @@ promotion.writes().forEach(standby.runner()::send);
     try (KubernetesClient client = connection.open()) {
       var standby = side(client, connection.namespace(client), name);
       var finder = new TopologyFinder(client, standby.namespace());
-Found topology = finder.findByName(name);
+      Found topology = finder.findByName(name);
       if (!isStandby(topology)) {
         throw new CliException(
             ExitCodes.USAGE,
@@ -108,9 +122,11 @@ Found topology = finder.findByName(name);
                           .formatted(name, standby.namespace())));
       highest(units, "dataUntil")
           .ifPresent(time ->
-              standby.runner().print(
-                  "%s has its source's commits up to at least %s. A promotion first applies what else the bucket has."
-                      .formatted(name, Instant.ofEpochSecond(time))));
+              standby
+                  .runner()
+                  .print(
+                      "%s has its source's commits up to at least %s. A promotion first applies what else the bucket has."
+                          .formatted(name, Instant.ofEpochSecond(time))));
       if (!acceptsDataLoss) {
         throw new CliException(
             ExitCodes.FAILURE,
@@ -153,22 +169,26 @@ Found topology = finder.findByName(name);
     if (!waiting.waits()) {
       return ExitCodes.OK;
     }
-    primary.runner().await(() -> Thread.sleep(POLL_INTERVAL), waiting.timeout(), "upm status " + primary.name(),
-                () -> {
-                  Optional<String> message = awaited.get();
-                  return new Poller.Result<>(message, message.isEmpty(), message.orElse(""));
-                })
-            ;
-primary.runner().print(
-        "%s/%s accepts writes. %s"
-            .formatted(
-                primary.namespace(),
-                primary.name(),
-                StandbySwitchover.conditionOf(primary.read())
-                    .map(Condition::getMessage)
-                    .orElse("")));
+    primary
+        .runner()
+        .await(
+            () -> Thread.sleep(POLL_INTERVAL),
+            waiting.timeout(),
+            "upm status " + primary.name(),
+            () -> {
+              Optional<String> message = awaited.get();
+              return new Poller.Result<>(message, message.isEmpty(), message.orElse(""));
+            });
+    primary
+        .runner()
+        .print(
+            "%s/%s accepts writes. %s"
+                .formatted(
+                    primary.namespace(),
+                    primary.name(),
+                    StandbySwitchover.conditionOf(primary.read())
+                        .map(Condition::getMessage)
+                        .orElse("")));
     return ExitCodes.OK;
   }
-
-
 }

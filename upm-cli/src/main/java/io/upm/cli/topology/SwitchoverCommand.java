@@ -1,8 +1,8 @@
 package io.upm.cli.topology;
 
-import io.upm.view.planner.TopologyPlanner;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.view.planner.TopologyPlanner;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.upm.cli.backup;
 
-import io.upm.view.backup.SpecFields;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.upm.cli.text.BackupText;
 import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.SpecFields;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;
 import io.upm.view.backup.StoredSet;
@@ -118,11 +118,15 @@ class RestoreChoiceTest {
             "gaps",
                 " 2026-11-21T01:00:00Z/2026-11-21T02:00:00Z 2026-11-22T03:00:00Z/2026-11-22T12:00:00Z damaged/text",
             "incompleteSince", "2026-11-22T12:00:00Z");
-    var head = new StoredBackup("head", "", Content.LOGS, "", "", "", NOW, 0, 0, "", "", position, NOW, false);
+    var head =
+        new StoredBackup(
+            "head", "", Content.LOGS, "", "", "", NOW, 0, 0, "", "", position, NOW, false);
     var set = new StoredSet("shop", "orders", List.of(BACKUPS.get(0), BACKUPS.get(1), head), false);
 
-    assertThat(BackupText.lines(List.of(set)).getLast()).contains("except between 2026-11-22T03:00:00Z and 2026-11-22T12:00:00Z");
-assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set)).filteredOn(line -> line.contains("missing"))
+    assertThat(BackupText.lines(List.of(set)).getLast())
+        .contains("except between 2026-11-22T03:00:00Z and 2026-11-22T12:00:00Z");
+    assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set))
+        .filteredOn(line -> line.contains("missing"))
         .satisfiesExactly(
             closed ->
                 assertThat(closed)
@@ -192,7 +196,10 @@ assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set)).filtered
             1,
             1,
             "",
-            "", Map.of(), NOW, false);
+            "",
+            Map.of(),
+            NOW,
+            false);
     var source = new StoredSet("shop", "orders", List.of(base), false);
     var fields =
         RestoreManifest.withEdition(
@@ -229,6 +236,9 @@ assertThat(RestoreChoice.of(set, "night", "latest", NOW).warnings(set)).filtered
         bytes,
         1,
         "",
-        generation, Map.of(), NOW, false);
+        generation,
+        Map.of(),
+        NOW,
+        false);
   }
 }

@@ -1,39 +1,52 @@
 package io.upm.cli.change;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import java.nio.file.Path;
-import io.upm.runtime.testing.TestCluster;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import io.upm.api.UnitSet;
-import org.junit.jupiter.api.Tag;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.upm.cli.ScriptedUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.UnitSet;
+import io.upm.cli.ScriptedUser;
+import io.upm.runtime.testing.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** On a terminal, the tool asks before it does what the hub refuses. */
 @Timeout(120)
 @Tag("side-by-side")
 class RefusalPromptIT {
-@Test void changesAManagedSetOnlyIfTheUserAgrees(@TempDir Path home) throws IOException {
- try (TestCluster cluster = TestCluster.open()) {
-  cluster.apply("orders");
-  var set = cluster.client().resources(UnitSet.class).inNamespace(cluster.namespace()).withName("orders");
-  set.patch(new PatchContext.Builder().withPatchType(PatchType.JSON_MERGE).withFieldManager("argocd-controller").build(), "{\"spec\":{\"minReadySeconds\":7}}");
-  String scale = "scale orders --wait=false -n %s --kubeconfig %s --units".formatted(cluster.namespace(), TestCluster.kubeconfig());
-  var user = new ScriptedUser(home);
+  @Test
+  void changesAManagedSetOnlyIfTheUserAgrees(@TempDir Path home) throws IOException {
+    try (TestCluster cluster = TestCluster.open()) {
+      cluster.apply("orders");
+      var set =
+          cluster
+              .client()
+              .resources(UnitSet.class)
+              .inNamespace(cluster.namespace())
+              .withName("orders");
+      set.patch(
+          new PatchContext.Builder()
+              .withPatchType(PatchType.JSON_MERGE)
+              .withFieldManager("argocd-controller")
+              .build(),
+          "{\"spec\":{\"minReadySeconds\":7}}");
+      String scale =
+          "scale orders --wait=false -n %s --kubeconfig %s --units"
+              .formatted(cluster.namespace(), TestCluster.kubeconfig());
+      var user = new ScriptedUser(home);
 
-  assertThat(user.types("").run(scale, 5).failure(1)).contains("nothing was changed");
-  assertThat(set.get().getSpec().units()).isNotEqualTo(5);
+      assertThat(user.types("").run(scale, 5).failure(1)).contains("nothing was changed");
+      assertThat(set.get().getSpec().units()).isNotEqualTo(5);
 
-  assertThat(user.types(" Y ").run(scale, 5).err()).containsOnlyOnce("Argo CD manages orders");
-  assertThat(set.get().getSpec().units()).isEqualTo(5);
+      assertThat(user.types(" Y ").run(scale, 5).err()).containsOnlyOnce("Argo CD manages orders");
+      assertThat(set.get().getSpec().units()).isEqualTo(5);
 
-  user.types().run(scale, 6, "--yes").ok();
-  assertThat(set.get().getSpec().units()).isEqualTo(6);
- }
-}
+      user.types().run(scale, 6, "--yes").ok();
+      assertThat(set.get().getSpec().units()).isEqualTo(6);
+    }
+  }
 }

@@ -1,9 +1,9 @@
 package io.upm.cli.change;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.runtime.testing.TestCluster;
@@ -28,7 +28,12 @@ class StartStopActionIT {
       before.withObject("/metadata/labels").put(Names.LABEL_SET, "orders");
       for (String unit : List.of("orders-0", "orders-1", "orders-2")) {
         cluster.applyUnit(unit);
-        cluster.client().resources(Unit.class).inNamespace(cluster.namespace()).withName(unit).patch(PatchContext.of(PatchType.JSON_MERGE), before.toString());
+        cluster
+            .client()
+            .resources(Unit.class)
+            .inNamespace(cluster.namespace())
+            .withName(unit)
+            .patch(PatchContext.of(PatchType.JSON_MERGE), before.toString());
       }
 
       RacingCommand.run(

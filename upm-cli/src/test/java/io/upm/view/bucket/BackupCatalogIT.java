@@ -76,7 +76,8 @@ class BackupCatalogIT {
         .extracting(StoredBackup::content)
         .containsExactly(Content.FULL, Content.INCREMENTAL, Content.PARTIAL);
     assertThat(sets.getFirst().backups().getFirst().time()).isEqualTo("2026-11-22T02:00:09.5Z");
-    assertThat(sets.getFirst().skipped().getFirst().message()).contains("20261122T050000Z-orders-0/ is skipped");
+    assertThat(sets.getFirst().skipped().getFirst().message())
+        .contains("20261122T050000Z-orders-0/ is skipped");
     assertThat(StatusCommand.json(sets))
         .contains("\"time\" : \"2026-11-22T02:00:09.500Z\"", "\"content\" : \"full\"");
     assertThat(Serialization.asYaml(sets)).contains("s3://backups/" + PREFIX + "shop/orders/");

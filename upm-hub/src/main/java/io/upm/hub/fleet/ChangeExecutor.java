@@ -1,11 +1,11 @@
 package io.upm.hub.fleet;
 
-import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
+import io.upm.view.plan.GitOpsTools;
 import io.upm.view.plan.Redaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,8 +131,7 @@ public final class ChangeExecutor {
         .managedBy()
         .ifPresent(tool -> {
           throw new ApiProblem(
-              ApiProblem.Reason.MANAGED_EXTERNALLY,
-              GitOpsTools.refusal(tool, change.object()));
+              ApiProblem.Reason.MANAGED_EXTERNALLY, GitOpsTools.refusal(tool, change.object()));
         });
     change.confirmation().ifPresent(expected -> requireConfirmation(expected, confirmed));
   }

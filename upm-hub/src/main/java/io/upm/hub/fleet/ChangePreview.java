@@ -1,12 +1,12 @@
 package io.upm.hub.fleet;
 
-import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Backup;
 import io.upm.hub.api.HubJson;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.view.plan.FieldChanges;
+import io.upm.view.plan.GitOpsTools;
 import io.upm.view.plan.ObjectRisks;
 import io.upm.view.plan.PlanView;
 import io.upm.view.plan.PlanView.FieldChange;
@@ -40,8 +40,6 @@ public final class ChangePreview {
           ? List.of()
           : FieldChanges.between(before, after);
     }
-
-
   }
 
   /**
@@ -106,7 +104,9 @@ public final class ChangePreview {
   }
 
   public Optional<String> managedBy() {
-    return effects.stream().flatMap(effect -> GitOpsTools.reverting(effect.before(), effect.after()).stream()).findFirst();
+    return effects.stream()
+        .flatMap(effect -> GitOpsTools.reverting(effect.before(), effect.after()).stream())
+        .findFirst();
   }
 
   /** Returns the created objects as they were requested, and the changed ones as they would be. */
@@ -286,7 +286,9 @@ public final class ChangePreview {
                     () -> change.cluster().list(Backup.class, change.project()),
                     Instant.now())
                 .ifPresent(risks::add));
-    if (change.mayLoseData()) { ObjectRisks.addDataLoss(risks, change.object()); }
+    if (change.mayLoseData()) {
+      ObjectRisks.addDataLoss(risks, change.object());
+    }
     if (forecast.replacesPods()
         || (!forecast.complete()
             && effects.stream().anyMatch(effect -> !effect.before().isEmpty()))) {

@@ -1,12 +1,12 @@
 package io.upm.hub.fleet;
 
-import io.upm.view.planner.ObjectWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.hub.api.HubJson;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
+import io.upm.view.planner.ObjectWrite;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,19 @@ public record ClusterWrite(
     }
   }
 
-static ClusterWrite of(ObjectWrite write) {
-var resource = new ResourcePath(write.apiVersion(), write.kind(), write.type().getPlural());
-return new ClusterWrite(Verb.valueOf(write.verb().name()), resource, Objects.toString(write.namespace(), ""), write.name(), write.body());
-}
+  static ClusterWrite of(ObjectWrite write) {
+    var resource = new ResourcePath(write.apiVersion(), write.kind(), write.type().getPlural());
+    return new ClusterWrite(
+        Verb.valueOf(write.verb().name()),
+        resource,
+        Objects.toString(write.namespace(), ""),
+        write.name(),
+        write.body());
+  }
 
-public static ClusterWrite create(Class<? extends HasMetadata> type, JsonNode manifest) { return of(ObjectWrite.create(type, manifest)); }
+  public static ClusterWrite create(Class<? extends HasMetadata> type, JsonNode manifest) {
+    return of(ObjectWrite.create(type, manifest));
+  }
 
   public static ClusterWrite create(HasMetadata object) {
     return create(object.getClass(), UserCluster.toJson(object));

@@ -10,7 +10,6 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Writes objects as people keep them in files. It does no I/O. */
 public final class ManifestText {
-  
 
   private ManifestText() {}
 
@@ -50,6 +49,4 @@ public final class ManifestText {
     style.setSplitLines(false);
     return new Yaml(style).dump(HubJson.MAPPER.convertValue(object, Object.class));
   }
-
-
 }

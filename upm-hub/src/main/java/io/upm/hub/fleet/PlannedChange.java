@@ -1,7 +1,7 @@
 package io.upm.hub.fleet;
 
-import io.upm.view.plan.Risk;
 import io.upm.hub.api.ApiProblem;
+import io.upm.view.plan.Risk;
 import io.upm.view.planner.OperationPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ public final class PlannedChange {
   private final String object;
   private final List<ClusterWrite> writes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
-private final List<Risk> risks = new ArrayList<>();
+  private final List<Risk> risks = new ArrayList<>();
   private final Map<String, String> requestFields = new HashMap<>();
   private final List<String> varyingFields = new ArrayList<>();
   private String summary = "";
@@ -56,20 +56,24 @@ private final List<Risk> risks = new ArrayList<>();
   }
 
   /**
- * Takes over a planner's result. The executor refuses a change that a GitOps tool would revert, because its preview must still show the manifest to commit.
- *
- * @throws ApiProblem if the plan has another refusal
- */
-public PlannedChange following(OperationPlan plan) {
- plan.obstacle().ifPresent(message -> { throw ApiProblem.conflict(message); });
- warnings.addAll(plan.warnings());
- risks.addAll(plan.risks());
- plan.dataLoss().ifPresent(this::losesData);
- plan.writes().stream().map(ClusterWrite::of).forEach(writes::add);
- return this;
-}
+   * Takes over a planner's result. The executor refuses a change that a GitOps tool would revert,
+   * because its preview must still show the manifest to commit.
+   *
+   * @throws ApiProblem if the plan has another refusal
+   */
+  public PlannedChange following(OperationPlan plan) {
+    plan.obstacle()
+        .ifPresent(message -> {
+          throw ApiProblem.conflict(message);
+        });
+    warnings.addAll(plan.warnings());
+    risks.addAll(plan.risks());
+    plan.dataLoss().ifPresent(this::losesData);
+    plan.writes().stream().map(ClusterWrite::of).forEach(writes::add);
+    return this;
+  }
 
-public PlannedChange write(ClusterWrite write) {
+  public PlannedChange write(ClusterWrite write) {
     writes.add(write);
     return this;
   }
@@ -160,9 +164,11 @@ public PlannedChange write(ClusterWrite write) {
     return List.copyOf(warnings);
   }
 
-  List<Risk> risks() { return List.copyOf(risks); }
+  List<Risk> risks() {
+    return List.copyOf(risks);
+  }
 
-public Map<String, String> requestFields() {
+  public Map<String, String> requestFields() {
     return Map.copyOf(requestFields);
   }
 

@@ -1,6 +1,5 @@
 package io.upm.hub.fleet;
 
-import io.upm.view.planner.NamespaceReader;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,6 +12,7 @@ import io.upm.hub.api.HubPermission;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.link.ImpersonatedUser;
+import io.upm.view.planner.NamespaceReader;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -134,9 +134,11 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
     return GatewayHttpClient.clientFor(this);
   }
 
-  public NamespaceReader reader(String project) { return new NamespaceReader(client(), ResourcePath.requireName("Project", project)); }
+  public NamespaceReader reader(String project) {
+    return new NamespaceReader(client(), ResourcePath.requireName("Project", project));
+  }
 
-public static <T> T convert(JsonNode json, Class<T> type) {
+  public static <T> T convert(JsonNode json, Class<T> type) {
     return GatewayHttpClient.SERIALIZATION.convertValue(json, type);
   }
 

@@ -54,7 +54,8 @@ public record ManifestCheck(String folder, Outcome outcome, String detail) {
     return new ManifestCheck(folder, outcome, /* detail= */ "");
   }
 
-  private static ManifestCheck checkLocation(String folder, ManifestMac mac, BackupManifest manifest) {
+  private static ManifestCheck checkLocation(
+      String folder, ManifestMac mac, BackupManifest manifest) {
     if (folder.equals(mac.location())) {
       return of(folder, Outcome.ORIGINAL);
     }

@@ -20,7 +20,8 @@ public final class SignedManifests {
    *
    * @param folder where it will be published, as {@code s3://bucket/folder/}
    */
-  public static BackupManifest sign(String folder, BackupManifest manifest, List<EncryptionKey> keys) {
+  public static BackupManifest sign(
+      String folder, BackupManifest manifest, List<EncryptionKey> keys) {
     if (keys.isEmpty()) {
       return without(BackupManifest.MAC, manifest);
     }
@@ -39,7 +40,10 @@ public final class SignedManifests {
   }
 
   static List<ManifestMac> wellFormedMacs(BackupManifest manifest) {
-    return manifest.position().getOrDefault(BackupManifest.MAC, "").lines()
+    return manifest
+        .position()
+        .getOrDefault(BackupManifest.MAC, "")
+        .lines()
         .map(ManifestMac::parse)
         .flatMap(Optional::stream)
         .toList();
@@ -52,7 +56,8 @@ public final class SignedManifests {
     return withPosition(manifest, position);
   }
 
-  private static BackupManifest withPosition(BackupManifest manifest, Map<String, String> position) {
+  private static BackupManifest withPosition(
+      BackupManifest manifest, Map<String, String> position) {
     return new BackupManifest(
         manifest.format(),
         manifest.engine(),
@@ -68,5 +73,4 @@ public final class SignedManifests {
         manifest.keyId(),
         manifest.objects());
   }
-
 }

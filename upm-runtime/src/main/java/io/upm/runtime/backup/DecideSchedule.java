@@ -64,9 +64,11 @@ final class DecideSchedule {
             : view.times().flatMap(times -> times.next(view.now()));
     List<Backup> expired =
         Retention.withoutDependents(
-            new AdoptedBackups(view).withoutRetained(Retention.isSuperseded(view.schedule())
-                ? Retention.expiredByAge(view.backups(), spec, view.now())
-                : Retention.expired(view.backups(), spec, view.now())),
+            new AdoptedBackups(view)
+                .withoutRetained(
+                    Retention.isSuperseded(view.schedule())
+                        ? Retention.expiredByAge(view.backups(), spec, view.now())
+                        : Retention.expired(view.backups(), spec, view.now())),
             view.bases());
     return new ScheduleDecision(
         due,

@@ -1,8 +1,5 @@
 package io.upm.runtime.backup;
 
-import java.util.Map;
-import io.upm.runtime.kube.MetadataPatch;
-
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -30,6 +27,7 @@ import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
@@ -44,6 +42,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -176,10 +175,19 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
                     one.getMetadata().getNamespace(),
                     one.getMetadata().getLabels().getOrDefault(Names.LABEL_SET, ""))))
         .forEach((set, own) ->
-            RecoveryWindow.of(CatalogCodec.fromObjects(set.namespace(), set.name(),
-own.stream().flatMap(one -> backups.getSecondaryResources(one).stream()).toList(),
-units.in(set.namespace()).filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name()))).toList()))
-.filter(window -> !window.lacksReport()).ifPresent(window ->
+            RecoveryWindow.of(
+                    CatalogCodec.fromObjects(
+                        set.namespace(),
+                        set.name(),
+                        own.stream()
+                            .flatMap(one -> backups.getSecondaryResources(one).stream())
+                            .toList(),
+                        units
+                            .in(set.namespace())
+                            .filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name())))
+                            .toList()))
+                .filter(window -> !window.lacksReport())
+                .ifPresent(window ->
                     windows.add(
                         new RuntimeMetrics.Recovery(
                             set.namespace(),
@@ -206,10 +214,11 @@ units.in(set.namespace()).filter(unit -> UnitLabels.set(unit).equals(Optional.of
     }
     ScheduleDecision decision = DecideSchedule.decide(view);
     for (Backup backup : new AdoptedBackups(view).needingRecord()) {
-String period = AdoptedBackups.periodOf(schedule).orElseThrow();
-MetadataPatch.merge(client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_KEEP_FOR, period)));
-}
-act(schedule, decision);
+      String period = AdoptedBackups.periodOf(schedule).orElseThrow();
+      MetadataPatch.merge(
+          client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_KEEP_FOR, period)));
+    }
+    act(schedule, decision);
     return statuses.write(schedule, ScheduleReport.status(view, decision), decision.recheck());
   }
 

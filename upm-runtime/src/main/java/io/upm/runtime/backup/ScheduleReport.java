@@ -79,7 +79,11 @@ final class ScheduleReport {
     }
     return view.spec().suspended()
         ? DesiredCondition.is(READY, "Suspended", "spec.suspend is true: no backup is started")
-        : DesiredCondition.is(READY, "Scheduled", "backups are started when they are due" + new AdoptedBackups(view).advice().map(". "::concat).orElse(""));
+        : DesiredCondition.is(
+            READY,
+            "Scheduled",
+            "backups are started when they are due"
+                + new AdoptedBackups(view).advice().map(". "::concat).orElse(""));
   }
 
   private static DesiredCondition lastSucceeded(Backup backup) {

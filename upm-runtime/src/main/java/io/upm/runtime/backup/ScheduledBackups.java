@@ -35,8 +35,10 @@ final class ScheduledBackups {
     FirstBackup.target(schedule)
         .ifPresent(
             id -> backup.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_TARGET, id));
-    AdoptedBackups.periodOf(schedule).ifPresent(period -> backup.getMetadata().getAnnotations().put(Names.ANNOTATION_KEEP_FOR, period));
-backup.setSpec(schedule.getSpec().backup());
+    AdoptedBackups.periodOf(schedule)
+        .ifPresent(
+            period -> backup.getMetadata().getAnnotations().put(Names.ANNOTATION_KEEP_FOR, period));
+    backup.setSpec(schedule.getSpec().backup());
     return backup;
   }
 

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.SpecFields;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,6 +19,7 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.runtime.engine.DataCheck;
+import io.upm.view.backup.SpecFields;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -83,10 +83,8 @@ final class TestRestoreObjects {
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
     return inheritedFrom(original).toBuilder()
         .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
-        
         .resources(verify.resources() == null ? original.resources() : verify.resources())
         .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
-        
         .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
         .persistentVolumeClaimRetentionPolicy(
             new ClaimRetentionSpec(
@@ -104,10 +102,7 @@ final class TestRestoreObjects {
     return new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName());
   }
 
-  /**
-   * Returns what the test takes from the original, without the short form of the
-   * volumes.
-   */
+  /** Returns what the test takes from the original, without the short form of the volumes. */
   private static UnitSetSpec inheritedFrom(UnitSetSpec original) {
     ObjectNode spec =
         SpecFields.keptBy(SpecFields.Purpose.TEST_RESTORE, JSON.valueToTree(original))

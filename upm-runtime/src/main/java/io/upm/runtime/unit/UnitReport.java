@@ -54,9 +54,10 @@ final class UnitReport {
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
-    Optional<DesiredCondition> archive = view.currentReport().flatMap(report -> ArchiveReportCodec.toCondition(report.health()));
+    Optional<DesiredCondition> archive =
+        view.currentReport().flatMap(report -> ArchiveReportCodec.toCondition(report.health()));
     archive.ifPresent(desired::add);
-List<Condition> conditions =
+    List<Condition> conditions =
         new ArrayList<>(
             Conditions.merge(
                 last == null
@@ -96,12 +97,17 @@ List<Condition> conditions =
   /** Users need the recovery window most while the primary is down. */
   private Optional<Condition> lastArchiveReport(List<Condition> previous) {
     // The runtime may have been down itself when the server failed.
-    Optional<Instant> lostAt = pod().stream()
-        .flatMap(pod -> pod.getStatus().getConditions().stream())
-        .filter(one -> "ContainersReady".equals(one.getType()) && !Conditions.TRUE.equals(one.getStatus()))
-        .findFirst()
-        .map(one -> Fields.time(one.getLastTransitionTime()))
-        .or(() -> view.agent().filter(agent -> agent.report().isPresent()).map(agent -> agent.connected() ? view.now() : agent.since()));
+    Optional<Instant> lostAt =
+        pod().stream()
+            .flatMap(pod -> pod.getStatus().getConditions().stream())
+            .filter(one ->
+                "ContainersReady".equals(one.getType()) && !Conditions.TRUE.equals(one.getStatus()))
+            .findFirst()
+            .map(one -> Fields.time(one.getLastTransitionTime()))
+            .or(() ->
+                view.agent()
+                    .filter(agent -> agent.report().isPresent())
+                    .map(agent -> agent.connected() ? view.now() : agent.since()));
     return ArchiveReportCodec.findCurrent(previous)
         .filter(_ -> agentState == AgentState.CONNECTING)
         .or(() -> ArchiveReportCodec.keepLast(previous, lostAt));

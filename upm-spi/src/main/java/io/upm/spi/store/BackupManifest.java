@@ -49,7 +49,10 @@ public record BackupManifest(
   /** An action's secret of this name is "true" if it must refuse manifests without a valid MAC. */
   public static final String REQUIRE_AUTHENTICATION = "upm:require-authentication";
 
-  /** A unit's variable of this name is "true" if the same applies to the store that it archives its logs in. */
+  /**
+   * A unit's variable of this name is "true" if the same applies to the store that it archives its
+   * logs in.
+   */
   public static final String REQUIRE_AUTHENTICATION_VARIABLE = "BACKUP_REQUIRE_AUTHENTICATION";
 
   public BackupManifest {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param until where the logs end, if the state has such a time
  * @param lastObserved when the report was last true; null while it is current
  */
-public record ArchiveReport(State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
+public record ArchiveReport(
+    State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
   /** The states of an archive, from the worst to the best. */
   public enum State {
     /** The primary couldn't check it, so it may have gaps anywhere. */

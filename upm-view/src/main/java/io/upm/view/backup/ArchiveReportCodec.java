@@ -32,7 +32,8 @@ public final class ArchiveReportCodec {
   /** Returns the condition for what an engine reports, if it reports on an archive. */
   public static Optional<Conditions.DesiredCondition> toCondition(Health health) {
     return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL))
-        .map(text -> Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
+        .map(text ->
+            Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
   }
 
   /**
@@ -42,10 +43,12 @@ public final class ArchiveReportCodec {
    */
   public static Optional<Condition> keepLast(List<Condition> previous, Optional<Instant> lostAt) {
     return findCurrent(previous)
-        .map(last -> new ConditionBuilder(last)
-            .withType(ConditionTypes.LAST_RESTORABLE_UNTIL)
-            .withLastTransitionTime(lostAt.map(Conditions::time).orElse(last.getLastTransitionTime()))
-            .build())
+        .map(last ->
+            new ConditionBuilder(last)
+                .withType(ConditionTypes.LAST_RESTORABLE_UNTIL)
+                .withLastTransitionTime(
+                    lostAt.map(Conditions::time).orElse(last.getLastTransitionTime()))
+                .build())
         .or(() -> Conditions.find(previous, ConditionTypes.LAST_RESTORABLE_UNTIL));
   }
 
@@ -58,10 +61,13 @@ public final class ArchiveReportCodec {
   static Optional<ArchiveReport> fromUnits(List<Unit> units) {
     return conditions(units, ConditionTypes.RESTORABLE_UNTIL)
         .map(current -> parse(current, /* lastObserved= */ null))
-        .min(Comparator.comparing(ArchiveReport::state).thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
-        .or(() -> conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
-            .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
-            .flatMap(last -> time(last.getLastTransitionTime()).map(at -> parse(last, at))));
+        .min(
+            Comparator.comparing(ArchiveReport::state)
+                .thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
+        .or(() ->
+            conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
+                .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
+                .flatMap(last -> time(last.getLastTransitionTime()).map(at -> parse(last, at))));
   }
 
   private static Stream<Condition> conditions(List<Unit> units, String type) {
@@ -73,17 +79,22 @@ public final class ArchiveReportCodec {
   private static ArchiveReport parse(Condition condition, @Nullable Instant lastObserved) {
     String text = Fields.text(condition.getMessage());
     String end = text.split(" ", 2)[0];
-    State state = switch (end) {
-      case CatalogKeys.END_NOW -> State.CURRENT;
-      case CatalogKeys.END_BACKUP -> State.FAILING;
-      default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
-    };
+    State state =
+        switch (end) {
+          case CatalogKeys.END_NOW -> State.CURRENT;
+          case CatalogKeys.END_BACKUP -> State.FAILING;
+          default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
+        };
     return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
   }
 
   static List<Gap> parseGaps(String text) {
-    return GAP.matcher(text).results()
-        .flatMap(gap -> time(gap.group(1)).flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until))).stream())
+    return GAP.matcher(text)
+        .results()
+        .flatMap(gap ->
+            time(gap.group(1))
+                .flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until)))
+                .stream())
         .toList();
   }
 

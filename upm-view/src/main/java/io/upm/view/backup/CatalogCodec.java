@@ -35,12 +35,14 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogCodec {
   /** Jackson would otherwise keep the field names of all manifests, which the bucket chooses. */
   private static final JsonMapper JSON =
-      new JsonMapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
+      new JsonMapper(
+          JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
 
   private CatalogCodec() {}
 
   /** Parses a manifest. Returns empty if it is damaged. */
-  public static Optional<StoredBackup> fromManifest(String id, String location, byte[] bytes, boolean authenticated) {
+  public static Optional<StoredBackup> fromManifest(
+      String id, String location, byte[] bytes, boolean authenticated) {
     JsonNode manifest;
     try {
       manifest = JSON.readTree(bytes);
@@ -48,48 +50,89 @@ public final class CatalogCodec {
       return Optional.empty();
     }
     JsonNode position = manifest.path("position");
-    Map<String, String> values = position.propertyStream()
-        .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText()));
+    Map<String, String> values =
+        position
+            .propertyStream()
+            .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText()));
     Content content = id.contains("/") ? Content.PARTIAL : contentOf(values);
     return timeOf(content, values, word(manifest, "ended"))
         .filter(_ -> !word(manifest, "engine").isEmpty())
-        .map(time -> new StoredBackup(id, location, content,
-            word(manifest, "engine"), word(manifest, "version"), word(manifest, "method"), time,
-            position.path(BackupDescriptor.BYTES).asLong(sum(manifest, "bytes")),
-            position.path(BackupDescriptor.STORED_BYTES).asLong(sum(manifest, "storedBytes")),
-            word(manifest, "keyId"), word(position, CatalogKeys.GENERATION), values,
-            completeUntil(values, word(manifest, "began"), time), authenticated));
+        .map(time ->
+            new StoredBackup(
+                id,
+                location,
+                content,
+                word(manifest, "engine"),
+                word(manifest, "version"),
+                word(manifest, "method"),
+                time,
+                position.path(BackupDescriptor.BYTES).asLong(sum(manifest, "bytes")),
+                position.path(BackupDescriptor.STORED_BYTES).asLong(sum(manifest, "storedBytes")),
+                word(manifest, "keyId"),
+                word(position, CatalogKeys.GENERATION),
+                values,
+                completeUntil(values, word(manifest, "began"), time),
+                authenticated));
   }
 
   /** Returns empty unless the backup has succeeded, and is not being deleted. */
   public static Optional<StoredBackup> fromObject(Backup backup) {
     BackupStatus status = backup.getStatus();
-    if (status == null || status.phase() != BackupStatus.Phase.SUCCEEDED || backup.getSpec().discarded()) {
+    if (status == null
+        || status.phase() != BackupStatus.Phase.SUCCEEDED
+        || backup.getSpec().discarded()) {
       return Optional.empty();
     }
     Content content = contentOf(backup);
     return timeOf(content, status.values(), Fields.text(status.completionTime()))
-        .map(time -> new StoredBackup(Fields.text(backup.getMetadata().getName()), Fields.text(status.location()), content,
-            backup.getSpec().type(), Fields.text(status.engineVersion()), backup.getSpec().action(), time,
-            Objects.requireNonNullElse(status.bytes(), 0L), Objects.requireNonNullElse(status.storedBytes(), 0L),
-            /* keyId= */ "", status.values().getOrDefault(CatalogKeys.GENERATION, ""), status.values(),
-            completeUntil(status.values(), status.startTime(), time), /* authenticated= */ false));
+        .map(time ->
+            new StoredBackup(
+                Fields.text(backup.getMetadata().getName()),
+                Fields.text(status.location()),
+                content,
+                backup.getSpec().type(),
+                Fields.text(status.engineVersion()),
+                backup.getSpec().action(),
+                time,
+                Objects.requireNonNullElse(status.bytes(), 0L),
+                Objects.requireNonNullElse(status.storedBytes(), 0L),
+                /* keyId= */ "",
+                status.values().getOrDefault(CatalogKeys.GENERATION, ""),
+                status.values(),
+                completeUntil(status.values(), status.startTime(), time),
+                /* authenticated= */ false));
   }
 
   /** Returns the catalog that a set's Backups and Units describe. */
-  public static StoredSet fromObjects(String namespace, String name, List<Backup> backups, List<Unit> units) {
-    var set = new StoredSet(namespace, name, backups.stream().flatMap(one -> fromObject(one).stream()).toList(), /* logArchive= */ false);
-    boolean isContinuous = !set.bases().isEmpty() && isContinuedByArchive(set.bases().getLast().position());
+  public static StoredSet fromObjects(
+      String namespace, String name, List<Backup> backups, List<Unit> units) {
+    var set =
+        new StoredSet(
+            namespace,
+            name,
+            backups.stream().flatMap(one -> fromObject(one).stream()).toList(),
+            /* logArchive= */ false);
+    boolean isContinuous =
+        !set.bases().isEmpty() && isContinuedByArchive(set.bases().getLast().position());
     // Old log backups say nothing about the time since continuous archiving began, and vice versa.
-    Optional<BackupStatus> lastLogBackup = backups.stream()
-        .filter(one -> !isContinuous && contentOf(one) == Content.LOGS && !one.getSpec().discarded())
-        .flatMap(one -> Stream.ofNullable(one.getStatus()))
-        .filter(status -> status.completionTime() != null)
-        .max(Comparator.comparing(status -> Fields.text(status.completionTime())));
-    Optional<ArchiveReport> report = ArchiveReportCodec.fromUnits(units)
-        .filter(one -> one.lastObserved() == null || set.logsUntil().filter(one.lastObserved()::isBefore).isEmpty())
-        .or(() -> lastLogBackup.filter(status -> status.phase() == BackupStatus.Phase.FAILED)
-            .map(_ -> new ArchiveReport(State.FAILING, set.logsUntil().orElse(Instant.EPOCH), List.of())));
+    Optional<BackupStatus> lastLogBackup =
+        backups.stream()
+            .filter(one ->
+                !isContinuous && contentOf(one) == Content.LOGS && !one.getSpec().discarded())
+            .flatMap(one -> Stream.ofNullable(one.getStatus()))
+            .filter(status -> status.completionTime() != null)
+            .max(Comparator.comparing(status -> Fields.text(status.completionTime())));
+    Optional<ArchiveReport> report =
+        ArchiveReportCodec.fromUnits(units)
+            .filter(one ->
+                one.lastObserved() == null
+                    || set.logsUntil().filter(one.lastObserved()::isBefore).isEmpty())
+            .or(() ->
+                lastLogBackup
+                    .filter(status -> status.phase() == BackupStatus.Phase.FAILED)
+                    .map(_ ->
+                        new ArchiveReport(
+                            State.FAILING, set.logsUntil().orElse(Instant.EPOCH), List.of())));
     return new StoredSet(namespace, name, set.backups(), isContinuous, report, List.of());
   }
 
@@ -101,7 +144,10 @@ public final class CatalogCodec {
   public static Content contentOf(Backup backup) {
     Optional<BackupStatus> status = Optional.ofNullable(backup.getStatus());
     String ownFolder = "/%s/%s/".formatted(backup.getMetadata().getNamespace(), setOf(backup));
-    if (status.map(BackupStatus::location).orElse("").matches(".*" + Pattern.quote(ownFolder) + "[^/]+/\\d{8}T[^/]+/?")) {
+    if (status
+        .map(BackupStatus::location)
+        .orElse("")
+        .matches(".*" + Pattern.quote(ownFolder) + "[^/]+/\\d{8}T[^/]+/?")) {
       return Content.PARTIAL;
     }
     String schedule = backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE);
@@ -118,7 +164,8 @@ public final class CatalogCodec {
   }
 
   /** Whether the agents archive the logs after a backup, although the engine has log backups. */
-  public static boolean isContinuedByArchive(Map<String, String> values) { return values.containsKey(BackupDescriptor.LOG_ARCHIVE);
+  public static boolean isContinuedByArchive(Map<String, String> values) {
+    return values.containsKey(BackupDescriptor.LOG_ARCHIVE);
   }
 
   /** Returns how far the logs reach, by the result of a log backup or a flush. */
@@ -143,19 +190,27 @@ public final class CatalogCodec {
           gaps.add(new Gap(reached, time(values.get(CatalogKeys.FROM)).orElse(logs.time())));
         }
         gaps.addAll(ArchiveReportCodec.parseGaps(values.getOrDefault(CatalogKeys.GAPS, "")));
-        time(values.get(CatalogKeys.INCOMPLETE_SINCE)).ifPresent(since -> gaps.add(new Gap(since, logs.time())));
+        time(values.get(CatalogKeys.INCOMPLETE_SINCE))
+            .ifPresent(since -> gaps.add(new Gap(since, logs.time())));
         reached = logs.time();
       }
     }
     return gaps;
   }
 
-  private static Optional<Instant> timeOf(Content content, Map<String, String> values, String ended) {
-    return content == Content.LOGS ? logsUntil(values) : time(values.getOrDefault(CatalogKeys.FROM, ended));
+  private static Optional<Instant> timeOf(
+      Content content, Map<String, String> values, String ended) {
+    return content == Content.LOGS
+        ? logsUntil(values)
+        : time(values.getOrDefault(CatalogKeys.FROM, ended));
   }
 
-  private static Instant completeUntil(Map<String, String> values, @Nullable String began, Instant end) {
-    return time(values.get(CatalogKeys.COMPLETE_UNTIL)).or(() -> time(began)).filter(end::isAfter).orElse(end);
+  private static Instant completeUntil(
+      Map<String, String> values, @Nullable String began, Instant end) {
+    return time(values.get(CatalogKeys.COMPLETE_UNTIL))
+        .or(() -> time(began))
+        .filter(end::isAfter)
+        .orElse(end);
   }
 
   private static String word(JsonNode manifest, String field) {
@@ -163,6 +218,10 @@ public final class CatalogCodec {
   }
 
   private static long sum(JsonNode manifest, String field) {
-    return manifest.path("objects").valueStream().mapToLong(object -> object.path(field).asLong()).sum();
+    return manifest
+        .path("objects")
+        .valueStream()
+        .mapToLong(object -> object.path(field).asLong())
+        .sum();
   }
 }

@@ -58,7 +58,7 @@ public record LogFlush(
     try {
       if (stored.logArchive()) {
         await(startFlush(onArchived));
- return true;
+        return true;
       }
       BackupSchedule schedule =
           client

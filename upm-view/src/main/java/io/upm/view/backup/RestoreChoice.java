@@ -175,18 +175,27 @@ public record RestoreChoice(StoredBackup base, String until) {
     Instant target = time.orElseGet(() -> endOfGeneration(set));
     window.gapsSince(base.time()).stream()
         .filter(gap -> gap.from().isBefore(target))
-        .map(gap -> "%s: logs are missing between %s and %s. A restore that needs them fails.".formatted(set.path(), gap.from(), gap.until()))
+        .map(gap ->
+            "%s: logs are missing between %s and %s. A restore that needs them fails."
+                .formatted(set.path(), gap.from(), gap.until()))
         .forEach(warnings::add);
     if (window.until() != null && target.isAfter(window.until())) {
-      warnings.add("%s: %s%s".formatted(set.path(), window.describe(),
-          time.map(" The restore fails unless the logs reach %s."::formatted).orElse("")));
+      warnings.add(
+          "%s: %s%s"
+              .formatted(
+                  set.path(),
+                  window.describe(),
+                  time.map(" The restore fails unless the logs reach %s."::formatted).orElse("")));
     }
     return warnings;
   }
 
   /** The logs of a later database with the same name are never replayed. */
   private Instant endOfGeneration(StoredSet set) {
-    StoredBackup last = set.bases().stream().filter(other -> other.generation().equals(base.generation())).reduce(base, (_, later) -> later);
+    StoredBackup last =
+        set.bases().stream()
+            .filter(other -> other.generation().equals(base.generation()))
+            .reduce(base, (_, later) -> later);
     return last.equals(set.bases().getLast()) ? Instant.MAX : last.time();
   }
 

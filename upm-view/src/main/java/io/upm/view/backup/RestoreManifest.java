@@ -12,9 +12,6 @@ import java.util.Set;
 
 /** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
 public final class RestoreManifest {
-  
-
-  
 
   /** Indexes and logs make the restored data larger than a dump. */
   private static final int VOLUME_PER_BACKUP_BYTE = 4;
@@ -22,10 +19,6 @@ public final class RestoreManifest {
   private static final long MIN_VOLUME_GIB = 10;
 
   private RestoreManifest() {}
-
-
-
-
 
   /**
    * @throws ViewException if a set like the original can't hold the backup

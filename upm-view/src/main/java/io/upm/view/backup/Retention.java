@@ -1,6 +1,5 @@
 package io.upm.view.backup;
 
-import io.upm.api.SetBackupSpec;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
@@ -8,6 +7,7 @@ import io.upm.api.BackupScheduleSpec.RetentionSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.Names;
+import io.upm.api.SetBackupSpec;
 import io.upm.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
@@ -41,11 +41,13 @@ public final class Retention {
   private Retention() {}
 
   /** Returns the retention that the backup's own set had; empty if it is unknown. */
-public static Optional<String> recordedPeriod(Backup backup) {
- return Optional.ofNullable(backup.getMetadata().getAnnotations().get(Names.ANNOTATION_KEEP_FOR)).map(SetBackupSpec::normalPeriod).filter(period -> period.matches("[1-9]\\d{0,4}[hdw]"));
-}
+  public static Optional<String> recordedPeriod(Backup backup) {
+    return Optional.ofNullable(backup.getMetadata().getAnnotations().get(Names.ANNOTATION_KEEP_FOR))
+        .map(SetBackupSpec::normalPeriod)
+        .filter(period -> period.matches("[1-9]\\d{0,4}[hdw]"));
+  }
 
-public static boolean isSuperseded(BackupSchedule schedule) {
+  public static boolean isSuperseded(BackupSchedule schedule) {
     return schedule.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SUPERSEDED);
   }
 

@@ -37,7 +37,7 @@ public record SetDefinition(JsonNode tree) {
   private static final int MAX_LENGTH = 64_000;
 
   /** Lists the fields that a replacement lacks. 0.3.0 stored neither this nor the policies. */
-private static final String NOT_KEPT = "notKept";
+  private static final String NOT_KEPT = "notKept";
 
   private static final Pattern SECRET_NAME =
       Pattern.compile(
@@ -72,11 +72,11 @@ private static final String NOT_KEPT = "notKept";
     set.recordedDefaults()
         .filter(defaults -> !defaults.volumeSizes().isEmpty())
         .ifPresent(_ -> useGrownSizes(spec, set.effectiveSpec().storages()));
-    
+
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
     SpecFields.lostByReplacement(written).forEach(tree.putArray(NOT_KEPT)::add);
-for (HasMetadata object : declared) {
+    for (HasMetadata object : declared) {
       JsonNode declaration = JSON.valueToTree(object).path("spec");
       // A database's owner is created by its Database.
       if (declaration.path("unitSet").asText().equals(set.getMetadata().getName())
@@ -180,22 +180,31 @@ for (HasMetadata object : declared) {
 
   /** Returns the fields of the spec for a restored set. */
   public ObjectNode specFor(String name) {
-    return SpecFields.keptBy(isReplacedBy(name) ? SpecFields.Purpose.REPLACEMENT : SpecFields.Purpose.COPY, tree.path("spec"));
-}
+    return SpecFields.keptBy(
+        isReplacedBy(name) ? SpecFields.Purpose.REPLACEMENT : SpecFields.Purpose.COPY,
+        tree.path("spec"));
+  }
 
-/** Whether a missing policy means that the set had none. */
-public boolean recordsPolicies() { return tree.has(NOT_KEPT); }
+  /** Whether a missing policy means that the set had none. */
+  public boolean recordsPolicies() {
+    return tree.has(NOT_KEPT);
+  }
 
-/** Returns the original's fields that a replacement doesn't get. */
-public List<String> fieldsNotKept() { return tree.path(NOT_KEPT).valueStream().map(JsonNode::asText).toList(); }
+  /** Returns the original's fields that a replacement doesn't get. */
+  public List<String> fieldsNotKept() {
+    return tree.path(NOT_KEPT).valueStream().map(JsonNode::asText).toList();
+  }
 
-/** Returns this definition with the policies of a later one. */
-public SetDefinition withPoliciesOf(SetDefinition later) {
- ObjectNode merged = tree.deepCopy();
- ObjectNode policies = later.tree.path("spec").deepCopy();
- merged.withObjectProperty("spec").remove(SpecFields.POLICIES).setAll(policies.retain(SpecFields.POLICIES));
- return new SetDefinition(merged.set(NOT_KEPT, later.tree.get(NOT_KEPT)));
-}
+  /** Returns this definition with the policies of a later one. */
+  public SetDefinition withPoliciesOf(SetDefinition later) {
+    ObjectNode merged = tree.deepCopy();
+    ObjectNode policies = later.tree.path("spec").deepCopy();
+    merged
+        .withObjectProperty("spec")
+        .remove(SpecFields.POLICIES)
+        .setAll(policies.retain(SpecFields.POLICIES));
+    return new SetDefinition(merged.set(NOT_KEPT, later.tree.get(NOT_KEPT)));
+  }
 
   /**
    * Returns the manifests of the Databases and DatabaseUsers for a restored set. The users of a

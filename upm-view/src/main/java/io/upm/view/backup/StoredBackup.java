@@ -30,7 +30,9 @@ public record StoredBackup(
     long storedBytes,
     String keyId,
     String generation,
-    @JsonIgnore Map<String, String> position, @JsonIgnore Instant completeUntil, boolean authenticated) {
+    @JsonIgnore Map<String, String> position,
+    @JsonIgnore Instant completeUntil,
+    boolean authenticated) {
 
   /** What a backup contains. */
   public enum Content {

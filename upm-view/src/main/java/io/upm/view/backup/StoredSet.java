@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the manifests that can't be used
  */
 public record StoredSet(
-    String namespace, String name, List<StoredBackup> backups, boolean logArchive, @JsonIgnore Optional<ArchiveReport> archive, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped) {
+    String namespace,
+    String name,
+    List<StoredBackup> backups,
+    boolean logArchive,
+    @JsonIgnore Optional<ArchiveReport> archive,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped) {
   /** A folder whose manifest can't be used, and a message that says why. */
   public record Skipped(String id, String location, String message) {}
 
@@ -89,5 +94,4 @@ public record StoredSet(
             "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
                 .formatted(path(), earlier.id()));
   }
-
 }

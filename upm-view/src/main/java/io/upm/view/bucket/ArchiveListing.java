@@ -23,9 +23,12 @@ import java.util.function.Function;
  * @param folders lists the folders below a prefix
  * @param manifests reads the manifest of a folder, given its parent and its name
  */
-record ArchiveListing(Function<String, List<String>> folders, BiFunction<String, String, Optional<StoredBackup>> manifests) {
+record ArchiveListing(
+    Function<String, List<String>> folders,
+    BiFunction<String, String, Optional<StoredBackup>> manifests) {
   ArchiveReport read(String root, List<StoredBackup> backups) {
-    List<StoredBackup> bases = backups.stream().filter(base -> base.generation().matches("[-\\w]+")).toList();
+    List<StoredBackup> bases =
+        backups.stream().filter(base -> base.generation().matches("[-\\w]+")).toList();
     var marks = new HashMap<String, List<String>>();
     var gaps = new ArrayList<Gap>();
     for (int index = 0; index < bases.size(); index++) {
@@ -36,7 +39,8 @@ record ArchiveListing(Function<String, List<String>> folders, BiFunction<String,
       boolean isMarked = marks.computeIfAbsent(marksFolder, folders).contains(mark);
       if (index == bases.size() - 1) {
         Instant end = isMarked ? null : endOf(generation).orElse(null);
-        return new ArchiveReport(isMarked ? State.FAILING : end == null ? State.UNKNOWN : State.STORED, end, gaps);
+        return new ArchiveReport(
+            isMarked ? State.FAILING : end == null ? State.UNKNOWN : State.STORED, end, gaps);
       }
       StoredBackup next = bases.get(index + 1);
       if (isMarked) {
@@ -53,13 +57,18 @@ record ArchiveListing(Function<String, List<String>> folders, BiFunction<String,
     for (String group : newestFirst(generation + CatalogKeys.INDEX + "/")) {
       List<String> files = newestFirst(generation + group + "/");
       if (!files.isEmpty()) {
-        return manifests.apply(generation + group + "/", files.getFirst()).flatMap(CatalogCodec::endOfLogFile);
+        return manifests
+            .apply(generation + group + "/", files.getFirst())
+            .flatMap(CatalogCodec::endOfLogFile);
       }
     }
     return Optional.empty();
   }
 
   private List<String> newestFirst(String parent) {
-    return folders.apply(parent).stream().filter(name -> name.matches("[-\\w]+")).sorted(Comparator.reverseOrder()).toList();
+    return folders.apply(parent).stream()
+        .filter(name -> name.matches("[-\\w]+"))
+        .sorted(Comparator.reverseOrder())
+        .toList();
   }
 }

@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 public final class BackupCatalog {
   private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
   private static final String BACKUP_FOLDER = "\\d{8}T\\d{6}Z-[-a-z0-9.]+";
-  
 
   private static final int READS_PER_MESSAGE = 200;
 
@@ -66,23 +65,33 @@ public final class BackupCatalog {
       for (String set : folders) {
         if (set.matches(NAME) && (wanted.isEmpty() || wanted.equals(set))) {
           sets.add(readSet(namespace, set, folders.contains(set + CatalogKeys.ARCHIVE_SUFFIX)));
-}
+        }
       }
     }
-    return sets.stream().filter(set -> !set.backups().isEmpty() || !set.skipped().isEmpty()).toList();
+    return sets.stream()
+        .filter(set -> !set.backups().isEmpty() || !set.skipped().isEmpty())
+        .toList();
   }
 
   private StoredSet readSet(String namespace, String name, boolean hasArchive) {
     String folder = prefix + namespace + "/" + name;
     var skipped = new ConcurrentSkipListSet<>(Comparator.comparing(Skipped::location));
     var set = new StoredSet(namespace, name, backups(folder + "/", skipped), hasArchive);
-    Optional<ArchiveReport> archive = set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of()));
+    Optional<ArchiveReport> archive =
+        set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of()));
     if (hasArchive) {
       String root = folder + CatalogKeys.ARCHIVE_SUFFIX + "/";
       try {
-        archive = Optional.of(new ArchiveListing(bucket::folders, (parent, id) -> backup(parent, id, skipped)).read(root, set.bases()));
+        archive =
+            Optional.of(
+                new ArchiveListing(bucket::folders, (parent, id) -> backup(parent, id, skipped))
+                    .read(root, set.bases()));
       } catch (ViewException e) {
-        skipped.add(new Skipped(root, bucket.location(root), "The log archive can't be checked: " + e.getMessage()));
+        skipped.add(
+            new Skipped(
+                root,
+                bucket.location(root),
+                "The log archive can't be checked: " + e.getMessage()));
       }
     } else if (skipped.stream().anyMatch(one -> one.id().equals(CatalogKeys.LOG_HEAD))) {
       archive = Optional.of(ArchiveReport.of(State.UNKNOWN));
@@ -107,7 +116,8 @@ public final class BackupCatalog {
     try {
       var reads =
           ids.stream()
-              .map(id -> CompletableFuture.supplyAsync(() -> backup(setPrefix, id, skipped), threads))
+              .map(id ->
+                  CompletableFuture.supplyAsync(() -> backup(setPrefix, id, skipped), threads))
               .toList();
       var backups = new ArrayList<StoredBackup>();
       for (int done = 1; done <= reads.size(); done++) {
@@ -131,13 +141,17 @@ public final class BackupCatalog {
     String folder = setPrefix + id + "/";
     Optional<byte[]> manifest = bucket.read(folder + BackupManifest.NAME);
     String location = bucket.location(folder);
-    Optional<StoredBackup> backup = manifest.flatMap(bytes -> CatalogCodec.fromManifest(id, location, bytes, /* authenticated= */ false));
+    Optional<StoredBackup> backup =
+        manifest.flatMap(
+            bytes -> CatalogCodec.fromManifest(id, location, bytes, /* authenticated= */ false));
     if (manifest.isPresent() && backup.isEmpty()) {
-      String message = "%s is skipped, because its manifest is damaged. Use another backup, or put back an earlier version of its manifest.json.".formatted(location);
+      String message =
+          "%s is skipped, because its manifest is damaged. Use another backup, or put back an earlier version of its manifest.json."
+              .formatted(location);
       bucket.limits().admitText(message);
       skipped.add(new Skipped(id, location, message));
     }
-backup.stream().flatMap(BackupCatalog::textsOf).forEach(bucket.limits()::admitText);
+    backup.stream().flatMap(BackupCatalog::textsOf).forEach(bucket.limits()::admitText);
     return backup;
   }
 

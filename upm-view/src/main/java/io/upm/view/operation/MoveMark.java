@@ -62,16 +62,21 @@ public record MoveMark(String target, Optional<String> finalPosition) {
 
   /** Returns what the user must know before starting the set. */
   public String startWarning(UnitSet source) {
-String set = source.getMetadata().getName();
-if (startsAsStandby(source)) { return "%s was moved to %s. It starts as a read-only standby of that database.".formatted(set, target); }
+    String set = source.getMetadata().getName();
+    if (startsAsStandby(source)) {
+      return "%s was moved to %s. It starts as a read-only standby of that database."
+          .formatted(set, target);
+    }
     return ("%1$s was stopped in order to move it to %2$s. Starting it ends that move. If %1$s exists"
             + " in %2$s, hibernate or delete it first, or both will accept writes. Writes that it"
             + " has accepted are not copied back.")
         .formatted(set, target);
   }
 
-/** Only a move by restore records a position, and its source has never handed over. */
-public static boolean startsAsStandby(UnitSet set) {
-return set.getSpec().hibernate() && set.getSpec().standbyOf() != null && !set.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_MOVED_POSITION);
-}
+  /** Only a move by restore records a position, and its source has never handed over. */
+  public static boolean startsAsStandby(UnitSet set) {
+    return set.getSpec().hibernate()
+        && set.getSpec().standbyOf() != null
+        && !set.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_MOVED_POSITION);
+  }
 }

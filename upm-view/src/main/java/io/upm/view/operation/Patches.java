@@ -1,6 +1,5 @@
 package io.upm.view.operation;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 
 /** The merge patches of the planners. Each sets one field without reading the object first. */
 public final class Patches {
@@ -58,10 +58,11 @@ public final class Patches {
     return patch;
   }
 
-/** Applies a merge patch, and returns the target. */
-public static ObjectNode mergeInto(ObjectNode target, JsonNode patch) {
+  /** Applies a merge patch, and returns the target. */
+  public static ObjectNode mergeInto(ObjectNode target, JsonNode patch) {
     for (Map.Entry<String, JsonNode> field : patch.properties()) {
-      if (field.getValue().isObject() && target.get(field.getKey()) instanceof ObjectNode existing) {
+      if (field.getValue().isObject()
+          && target.get(field.getKey()) instanceof ObjectNode existing) {
         mergeInto(existing, field.getValue());
       } else if (field.getValue().isNull()) {
         target.remove(field.getKey());
@@ -70,5 +71,5 @@ public static ObjectNode mergeInto(ObjectNode target, JsonNode patch) {
       }
     }
     return target;
-}
+  }
 }

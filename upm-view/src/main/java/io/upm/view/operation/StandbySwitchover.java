@@ -30,12 +30,16 @@ public record StandbySwitchover(
   }
 
   /** Whether a set is a standby, or is being seeded as one. */
-public static boolean isOrBecomesStandby(UnitSet set) { return isStandby(set) || (set.getSpec().standbyOf() != null && conditionOf(set).isEmpty()); }
+  public static boolean isOrBecomesStandby(UnitSet set) {
+    return isStandby(set) || (set.getSpec().standbyOf() != null && conditionOf(set).isEmpty());
+  }
 
-/** Whether both specs ask for the switchover. */
-public boolean isRequested() { return names(source, standbyFolder) && standby.getSpec().standbyOf() == null; }
+  /** Whether both specs ask for the switchover. */
+  public boolean isRequested() {
+    return names(source, standbyFolder) && standby.getSpec().standbyOf() == null;
+  }
 
-/** Returns why the switchover can't start. One that was started can be requested again. */
+  /** Returns why the switchover can't start. One that was started can be requested again. */
   public Optional<String> obstacle() {
     if (isRequested()) {
       return Optional.empty();
@@ -68,8 +72,10 @@ public boolean isRequested() { return names(source, standbyFolder) && standby.ge
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode field = patch.putObject("spec").putObject("standbyOf").put("source", standbyFolder);
     // An abandoned request may have left the settings for another standby.
-if (source.getSpec().standbyOf() != null) { field.putNull("delay").putNull("address"); }
-address.ifPresent(value -> field.put("address", value));
+    if (source.getSpec().standbyOf() != null) {
+      field.putNull("delay").putNull("address");
+    }
+    address.ifPresent(value -> field.put("address", value));
     return patch;
   }
 
@@ -103,7 +109,7 @@ address.ifPresent(value -> field.put("address", value));
   }
 
   /** Whether {@code spec.standbyOf} has this folder. */
-public static boolean names(UnitSet set, String folder) {
+  public static boolean names(UnitSet set, String folder) {
     StandbyOfSpec field = set.getSpec().standbyOf();
     return field != null && field.sourceFolder().equals(folder);
   }

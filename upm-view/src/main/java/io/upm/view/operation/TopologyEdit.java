@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Either {@code spec.source} is the preferred source and the other nodes are items of a list, or
  * all nodes are items and {@code spec.primary} names the preferred one.
  */
-public record TopologyEdit( ArrayNode patch) {
+public record TopologyEdit(ArrayNode patch) {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** A node in a list of the spec. */

@@ -124,8 +124,6 @@ public final class TopologyFinder {
         .toList();
   }
 
-
-
   private Resource<GenericKubernetesResource> resource(Found topology) {
     return client
         .genericKubernetesResources(topology.kind())

@@ -106,11 +106,13 @@ public final class ObjectRisks {
   }
 
   /** Adds a loss that only the planner knows of, unless the writes show one. */
-public static void addDataLoss(List<Risk> risks, String object) {
- if (risks.stream().noneMatch(risk -> risk.kind() == LOSES_DATA)) { risks.add(new Risk(LOSES_DATA, "Data of %s may be lost.".formatted(object))); }
-}
+  public static void addDataLoss(List<Risk> risks, String object) {
+    if (risks.stream().noneMatch(risk -> risk.kind() == LOSES_DATA)) {
+      risks.add(new Risk(LOSES_DATA, "Data of %s may be lost.".formatted(object)));
+    }
+  }
 
-private static boolean changesAnnotation(String key, JsonNode before, JsonNode after) {
+  private static boolean changesAnnotation(String key, JsonNode before, JsonNode after) {
     JsonNode value = after.at("/metadata/annotations").path(key);
     return !value.isMissingNode() && !value.equals(before.at("/metadata/annotations").path(key));
   }

@@ -1,16 +1,16 @@
 package io.upm.view.planner;
 
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import io.upm.api.UnitSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.Database;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
+import io.upm.api.UnitSet;
 import io.upm.view.ViewException;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ public final class CreatePlanner {
   /** The choices that a proxy has too. */
   public record Tuning(
       Optional<String> memory, Optional<String> cpu, Map<String, String> parameters) {
-public static final Tuning NONE = new Tuning(Optional.empty(), Optional.empty(), Map.of());
+    public static final Tuning NONE = new Tuning(Optional.empty(), Optional.empty(), Map.of());
 
     /** The field {@code resources} replaces all defaults, so the omitted one is written too. */
     public ObjectNode addTo(ObjectNode spec, Optional<KnownEngine> engine) {
@@ -82,24 +82,33 @@ public static final Tuning NONE = new Tuning(Optional.empty(), Optional.empty(),
   }
 
   /** Plans the creation of these manifests. */
-public static OperationPlan plan(NamespaceReader cluster, JsonNode set, Optional<ObjectNode> database) {
- var plan = new OperationPlan().write(ObjectWrite.create(UnitSet.class, set));
- database.map(manifest -> ObjectWrite.create(Database.class, manifest))
-   .filter(write -> needsDatabase(write.body().path("spec"), cluster.find(Database.class, write.name()))).ifPresent(plan::write);
- // It is no error, because PersistentVolumes that were created by hand may name any class.
- Optional.ofNullable(set.at("/spec/storageClassName").textValue())
-   .filter(wanted -> NamespaceReader.ifReadable(() -> lacksStorageClass(cluster, wanted)).orElse(false))
-   .map("There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."::formatted).ifPresent(plan::warn);
- String name = set.at("/metadata/name").asText();
- existingData(name, set.path("spec"), cluster.pvcsOf(name)).ifPresent(plan::warn);
- return plan;
-}
+  public static OperationPlan plan(
+      NamespaceReader cluster, JsonNode set, Optional<ObjectNode> database) {
+    var plan = new OperationPlan().write(ObjectWrite.create(UnitSet.class, set));
+    database
+        .map(manifest -> ObjectWrite.create(Database.class, manifest))
+        .filter(write ->
+            needsDatabase(write.body().path("spec"), cluster.find(Database.class, write.name())))
+        .ifPresent(plan::write);
+    // It is no error, because PersistentVolumes that were created by hand may name any class.
+    Optional.ofNullable(set.at("/spec/storageClassName").textValue())
+        .filter(wanted ->
+            NamespaceReader.ifReadable(() -> lacksStorageClass(cluster, wanted)).orElse(false))
+        .map(
+            "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
+                ::formatted)
+        .ifPresent(plan::warn);
+    String name = set.at("/metadata/name").asText();
+    existingData(name, set.path("spec"), cluster.pvcsOf(name)).ifPresent(plan::warn);
+    return plan;
+  }
 
-private static boolean lacksStorageClass(NamespaceReader cluster, String name) {
- return cluster.client().resources(StorageClass.class).list().getItems().stream().noneMatch(one -> one.getMetadata().getName().equals(name));
-}
+  private static boolean lacksStorageClass(NamespaceReader cluster, String name) {
+    return cluster.client().resources(StorageClass.class).list().getItems().stream()
+        .noneMatch(one -> one.getMetadata().getName().equals(name));
+  }
 
-/**
+  /**
    * Whether the Database must be created. One outlives its UnitSet, and applies to the next set of
    * that name.
    *

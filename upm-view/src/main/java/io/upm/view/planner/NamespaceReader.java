@@ -1,21 +1,22 @@
 package io.upm.view.planner;
 
-import io.upm.api.BackupStoreSpec;
-import java.util.function.Supplier;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.api.Names;
-import java.util.Map;
-import java.util.Base64;
-import io.upm.view.ViewException;
-import java.nio.charset.StandardCharsets;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.List;
-import java.net.HttpURLConnection;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.Names;
+import io.upm.view.ViewException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
 /** Reads what a planner needs from one namespace, with the user's rights. */
 public record NamespaceReader(KubernetesClient client, String namespace) {
   private static final String ENCRYPTION_KEY = "encryptionKey";
@@ -25,7 +26,8 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
   }
 
   public <T extends HasMetadata> T require(Class<T> type, String name) {
-    return find(type, name).orElseThrow(() -> ViewException.notFound(HasMetadata.getKind(type), name, namespace));
+    return find(type, name)
+        .orElseThrow(() -> ViewException.notFound(HasMetadata.getKind(type), name, namespace));
   }
 
   public <T extends HasMetadata> List<T> list(Class<T> type, Map<String, String> labels) {
@@ -34,7 +36,10 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
 
   /** Returns the names of a set's PVCs, including those of units that were scaled in. */
   public List<String> pvcsOf(String set) {
-    return list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, set)).stream().map(pvc -> pvc.getMetadata().getName()).sorted().toList();
+    return list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, set)).stream()
+        .map(pvc -> pvc.getMetadata().getName())
+        .sorted()
+        .toList();
   }
 
   /** Returns a store's encryption keys, by their names in its Secret. */
@@ -42,12 +47,18 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
     return store.secretName().flatMap(name -> find(Secret.class, name)).stream()
         .flatMap(secret -> secret.getData().entrySet().stream())
         .filter(entry -> entry.getKey().startsWith(ENCRYPTION_KEY))
-        .collect(Collectors.toMap(Map.Entry::getKey, entry -> new String(Base64.getDecoder().decode(entry.getValue()), StandardCharsets.UTF_8).strip()));
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey,
+                entry ->
+                    new String(Base64.getDecoder().decode(entry.getValue()), StandardCharsets.UTF_8)
+                        .strip()));
   }
 
   /** Whether a store of this namespace can decrypt what another one writes now. */
   public boolean canDecrypt(BackupStoreSpec store, NamespaceReader there, BackupStoreSpec other) {
-    return !other.encrypts() || encryptionKeys(store).containsValue(there.encryptionKeys(other).get(ENCRYPTION_KEY));
+    return !other.encrypts()
+        || encryptionKeys(store).containsValue(there.encryptionKeys(other).get(ENCRYPTION_KEY));
   }
 
   /** Returns empty if the user lacks a right that only a check needs, or its CRD is missing. */
@@ -55,7 +66,10 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
     try {
       return Optional.of(read.get());
     } catch (KubernetesClientException e) {
-      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) { throw e; }
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN
+          && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
       return Optional.empty();
     }
   }

@@ -1,15 +1,15 @@
 package io.upm.view.planner;
 
-import io.upm.view.Fields;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.view.operation.Patches;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.view.Fields;
+import io.upm.view.operation.Patches;
 
 /**
  * One planned write to the API server.
@@ -17,17 +17,34 @@ import com.fasterxml.jackson.core.JsonPointer;
  * @param before the object as the planner has read it; empty for a creation
  * @param body the manifest or the patch; for a deletion, its options
  */
-public record ObjectWrite(Verb verb, ResourceDefinitionContext type, String namespace, String name, JsonNode before, JsonNode body) {
+public record ObjectWrite(
+    Verb verb,
+    ResourceDefinitionContext type,
+    String namespace,
+    String name,
+    JsonNode before,
+    JsonNode body) {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** {@code MERGE} is a merge patch, and {@code EDIT} a JSON patch. */
-  public enum Verb { CREATE, MERGE, EDIT, DELETE }
+  public enum Verb {
+    CREATE,
+    MERGE,
+    EDIT,
+    DELETE
+  }
 
   public static ObjectWrite create(Class<? extends HasMetadata> type, Object manifest) {
     JsonNode body = manifest instanceof JsonNode tree ? tree : JSON.valueToTree(manifest);
     JsonNode metadata = body.path("metadata");
     String name = metadata.path("name").asText(metadata.path("generateName").asText());
-    return new ObjectWrite(Verb.CREATE, typeOf(type), metadata.path("namespace").asText(), name, JSON.createObjectNode(), body);
+    return new ObjectWrite(
+        Verb.CREATE,
+        typeOf(type),
+        metadata.path("namespace").asText(),
+        name,
+        JSON.createObjectNode(),
+        body);
   }
 
   public static ObjectWrite merge(HasMetadata object, JsonNode patch) {
@@ -43,22 +60,28 @@ public record ObjectWrite(Verb verb, ResourceDefinitionContext type, String name
 
   static ObjectWrite delete(Class<? extends HasMetadata> type, String namespace, String name) {
     JsonNode unread = JSON.createObjectNode().put("kind", HasMetadata.getKind(type));
-    return new ObjectWrite(Verb.DELETE, typeOf(type), namespace, name, unread, JSON.createObjectNode());
+    return new ObjectWrite(
+        Verb.DELETE, typeOf(type), namespace, name, unread, JSON.createObjectNode());
   }
 
-  static ObjectWrite of(Verb verb, ResourceDefinitionContext type, HasMetadata object, JsonNode body) {
+  static ObjectWrite of(
+      Verb verb, ResourceDefinitionContext type, HasMetadata object, JsonNode body) {
     ObjectMeta metadata = object.getMetadata();
-    return new ObjectWrite(verb, type, metadata.getNamespace(), metadata.getName(), JSON.valueToTree(object), body);
+    return new ObjectWrite(
+        verb, type, metadata.getNamespace(), metadata.getName(), JSON.valueToTree(object), body);
   }
 
   static ResourceDefinitionContext typeOf(Class<? extends HasMetadata> type) {
     return ResourceDefinitionContext.fromResourceType(type);
   }
 
-  public String kind() { return type.getKind(); }
+  public String kind() {
+    return type.getKind();
+  }
 
   public String apiVersion() {
-    return (Fields.text(type.getGroup()).isEmpty() ? "" : type.getGroup() + "/") + type.getVersion();
+    return (Fields.text(type.getGroup()).isEmpty() ? "" : type.getGroup() + "/")
+        + type.getVersion();
   }
 
   /** Predicts the object without the API server's defaults. It is empty after a deletion. */
@@ -79,12 +102,17 @@ public record ObjectWrite(Verb verb, ResourceDefinitionContext type, String name
       if (object.at(path.head()) instanceof ArrayNode items) {
         items.set(path.last().getMatchingIndex(), operation.path("value"));
       } else {
-        object.withObject(path.head()).set(path.last().getMatchingProperty(), operation.path("value"));
+        object
+            .withObject(path.head())
+            .set(path.last().getMatchingProperty(), operation.path("value"));
       }
     }
     return object;
   }
 
-/** The object may be a Secret. */
-@Override public String toString() { return kind() + " " + name; }
+  /** The object may be a Secret. */
+  @Override
+  public String toString() {
+    return kind() + " " + name;
+  }
 }

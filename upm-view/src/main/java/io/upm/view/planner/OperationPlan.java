@@ -1,27 +1,33 @@
 package io.upm.view.planner;
 
-import java.util.ArrayList;
 import io.upm.view.plan.GitOpsTools;
-import io.upm.view.plan.Risk;
 import io.upm.view.plan.ObjectRisks;
+import io.upm.view.plan.Risk;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /**
- * What a planner returns: refusals, warnings, risks and writes. The tool and the hub only present them.
+ * What a planner returns: refusals, warnings, risks and writes. The tool and the hub only present
+ * them.
  *
- * <p>The hub obeys each refusal, whereas the tool lets its user override it. If nobody may go ahead, the planner throws a {@link io.upm.view.ViewException} instead.
+ * <p>The hub obeys each refusal, whereas the tool lets its user override it. If nobody may go
+ * ahead, the planner throws a {@link io.upm.view.ViewException} instead.
  */
 public final class OperationPlan {
   /** Why the operation should not run. */
   public record Refusal(Reason reason, String message) {}
 
   /** Whether the objects' state is the cause, or a GitOps tool that would revert the writes. */
-  public enum Reason { STATE, MANAGED_EXTERNALLY }
+  public enum Reason {
+    STATE,
+    MANAGED_EXTERNALLY
+  }
 
   private final List<Refusal> refusals = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<Risk> statedRisks = new ArrayList<>();
-private final List<ObjectWrite> writes = new ArrayList<>();
+  private final List<ObjectWrite> writes = new ArrayList<>();
   private Optional<String> dataLoss = Optional.empty();
 
   OperationPlan refuse(Reason reason, String message) {
@@ -43,9 +49,11 @@ private final List<ObjectWrite> writes = new ArrayList<>();
   }
 
   /** Adds a risk that the writes don't show. */
-void risk(Risk.Kind kind, String message) { statedRisks.add(new Risk(kind, message)); }
+  void risk(Risk.Kind kind, String message) {
+    statedRisks.add(new Risk(kind, message));
+  }
 
-OperationPlan write(ObjectWrite write) {
+  OperationPlan write(ObjectWrite write) {
     writes.add(write);
     return this;
   }
@@ -68,10 +76,15 @@ OperationPlan write(ObjectWrite write) {
 
   /** Returns the first refusal that a commit to Git would not avoid. */
   public Optional<String> obstacle() {
-    return refusals.stream().filter(one -> one.reason() == Reason.STATE).map(Refusal::message).findFirst();
+    return refusals.stream()
+        .filter(one -> one.reason() == Reason.STATE)
+        .map(Refusal::message)
+        .findFirst();
   }
 
-  public List<String> warnings() { return List.copyOf(warnings); }
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
 
   public List<Risk> risks() {
     var risks = new ArrayList<>(statedRisks);
@@ -83,8 +96,12 @@ OperationPlan write(ObjectWrite write) {
   }
 
   /** Returns the writes in the order of sending. */
-  public List<ObjectWrite> writes() { return List.copyOf(writes); }
+  public List<ObjectWrite> writes() {
+    return List.copyOf(writes);
+  }
 
   /** Returns the set or unit whose data may be lost. */
-  public Optional<String> dataLoss() { return dataLoss; }
+  public Optional<String> dataLoss() {
+    return dataLoss;
+  }
 }

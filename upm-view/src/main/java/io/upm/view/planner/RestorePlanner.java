@@ -1,186 +1,335 @@
 package io.upm.view.planner;
 
-import io.upm.view.backup.SetDefinition;
-import io.upm.api.UnitSet;
-import io.upm.view.backup.SpecFields;
-import java.util.stream.Stream;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.view.plan.Risk;
-import io.upm.view.backup.RestoreChoice;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
-import io.upm.view.ViewException;
-import io.upm.api.SetBackupSpec;
-import java.util.Map;
-import io.upm.view.backup.StoredBackup;
-import io.upm.api.Database;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.api.DatabaseUser;
-import io.upm.view.backup.StoredSet;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Optional;
-import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.UnitSet;
+import io.upm.view.ViewException;
+import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
-/** Plans a UnitSet that starts from a backup, which was found in a bucket or among the Backup objects. */
+import io.upm.view.backup.SetDefinition;
+import io.upm.view.backup.SpecFields;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
+import io.upm.view.plan.Risk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plans a UnitSet that starts from a backup, which was found in a bucket or among the Backup
+ * objects.
+ */
 public final class RestorePlanner {
-/**
- * The user's choices.
- *
- * @param store empty for a backup that was taken without one
- * @param manifest the UnitSet that the user wrote, instead of one like the original
- * @param namesBackup whether the user chose the backup
- * @param copyDeclared by default, only a replacement without a manifest gets the databases and users
- */
-public record Request(String store, Optional<ObjectNode> manifest, boolean namesBackup, Optional<Integer> units, Optional<String> storageSize, CreatePlanner.Tuning tuning, boolean continueBackups, Optional<Boolean> copyDeclared) {}
+  /**
+   * The user's choices.
+   *
+   * @param store empty for a backup that was taken without one
+   * @param manifest the UnitSet that the user wrote, instead of one like the original
+   * @param namesBackup whether the user chose the backup
+   * @param copyDeclared by default, only a replacement without a manifest gets the databases and
+   *     users
+   */
+  public record Request(
+      String store,
+      Optional<ObjectNode> manifest,
+      boolean namesBackup,
+      Optional<Integer> units,
+      Optional<String> storageSize,
+      CreatePlanner.Tuning tuning,
+      boolean continueBackups,
+      Optional<Boolean> copyDeclared) {}
 
-private final RestoreTarget target;
-private final RestoreSource source;
-private final Request request;
-private final Optional<KnownEngine> engine;
-private final Optional<SetDefinition> stored;
-private final Optional<SetDefinition> definition;
+  private final RestoreTarget target;
+  private final RestoreSource source;
+  private final Request request;
+  private final Optional<KnownEngine> engine;
+  private final Optional<SetDefinition> stored;
+  private final Optional<SetDefinition> definition;
 
-public RestorePlanner(RestoreTarget target, RestoreSource source, Request request, Optional<KnownEngine> engine) {
- this.target = target; this.source = source; this.request = request; this.engine = engine;
- NamespaceReader cluster = target.cluster();
- Optional<UnitSet> live = source.original().filter(set -> source.set().namespace().equals(cluster.namespace()) && !set.getMetadata().getName().equals(target.name()));
- stored = live.isPresent() ? Optional.empty() : source.storedDefinition(cluster);
- definition = stored.or(() -> request.copyDeclared().orElse(false) ? live.map(set -> SetDefinition.read(cluster.client(), set)) : source.original().map(set -> SetDefinition.of(set, List.of())));
-}
+  public RestorePlanner(
+      RestoreTarget target, RestoreSource source, Request request, Optional<KnownEngine> engine) {
+    this.target = target;
+    this.source = source;
+    this.request = request;
+    this.engine = engine;
+    NamespaceReader cluster = target.cluster();
+    Optional<UnitSet> live =
+        source
+            .original()
+            .filter(set ->
+                source.set().namespace().equals(cluster.namespace())
+                    && !set.getMetadata().getName().equals(target.name()));
+    stored = live.isPresent() ? Optional.empty() : source.storedDefinition(cluster);
+    definition =
+        stored.or(() ->
+            request.copyDeclared().orElse(false)
+                ? live.map(set -> SetDefinition.read(cluster.client(), set))
+                : source.original().map(set -> SetDefinition.of(set, List.of())));
+  }
 
-/**
- * Plans the restore.
- *
- * @param failed the result of {@link RestoreTarget#requireNoData}
- */
-public OperationPlan plan(Optional<UnitSet> failed) {
- var plan = new OperationPlan();
- ObjectNode manifest = manifest();
- ObjectNode spec = manifest.withObjectProperty("spec");
- failed.ifPresentOrElse(set -> target.addRetry(plan, set, spec.deepCopy().retain(requestedFields())), () -> plan.write(ObjectWrite.create(UnitSet.class, manifest)));
- addDeclared(plan);
- warnOfSource(plan);
- if (request.manifest().isEmpty()) { warnOfInheritance(plan, spec); }
- if (!spec.has("backup") && failed.map(set -> set.getSpec().backup()).isEmpty()) { plan.warn("The new database has no scheduled backups." + backupAdvice()); }
- return plan;
-}
+  /**
+   * Plans the restore.
+   *
+   * @param failed the result of {@link RestoreTarget#requireNoData}
+   */
+  public OperationPlan plan(Optional<UnitSet> failed) {
+    var plan = new OperationPlan();
+    ObjectNode manifest = manifest();
+    ObjectNode spec = manifest.withObjectProperty("spec");
+    failed.ifPresentOrElse(
+        set -> target.addRetry(plan, set, spec.deepCopy().retain(requestedFields())),
+        () -> plan.write(ObjectWrite.create(UnitSet.class, manifest)));
+    addDeclared(plan);
+    warnOfSource(plan);
+    if (request.manifest().isEmpty()) {
+      warnOfInheritance(plan, spec);
+    }
+    if (!spec.has("backup") && failed.map(set -> set.getSpec().backup()).isEmpty()) {
+      plan.warn("The new database has no scheduled backups." + backupAdvice());
+    }
+    return plan;
+  }
 
-/** Returns the UnitSet's manifest. */
-public ObjectNode manifest() {
- ObjectNode given = request.manifest().map(ObjectNode::deepCopy).orElseGet(() -> JsonNodeFactory.instance.objectNode().set("spec", inheritedFields()));
- ObjectNode fields = request.tuning().addTo(given.withObjectProperty("spec"), /* engine= */ Optional.empty());
- request.units().ifPresent(units -> fields.put("units", units));
- request.storageSize().ifPresent(size -> { if (!fields.has("storageSize")) { fields.remove("storages"); } fields.put("storageSize", size); });
- if (request.continueBackups()) {
-   backupObstacle().ifPresent(reason -> { throw new ViewException(ViewException.Kind.INVALID, "--continue-backups: %s Schedule backups after the restore.".formatted(reason)); });
-   if (!fields.has("backup")) { fields.setAll(backupPolicy()); }
-   fields.withObjectProperty("backup").put("store", request.store());
- }
- ObjectNode metadata = given.withObjectProperty("metadata").retain("labels", "annotations").put("name", target.name()).put("namespace", target.cluster().namespace());
- RestoreChoice choice = source.choice();
- ObjectNode manifest = RestoreManifest.build(metadata, fields, request.store(), source.set(), choice);
- if (source.bucket().isEmpty()) {
-   // The Backup knows its store or its Secret, and the runtime knows the action that restores it.
-   ObjectNode from = manifest.withObjectProperty("spec").putObject("restoreFrom").put("backup", choice.base().id());
-   if (!choice.until().isEmpty()) { from.putObject("parameters").put("until", choice.until()); }
- }
- return manifest;
-}
+  /** Returns the UnitSet's manifest. */
+  public ObjectNode manifest() {
+    ObjectNode given =
+        request
+            .manifest()
+            .map(ObjectNode::deepCopy)
+            .orElseGet(() -> JsonNodeFactory.instance.objectNode().set("spec", inheritedFields()));
+    ObjectNode fields =
+        request.tuning().addTo(given.withObjectProperty("spec"), /* engine= */ Optional.empty());
+    request.units().ifPresent(units -> fields.put("units", units));
+    request
+        .storageSize()
+        .ifPresent(size -> {
+          if (!fields.has("storageSize")) {
+            fields.remove("storages");
+          }
+          fields.put("storageSize", size);
+        });
+    if (request.continueBackups()) {
+      backupObstacle()
+          .ifPresent(reason -> {
+            throw new ViewException(
+                ViewException.Kind.INVALID,
+                "--continue-backups: %s Schedule backups after the restore.".formatted(reason));
+          });
+      if (!fields.has("backup")) {
+        fields.setAll(backupPolicy());
+      }
+      fields.withObjectProperty("backup").put("store", request.store());
+    }
+    ObjectNode metadata =
+        given
+            .withObjectProperty("metadata")
+            .retain("labels", "annotations")
+            .put("name", target.name())
+            .put("namespace", target.cluster().namespace());
+    RestoreChoice choice = source.choice();
+    ObjectNode manifest =
+        RestoreManifest.build(metadata, fields, request.store(), source.set(), choice);
+    if (source.bucket().isEmpty()) {
+      // The Backup knows its store or its Secret, and the runtime knows the action that restores
+      // it.
+      ObjectNode from =
+          manifest
+              .withObjectProperty("spec")
+              .putObject("restoreFrom")
+              .put("backup", choice.base().id());
+      if (!choice.until().isEmpty()) {
+        from.putObject("parameters").put("until", choice.until());
+      }
+    }
+    return manifest;
+  }
 
-/** Returns the manifests of the original's Databases and DatabaseUsers, if the new set gets them. */
-public List<ObjectNode> declared() {
- if (!request.copyDeclared().orElse(request.manifest().isEmpty() && definition.isPresent() && isReplacement())) { return List.of(); }
- return definition.orElseThrow(() -> new ViewException(ViewException.Kind.REFUSED, "--copy-declared: the original set is gone, and this backup doesn't list its databases and users. Omit the option, and add them after the restore."))
-   .declaredFor(target.cluster().namespace(), target.name());
-}
+  /**
+   * Returns the manifests of the original's Databases and DatabaseUsers, if the new set gets them.
+   */
+  public List<ObjectNode> declared() {
+    if (!request
+        .copyDeclared()
+        .orElse(request.manifest().isEmpty() && definition.isPresent() && isReplacement())) {
+      return List.of();
+    }
+    return definition
+        .orElseThrow(() ->
+            new ViewException(
+                ViewException.Kind.REFUSED,
+                "--copy-declared: the original set is gone, and this backup doesn't list its databases and users. Omit the option, and add them after the restore."))
+        .declaredFor(target.cluster().namespace(), target.name());
+  }
 
-private boolean isReplacement() { return source.set().name().equals(target.name()); }
+  private boolean isReplacement() {
+    return source.set().name().equals(target.name());
+  }
 
-private boolean knowsPolicies() { return definition.filter(SetDefinition::recordsPolicies).isPresent(); }
+  private boolean knowsPolicies() {
+    return definition.filter(SetDefinition::recordsPolicies).isPresent();
+  }
 
-private ObjectNode originalSpec() { return definition.map(original -> original.specFor(target.name())).orElseGet(JsonNodeFactory.instance::objectNode); }
+  private ObjectNode originalSpec() {
+    return definition
+        .map(original -> original.specFor(target.name()))
+        .orElseGet(JsonNodeFactory.instance::objectNode);
+  }
 
-/** Backups stay off unless requested, so that a drill doesn't write into the original's folder. */
-private ObjectNode inheritedFields() {
- StoredBackup base = source.choice().base();
- RestoreManifest.requireNoObstacle(base);
- ObjectNode fields = originalSpec().remove(List.of("backup", "finalBackup"));
- return engine.map(known -> RestoreManifest.withEdition(fields, known.editionNames(), known.editionOf(base.version()))).orElse(fields);
-}
+  /**
+   * Backups stay off unless requested, so that a drill doesn't write into the original's folder.
+   */
+  private ObjectNode inheritedFields() {
+    StoredBackup base = source.choice().base();
+    RestoreManifest.requireNoObstacle(base);
+    ObjectNode fields = originalSpec().remove(List.of("backup", "finalBackup"));
+    return engine
+        .map(known ->
+            RestoreManifest.withEdition(
+                fields, known.editionNames(), known.editionOf(base.version())))
+        .orElse(fields);
+  }
 
-/** Returns the fields of the spec that turn backups on. */
-private ObjectNode backupPolicy() {
- ObjectNode fields = originalSpec().retain("backup", "finalBackup");
- if (request.manifest().isPresent()) {
-// The other settings may not suit the spec that the user wrote.
-fields.retain("backup").forEach(policy -> policy.properties().removeIf(field -> !field.getKey().equals("keepFor"))); }
- ObjectNode backup = (fields.get("backup") instanceof ObjectNode policy ? policy : fields.putObject("backup")).put("store", request.store());
- if (isReplacement()) {
-   source.recordedRetention(target.cluster()).or(() -> source.evidentRetention().filter(_ -> !knowsPolicies())).ifPresent(period -> backup.put("keepFor", period));
- }
- return fields;
-}
+  /** Returns the fields of the spec that turn backups on. */
+  private ObjectNode backupPolicy() {
+    ObjectNode fields = originalSpec().retain("backup", "finalBackup");
+    if (request.manifest().isPresent()) {
+      // The other settings may not suit the spec that the user wrote.
+      fields
+          .retain("backup")
+          .forEach(
+              policy -> policy.properties().removeIf(field -> !field.getKey().equals("keepFor")));
+    }
+    ObjectNode backup =
+        (fields.get("backup") instanceof ObjectNode policy ? policy : fields.putObject("backup"))
+            .put("store", request.store());
+    if (isReplacement()) {
+      source
+          .recordedRetention(target.cluster())
+          .or(() -> source.evidentRetention().filter(_ -> !knowsPolicies()))
+          .ifPresent(period -> backup.put("keepFor", period));
+    }
+    return fields;
+  }
 
-/** Returns why the restore's store can't take the new set's backups. */
-public Optional<String> backupObstacle() {
- return Optional.of("The backup was taken without a backup store.").filter(_ -> request.store().isEmpty());
-}
+  /** Returns why the restore's store can't take the new set's backups. */
+  public Optional<String> backupObstacle() {
+    return Optional.of("The backup was taken without a backup store.")
+        .filter(_ -> request.store().isEmpty());
+  }
 
-/** The policy may come from a bucket, so it must not end the shell's quotes. */
-private String backupAdvice() {
- return backupObstacle().isPresent() ? "" : " To change that, run: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":%s}'".formatted(target.name(), target.cluster().namespace(), backupPolicy().toString().replace("'", "'\\''"));
-}
+  /** The policy may come from a bucket, so it must not end the shell's quotes. */
+  private String backupAdvice() {
+    return backupObstacle().isPresent()
+        ? ""
+        : " To change that, run: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":%s}'"
+            .formatted(
+                target.name(),
+                target.cluster().namespace(),
+                backupPolicy().toString().replace("'", "'\\''"));
+  }
 
-/** Returns the fields that a second attempt changes. */
-private List<String> requestedFields() {
- var fields = new ArrayList<>(List.of("restoreFrom", "version"));
- request.units().ifPresent(_ -> fields.add("units"));
- request.storageSize().ifPresent(_ -> fields.add("storageSize"));
- request.tuning().addTo(JsonNodeFactory.instance.objectNode(), Optional.empty()).forEachEntry((field, _) -> fields.add(field));
- if (request.continueBackups()) { fields.addAll(List.of("backup", "finalBackup")); }
- return fields;
-}
+  /** Returns the fields that a second attempt changes. */
+  private List<String> requestedFields() {
+    var fields = new ArrayList<>(List.of("restoreFrom", "version"));
+    request.units().ifPresent(_ -> fields.add("units"));
+    request.storageSize().ifPresent(_ -> fields.add("storageSize"));
+    request
+        .tuning()
+        .addTo(JsonNodeFactory.instance.objectNode(), Optional.empty())
+        .forEachEntry((field, _) -> fields.add(field));
+    if (request.continueBackups()) {
+      fields.addAll(List.of("backup", "finalBackup"));
+    }
+    return fields;
+  }
 
-private void addDeclared(OperationPlan plan) {
- List<ObjectNode> manifests = declared();
- for (ObjectNode manifest : manifests) {
-   Class<? extends HasMetadata> type = manifest.path("kind").asText().equals("Database") ? Database.class : DatabaseUser.class;
-   ObjectWrite write = ObjectWrite.create(type, manifest);
-   if (NamespaceReader.ifReadable(() -> target.cluster().list(type, Map.of()).stream().noneMatch(one -> one.getMetadata().getName().equals(write.name()))).orElse(true)) { plan.write(write); }
- }
- plan.warnIf(!manifests.isEmpty(), "Users whose generated Secrets are gone get new passwords. Their applications must read the new connection Secrets.");
-}
+  private void addDeclared(OperationPlan plan) {
+    List<ObjectNode> manifests = declared();
+    for (ObjectNode manifest : manifests) {
+      Class<? extends HasMetadata> type =
+          manifest.path("kind").asText().equals("Database") ? Database.class : DatabaseUser.class;
+      ObjectWrite write = ObjectWrite.create(type, manifest);
+      if (NamespaceReader.ifReadable(
+              () ->
+                  target.cluster().list(type, Map.of()).stream()
+                      .noneMatch(one -> one.getMetadata().getName().equals(write.name())))
+          .orElse(true)) {
+        plan.write(write);
+      }
+    }
+    plan.warnIf(
+        !manifests.isEmpty(),
+        "Users whose generated Secrets are gone get new passwords. Their applications must read the new connection Secrets.");
+  }
 
-private void warnOfSource(OperationPlan plan) {
- StoredSet set = source.set();
- StoredBackup base = source.choice().base();
- source.choice().warnings(set).forEach(plan::warn);
- if (!request.namesBackup()) { set.previousGenerationWarning(base).ifPresent(plan::warn); }
- plan.warnIf(source.bucket().isPresent() && source.original().isEmpty(), "It gets what the bucket has. If %s still runs, its newest changes may not be archived yet.".formatted(set.path()));
- if (encrypts() && base.keyId().isEmpty()) {
-   plan.risk(Risk.Kind.WIDENS_ACCESS, "Backup %s is not encrypted, although BackupStore %s encrypts. Anyone who can write to the bucket could have written it.".formatted(base.id(), request.store()));
- }
-}
+  private void warnOfSource(OperationPlan plan) {
+    StoredSet set = source.set();
+    StoredBackup base = source.choice().base();
+    source.choice().warnings(set).forEach(plan::warn);
+    if (!request.namesBackup()) {
+      set.previousGenerationWarning(base).ifPresent(plan::warn);
+    }
+    plan.warnIf(
+        source.bucket().isPresent() && source.original().isEmpty(),
+        "It gets what the bucket has. If %s still runs, its newest changes may not be archived yet."
+            .formatted(set.path()));
+    if (encrypts() && base.keyId().isEmpty()) {
+      plan.risk(
+          Risk.Kind.WIDENS_ACCESS,
+          "Backup %s is not encrypted, although BackupStore %s encrypts. Anyone who can write to the bucket could have written it."
+              .formatted(base.id(), request.store()));
+    }
+  }
 
-private void warnOfInheritance(OperationPlan plan, JsonNode spec) {
- definition.flatMap(SetDefinition::omissions).ifPresent(plan::warn);
- plan.warnIf(stored.isPresent(), "Its parameters and declared users are those of the backup. Repeat any later changes to them.");
- if (isReplacement()) {
-   List<String> lost = definition.map(SetDefinition::fieldsNotKept).orElse(List.of());
-   plan.warnIf(!lost.isEmpty(), "The original also had these fields, which a restore doesn't take: %s. Add those that the new set needs.".formatted(String.join(", ", lost)));
-   plan.warnIf(!knowsPolicies(), "Backups of UPM 0.3.0 and earlier don't record a set's policies. The new set has no networkPolicy, deletionProtection or maintenanceWindow%s. Add the original's policies to its spec."
-      .formatted(spec.has("backup") ? ", and keeps its new backups for " + spec.at("/backup/keepFor").asText(SetBackupSpec.DEFAULT_KEEP_FOR) : ""));
- }
- if (stored.isPresent() && source.bucket().isPresent() && !source.choice().base().authenticated()) { listUnauthenticated(plan); }
-}
+  private void warnOfInheritance(OperationPlan plan, JsonNode spec) {
+    definition.flatMap(SetDefinition::omissions).ifPresent(plan::warn);
+    plan.warnIf(
+        stored.isPresent(),
+        "Its parameters and declared users are those of the backup. Repeat any later changes to them.");
+    if (isReplacement()) {
+      List<String> lost = definition.map(SetDefinition::fieldsNotKept).orElse(List.of());
+      plan.warnIf(
+          !lost.isEmpty(),
+          "The original also had these fields, which a restore doesn't take: %s. Add those that the new set needs."
+              .formatted(String.join(", ", lost)));
+      plan.warnIf(
+          !knowsPolicies(),
+          "Backups of UPM 0.3.0 and earlier don't record a set's policies. The new set has no networkPolicy, deletionProtection or maintenanceWindow%s. Add the original's policies to its spec."
+              .formatted(
+                  spec.has("backup")
+                      ? ", and keeps its new backups for "
+                          + spec.at("/backup/keepFor").asText(SetBackupSpec.DEFAULT_KEEP_FOR)
+                      : ""));
+    }
+    if (stored.isPresent()
+        && source.bucket().isPresent()
+        && !source.choice().base().authenticated()) {
+      listUnauthenticated(plan);
+    }
+  }
 
-/** With an encryption key the user expects that the bucket can't choose them, so it is a risk. */
-private void listUnauthenticated(OperationPlan plan) {
- JsonNode taken = originalSpec();
- Stream.concat(SpecFields.POD.names().stream(), Stream.of("proxy")).filter(taken::has).map(field -> field + ": " + taken.get(field)).reduce((first, next) -> first + "; " + next)
-  .map(settings -> "The manifest of backup %s is not authenticated, so anyone who can write to the bucket could have chosen these Pod settings: %s".formatted(source.choice().base().id(), settings))
-  .ifPresent(encrypts() ? message -> plan.risk(Risk.Kind.WIDENS_ACCESS, message) : plan::warn);
-}
+  /** With an encryption key the user expects that the bucket can't choose them, so it is a risk. */
+  private void listUnauthenticated(OperationPlan plan) {
+    JsonNode taken = originalSpec();
+    Stream.concat(SpecFields.POD.names().stream(), Stream.of("proxy"))
+        .filter(taken::has)
+        .map(field -> field + ": " + taken.get(field))
+        .reduce((first, next) -> first + "; " + next)
+        .map(settings ->
+            "The manifest of backup %s is not authenticated, so anyone who can write to the bucket could have chosen these Pod settings: %s"
+                .formatted(source.choice().base().id(), settings))
+        .ifPresent(
+            encrypts() ? message -> plan.risk(Risk.Kind.WIDENS_ACCESS, message) : plan::warn);
+  }
 
-private boolean encrypts() { return source.bucket().filter(store -> store.getSpec().encrypts()).isPresent(); }
+  private boolean encrypts() {
+    return source.bucket().filter(store -> store.getSpec().encrypts()).isPresent();
+  }
 }

@@ -1,67 +1,101 @@
 package io.upm.view.planner;
 
-import io.upm.view.backup.SetDefinition;
-import io.upm.view.backup.Retention;
-import java.util.stream.Collectors;
-import io.upm.api.Backup;
-import io.upm.api.UnitSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
-import io.upm.view.backup.RestoreChoice;
-import java.util.Map;
-import io.upm.spi.action.BackupDescriptor;
-import io.upm.api.Names;
-import io.upm.view.backup.StoredBackup;
-import java.time.Duration;
 import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.RestoreChoice;
+import io.upm.view.backup.Retention;
+import io.upm.view.backup.SetDefinition;
+import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.List;
+import java.util.stream.Collectors;
+
 /**
  * What a restore starts from, and what is known of the set that was backed up.
  *
  * @param bucket the store whose bucket the backups were read from; empty for Backup objects
  * @param original the set of that name in the namespace, if the restore may take its spec
  */
-public record RestoreSource(StoredSet set, RestoreChoice choice, Optional<BackupStore> bucket, Optional<UnitSet> original) {
-private static final int DEFAULT_DAYS = 14;
+public record RestoreSource(
+    StoredSet set, RestoreChoice choice, Optional<BackupStore> bucket, Optional<UnitSet> original) {
+  private static final int DEFAULT_DAYS = 14;
 
-/** Returns the base backup's definition with the newest policies. A restore to an earlier time must not undo a longer retention or a stricter network policy. */
-Optional<SetDefinition> storedDefinition(NamespaceReader cluster) {
- StoredBackup base = choice.base();
- Optional<SetDefinition> newest = ofSameDatabase().reversed().stream().filter(backup -> backup.authenticated() || !base.authenticated()).findFirst()
-   .flatMap(backup -> definitionOf(cluster, backup)).filter(SetDefinition::recordsPolicies);
- return definitionOf(cluster, base).map(stored -> newest.map(stored::withPoliciesOf).orElse(stored));
-}
+  /**
+   * Returns the base backup's definition with the newest policies. A restore to an earlier time
+   * must not undo a longer retention or a stricter network policy.
+   */
+  Optional<SetDefinition> storedDefinition(NamespaceReader cluster) {
+    StoredBackup base = choice.base();
+    Optional<SetDefinition> newest =
+        ofSameDatabase().reversed().stream()
+            .filter(backup -> backup.authenticated() || !base.authenticated())
+            .findFirst()
+            .flatMap(backup -> definitionOf(cluster, backup))
+            .filter(SetDefinition::recordsPolicies);
+    return definitionOf(cluster, base)
+        .map(stored -> newest.map(stored::withPoliciesOf).orElse(stored));
+  }
 
-/** In the cluster, it is on the call that took the backup, and later on the Backup. */
-private Optional<SetDefinition> definitionOf(NamespaceReader cluster, StoredBackup backup) {
- if (bucket.isPresent()) { return SetDefinition.parse(backup.position().get(BackupDescriptor.DEFINITION)); }
- return cluster.find(Backup.class, backup.id())
-  .map(one -> Optional.ofNullable(one.getStatus().call()).<HasMetadata>flatMap(call -> cluster.find(GrpcCall.class, call)).orElse(one))
-  .flatMap(one -> SetDefinition.parse(one.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION)));
-}
+  /** In the cluster, it is on the call that took the backup, and later on the Backup. */
+  private Optional<SetDefinition> definitionOf(NamespaceReader cluster, StoredBackup backup) {
+    if (bucket.isPresent()) {
+      return SetDefinition.parse(backup.position().get(BackupDescriptor.DEFINITION));
+    }
+    return cluster
+        .find(Backup.class, backup.id())
+        .map(one ->
+            Optional.ofNullable(one.getStatus().call())
+                .<HasMetadata>flatMap(call -> cluster.find(GrpcCall.class, call))
+                .orElse(one))
+        .flatMap(one ->
+            SetDefinition.parse(
+                one.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION)));
+  }
 
-/** Returns the retention that the lost set had last, if its Backup objects remain. */
-Optional<String> recordedRetention(NamespaceReader cluster) {
- Map<String, String> scheduled = Map.of(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(set.name()));
- Set<String> locations = ofSameDatabase().stream().map(StoredBackup::location).collect(Collectors.toSet());
- return NamespaceReader.ifReadable(() -> cluster.list(Backup.class, scheduled))
-   .map(all -> all.stream().filter(one -> one.getStatus() != null && locations.contains(one.getStatus().location())).toList())
-   .flatMap(Retention::lastSuccess).flatMap(Retention::recordedPeriod);
-}
+  /** Returns the retention that the lost set had last, if its Backup objects remain. */
+  Optional<String> recordedRetention(NamespaceReader cluster) {
+    Map<String, String> scheduled =
+        Map.of(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(set.name()));
+    Set<String> locations =
+        ofSameDatabase().stream().map(StoredBackup::location).collect(Collectors.toSet());
+    return NamespaceReader.ifReadable(() -> cluster.list(Backup.class, scheduled))
+        .map(all ->
+            all.stream()
+                .filter(one ->
+                    one.getStatus() != null && locations.contains(one.getStatus().location()))
+                .toList())
+        .flatMap(Retention::lastSuccess)
+        .flatMap(Retention::recordedPeriod);
+  }
 
-/** Returns the period that the backups cover, if the default retention would have kept fewer. Any retention keeps one backup before its window. */
-Optional<String> evidentRetention() {
- List<StoredBackup> backups = set.backups().stream().filter(StoredBackup::startsSet).toList();
- Instant newest = backups.getLast().time();
- return backups.stream().skip(1).findFirst().filter(second -> Duration.between(second.time(), newest).toDays() > DEFAULT_DAYS)
-   .map(_ -> (Duration.between(backups.getFirst().time(), newest).toDays() + 1) + "d");
-}
+  /**
+   * Returns the period that the backups cover, if the default retention would have kept fewer. Any
+   * retention keeps one backup before its window.
+   */
+  Optional<String> evidentRetention() {
+    List<StoredBackup> backups = set.backups().stream().filter(StoredBackup::startsSet).toList();
+    Instant newest = backups.getLast().time();
+    return backups.stream()
+        .skip(1)
+        .findFirst()
+        .filter(second -> Duration.between(second.time(), newest).toDays() > DEFAULT_DAYS)
+        .map(_ -> (Duration.between(backups.getFirst().time(), newest).toDays() + 1) + "d");
+  }
 
-private List<StoredBackup> ofSameDatabase() {
- return set.backups().stream().filter(backup -> backup.startsSet() && backup.generation().equals(choice.base().generation())).toList();
-}
+  private List<StoredBackup> ofSameDatabase() {
+    return set.backups().stream()
+        .filter(
+            backup -> backup.startsSet() && backup.generation().equals(choice.base().generation()))
+        .toList();
+  }
 }

@@ -1,73 +1,94 @@
 package io.upm.view.planner;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.api.ClaimRetentionSpec;
-import io.upm.api.Unit;
-import io.upm.view.operation.SetChangeProgress;
-import java.util.function.Function;
-import io.upm.view.operation.SetEdit;
-import java.util.function.Consumer;
-import io.upm.view.operation.UndrainedSet;
-import java.util.Optional;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.upm.api.UnitSet;
-import io.upm.api.Names;
-import java.util.Map;
-import io.upm.view.Snapshot;
-import io.upm.view.operation.SetDeletion;
-import java.util.List;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.view.Snapshot;
+import io.upm.view.operation.SetChangeProgress;
+import io.upm.view.operation.SetDeletion;
+import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.UndrainedSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /** Plans a change of an existing UnitSet's spec, or its deletion. */
 public record SetPlanner(NamespaceReader cluster, UnitSet set) {
-public OperationPlan edit(Consumer<SetEdit> change) {
- var edit = new SetEdit(set);
- change.accept(edit);
- return patch(edit.patch());
-}
+  public OperationPlan edit(Consumer<SetEdit> change) {
+    var edit = new SetEdit(set);
+    change.accept(edit);
+    return patch(edit.patch());
+  }
 
-/** Plans a merge patch. That of a proxy goes to its database, as {@link SetEdit} explains. */
-public OperationPlan patch(JsonNode patch) {
- Optional<UnitSet> database = SetEdit.databaseOf(set).map(name -> cluster.require(UnitSet.class, name));
- ObjectWrite write = ObjectWrite.merge(database.orElse(set), patch);
- var plan = new OperationPlan().write(write);
- JsonNode spec = write.after().at(database.isPresent() ? "/spec/proxy" : "/spec");
- if (spec.path("units").asInt(Integer.MAX_VALUE) < set.getSpec().units()) {
-   if (spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled").asText(whenScaled()).equals("Delete")) {
-     plan.warn("The volumes of the removed units are deleted.").losesDataOf(name());
-   } else {
-     plan.warn("The volumes of the removed units are kept.");
-   }
- }
- if (!patch.path("spec").has("pause") && !patch.path("spec").has("hibernate")) {
-   List<Unit> units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, write.name()));
-   SetChangeProgress.holdsChanges(database.orElse(set), units).ifPresent(plan::warn);
- }
- return plan;
-}
+  /** Plans a merge patch. That of a proxy goes to its database, as {@link SetEdit} explains. */
+  public OperationPlan patch(JsonNode patch) {
+    Optional<UnitSet> database =
+        SetEdit.databaseOf(set).map(name -> cluster.require(UnitSet.class, name));
+    ObjectWrite write = ObjectWrite.merge(database.orElse(set), patch);
+    var plan = new OperationPlan().write(write);
+    JsonNode spec = write.after().at(database.isPresent() ? "/spec/proxy" : "/spec");
+    if (spec.path("units").asInt(Integer.MAX_VALUE) < set.getSpec().units()) {
+      if (spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled")
+          .asText(whenScaled())
+          .equals("Delete")) {
+        plan.warn("The volumes of the removed units are deleted.").losesDataOf(name());
+      } else {
+        plan.warn("The volumes of the removed units are kept.");
+      }
+    }
+    if (!patch.path("spec").has("pause") && !patch.path("spec").has("hibernate")) {
+      List<Unit> units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, write.name()));
+      SetChangeProgress.holdsChanges(database.orElse(set), units).ifPresent(plan::warn);
+    }
+    return plan;
+  }
 
-private String whenScaled() {
- return ClaimRetentionSpec.orDefault(set.effectiveSpec().persistentVolumeClaimRetentionPolicy()).deletesWhenScaled() ? "Delete" : "Retain";
-}
+  private String whenScaled() {
+    return ClaimRetentionSpec.orDefault(set.effectiveSpec().persistentVolumeClaimRetentionPolicy())
+            .deletesWhenScaled()
+        ? "Delete"
+        : "Retain";
+  }
 
-/**
- * Plans the deletion. The Secret with the passwords goes last.
- *
- * @param secrets finds a Secret of the set's namespace, if the user may read it
- * @param inventory receives the lists of what is deleted and kept
- */
-public OperationPlan delete(Snapshot snapshot, boolean deleteVolumes, Function<String, Optional<Secret>> secrets, Consumer<SetDeletion> inventory) {
- Optional<String> database = SetEdit.databaseOf(set);
- if (database.isPresent()) {
-   return edit(SetEdit::removeProxy).warn("This removes spec.proxy from %s, and disconnects the proxy's clients. The database keeps its data.".formatted(database.get()));
- }
- var plan = new OperationPlan().write(ObjectWrite.delete(set));
- UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
- SetDeletion deletion = SetDeletion.of(snapshot, cluster.pvcsOf(name()), deleteVolumes, secrets);
- inventory.accept(deletion);
- for (String pvc : deletion.pvcs()) { plan.write(ObjectWrite.delete(PersistentVolumeClaim.class, cluster.namespace(), pvc)); }
- deletion.passwords().ifPresent(secret -> plan.write(ObjectWrite.delete(Secret.class, cluster.namespace(), secret)));
- return deletion.losesData() ? plan.losesDataOf(name()) : plan;
-}
+  /**
+   * Plans the deletion. The Secret with the passwords goes last.
+   *
+   * @param secrets finds a Secret of the set's namespace, if the user may read it
+   * @param inventory receives the lists of what is deleted and kept
+   */
+  public OperationPlan delete(
+      Snapshot snapshot,
+      boolean deleteVolumes,
+      Function<String, Optional<Secret>> secrets,
+      Consumer<SetDeletion> inventory) {
+    Optional<String> database = SetEdit.databaseOf(set);
+    if (database.isPresent()) {
+      return edit(SetEdit::removeProxy)
+          .warn(
+              "This removes spec.proxy from %s, and disconnects the proxy's clients. The database keeps its data."
+                  .formatted(database.get()));
+    }
+    var plan = new OperationPlan().write(ObjectWrite.delete(set));
+    UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
+    SetDeletion deletion = SetDeletion.of(snapshot, cluster.pvcsOf(name()), deleteVolumes, secrets);
+    inventory.accept(deletion);
+    for (String pvc : deletion.pvcs()) {
+      plan.write(ObjectWrite.delete(PersistentVolumeClaim.class, cluster.namespace(), pvc));
+    }
+    deletion
+        .passwords()
+        .ifPresent(
+            secret -> plan.write(ObjectWrite.delete(Secret.class, cluster.namespace(), secret)));
+    return deletion.losesData() ? plan.losesDataOf(name()) : plan;
+  }
 
-private String name() { return set.getMetadata().getName(); }
+  private String name() {
+    return set.getMetadata().getName();
+  }
 }

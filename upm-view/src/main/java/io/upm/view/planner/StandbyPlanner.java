@@ -1,113 +1,178 @@
 package io.upm.view.planner;
 
-import io.upm.view.Fields;
-import io.upm.api.BackupStoreSpec;
-import io.upm.api.UnitSetSpec;
-import java.util.Optional;
-import io.upm.view.operation.StandbySwitchover;
-import java.util.TreeMap;
-import io.fabric8.kubernetes.api.model.Secret;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.upm.view.status.ClusterReader;
-import io.upm.api.UnitSet;
-import java.util.Map;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.BackupStoreSpec;
 import io.upm.api.DatabaseUser;
-import io.upm.view.plan.GitOpsTools;
-import java.util.ArrayList;
-import io.upm.view.ViewException;
-import io.upm.api.StandbyOfSpec;
-import java.util.List;
 import io.upm.api.DatabaseUserSpec.PasswordReference;
+import io.upm.api.StandbyOfSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.view.Fields;
+import io.upm.view.ViewException;
+import io.upm.view.operation.StandbySwitchover;
+import io.upm.view.plan.GitOpsTools;
+import io.upm.view.status.ClusterReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Plans a {@link StandbySwitchover} between two clusters: a check, and a patch for each set. */
 public record StandbyPlanner(Side source, Side standby) {
-/**
- * One of the two sets.
- *
- * @param label names it in messages, with its place
- */
-public record Side(NamespaceReader cluster, UnitSet set, BackupStoreSpec store, String label) {
- public String folder() { return StandbyOfSpec.folderOf(store, set); }
+  /**
+   * One of the two sets.
+   *
+   * @param label names it in messages, with its place
+   */
+  public record Side(NamespaceReader cluster, UnitSet set, BackupStoreSpec store, String label) {
+    public String folder() {
+      return StandbyOfSpec.folderOf(store, set);
+    }
 
- private Map<String, PasswordReference> passwordsByUser() {
-   var references = new TreeMap<String, PasswordReference>();
-   cluster.list(DatabaseUser.class, Map.of()).stream().filter(user -> user.getSpec().unitSet().equals(set.getMetadata().getName()))
-     .forEach(user -> references.put(user.getMetadata().getName(), user.passwordReference()));
-   return references;
- }
+    private Map<String, PasswordReference> passwordsByUser() {
+      var references = new TreeMap<String, PasswordReference>();
+      cluster.list(DatabaseUser.class, Map.of()).stream()
+          .filter(user -> user.getSpec().unitSet().equals(set.getMetadata().getName()))
+          .forEach(user -> references.put(user.getMetadata().getName(), user.passwordReference()));
+      return references;
+    }
 
- private Optional<String> password(PasswordReference reference) { return cluster.find(Secret.class, reference.name()).map(secret -> secret.getData().get(reference.key())); }
-}
+    private Optional<String> password(PasswordReference reference) {
+      return cluster
+          .find(Secret.class, reference.name())
+          .map(secret -> secret.getData().get(reference.key()));
+    }
+  }
 
-public StandbySwitchover switchover() { return new StandbySwitchover(source.set(), source.folder(), standby.set(), standby.folder()); }
+  public StandbySwitchover switchover() {
+    return new StandbySwitchover(source.set(), source.folder(), standby.set(), standby.folder());
+  }
 
-/** Checks what a new request needs, so that both sets end up ready. It has no writes. */
-public OperationPlan check() {
- requireNoObstacle();
- Optional<Boolean> hasKey = NamespaceReader.ifReadable(() -> source.cluster().canDecrypt(source.store(), standby.cluster(), standby.store()));
- return checkPatchable()
-  .refuseIf(StandbySwitchover.isStandby(source.set()) && !StandbySwitchover.isOrBecomesStandby(standby.set()), "%s is the primary already, and %s is its standby.".formatted(standby.label(), source.label()))
-  .refuseIf(hasKey.isEmpty(), "You may not read the backup stores' Secrets, so it is unknown whether %s has the encryption key to follow %s afterwards.".formatted(source.label(), standby.label()))
-  .refuseIf(!hasKey.orElse(true), "%s could not follow %s afterwards, because its backup store lacks that set's encryption key. Add the key to the store's Secret, as encryptionKey.1.".formatted(source.label(), standby.label()));
-}
+  /** Checks what a new request needs, so that both sets end up ready. It has no writes. */
+  public OperationPlan check() {
+    requireNoObstacle();
+    Optional<Boolean> hasKey =
+        NamespaceReader.ifReadable(
+            () -> source.cluster().canDecrypt(source.store(), standby.cluster(), standby.store()));
+    return checkPatchable()
+        .refuseIf(
+            StandbySwitchover.isStandby(source.set())
+                && !StandbySwitchover.isOrBecomesStandby(standby.set()),
+            "%s is the primary already, and %s is its standby."
+                .formatted(standby.label(), source.label()))
+        .refuseIf(
+            hasKey.isEmpty(),
+            "You may not read the backup stores' Secrets, so it is unknown whether %s has the encryption key to follow %s afterwards."
+                .formatted(source.label(), standby.label()))
+        .refuseIf(
+            !hasKey.orElse(true),
+            "%s could not follow %s afterwards, because its backup store lacks that set's encryption key. Add the key to the store's Secret, as encryptionKey.1."
+                .formatted(source.label(), standby.label()));
+  }
 
-/** Plans the source's patch, with the address from which it streams afterwards. */
-public OperationPlan demotion(Optional<String> address) {
- OperationPlan plan = checkPatchable().write(ObjectWrite.merge(source.set(), switchover().sourcePatch(address)))
-  .warn("All clients are disconnected. To write, they must then connect to %s, with its CA certificate.".formatted(standby.label()))
-  .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
-  .warn("Any other standby stops following until its spec.standbyOf names the new primary.");
- NamespaceReader.ifReadable(this::changingPasswords).orElse(List.of("The users' Secrets can't be read, so it is unknown whether their passwords change.")).forEach(plan::warn);
- return plan;
-}
+  /** Plans the source's patch, with the address from which it streams afterwards. */
+  public OperationPlan demotion(Optional<String> address) {
+    OperationPlan plan =
+        checkPatchable()
+            .write(ObjectWrite.merge(source.set(), switchover().sourcePatch(address)))
+            .warn(
+                "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
+                    .formatted(standby.label()))
+            .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
+            .warn(
+                "Any other standby stops following until its spec.standbyOf names the new primary.");
+    NamespaceReader.ifReadable(this::changingPasswords)
+        .orElse(
+            List.of(
+                "The users' Secrets can't be read, so it is unknown whether their passwords change."))
+        .forEach(plan::warn);
+    return plan;
+  }
 
-/** Plans the standby's patch. */
-public OperationPlan promotion() {
- OperationPlan plan = checkPatchable();
- Optional.ofNullable(standby.set().getSpec().standbyOf()).map(StandbyOfSpec::delay)
-  .map("The standby first applies the commits that its delay of %s holds back. The new standby has no delay."::formatted).ifPresent(plan::warn);
- return plan.write(ObjectWrite.merge(standby.set(), StandbySwitchover.standbyPatch()));
-}
+  /** Plans the standby's patch. */
+  public OperationPlan promotion() {
+    OperationPlan plan = checkPatchable();
+    Optional.ofNullable(standby.set().getSpec().standbyOf())
+        .map(StandbyOfSpec::delay)
+        .map(
+            "The standby first applies the commits that its delay of %s holds back. The new standby has no delay."
+                ::formatted)
+        .ifPresent(plan::warn);
+    return plan.write(ObjectWrite.merge(standby.set(), StandbySwitchover.standbyPatch()));
+  }
 
-private OperationPlan checkPatchable() {
- var plan = new OperationPlan();
- for (Side side : List.of(source, standby)) {
-  GitOpsTools.managing(new JsonMapper().valueToTree(side.set()))
-   .map(tool -> "%s manages %s, and would revert the switchover. Commit it instead: remove spec.standbyOf from %s, and set spec.standbyOf.source of %s to %s".formatted(tool, side.label(), standby.label(), source.label(), standby.folder()))
-   .ifPresent(message -> plan.refuse(OperationPlan.Reason.MANAGED_EXTERNALLY, message));
-  UnitSetSpec spec = side.set().getSpec();
-  plan.refuseIf(spec.pause() || spec.hibernate(), "%s can't change its role while it is %s it first.".formatted(side.label(), spec.pause() ? "paused. Resume" : "hibernated. Start"));
- }
- if (switchover().isRequested()) { return plan; }
- boolean follows = StandbySwitchover.isOrBecomesStandby(standby.set()) && followsSource();
- // After the first patch, one missed probe must not leave the request half made.
- if (!follows || !StandbySwitchover.names(source.set(), standby.folder()) || StandbySwitchover.isStandby(source.set())) { requireNoObstacle(); }
- return plan.refuseIf(!follows, "%s doesn't follow %s. Set its spec.standbyOf.source to %s".formatted(standby.label(), source.label(), source.folder()));
-}
+  private OperationPlan checkPatchable() {
+    var plan = new OperationPlan();
+    for (Side side : List.of(source, standby)) {
+      GitOpsTools.managing(new JsonMapper().valueToTree(side.set()))
+          .map(tool ->
+              "%s manages %s, and would revert the switchover. Commit it instead: remove spec.standbyOf from %s, and set spec.standbyOf.source of %s to %s"
+                  .formatted(tool, side.label(), standby.label(), source.label(), standby.folder()))
+          .ifPresent(message -> plan.refuse(OperationPlan.Reason.MANAGED_EXTERNALLY, message));
+      UnitSetSpec spec = side.set().getSpec();
+      plan.refuseIf(
+          spec.pause() || spec.hibernate(),
+          "%s can't change its role while it is %s it first."
+              .formatted(side.label(), spec.pause() ? "paused. Resume" : "hibernated. Start"));
+    }
+    if (switchover().isRequested()) {
+      return plan;
+    }
+    boolean follows = StandbySwitchover.isOrBecomesStandby(standby.set()) && followsSource();
+    // After the first patch, one missed probe must not leave the request half made.
+    if (!follows
+        || !StandbySwitchover.names(source.set(), standby.folder())
+        || StandbySwitchover.isStandby(source.set())) {
+      requireNoObstacle();
+    }
+    return plan.refuseIf(
+        !follows,
+        "%s doesn't follow %s. Set its spec.standbyOf.source to %s"
+            .formatted(standby.label(), source.label(), source.folder()));
+  }
 
-/** Only the units know their source once the standby is patched. */
-private boolean followsSource() {
- if (standby.set().getSpec().standbyOf() != null) { return StandbySwitchover.names(standby.set(), source.folder()); }
- return new ClusterReader(standby.cluster().client()).read(standby.cluster().namespace(), standby.set().getMetadata().getName()).topologies().stream()
-  .flatMap(topology -> Fields.entries(Fields.at(topology, "status", "topology")).values().stream())
-  .anyMatch(unit -> source.folder().equals(unit.get("standbyOf")));
-}
+  /** Only the units know their source once the standby is patched. */
+  private boolean followsSource() {
+    if (standby.set().getSpec().standbyOf() != null) {
+      return StandbySwitchover.names(standby.set(), source.folder());
+    }
+    return new ClusterReader(standby.cluster().client())
+            .read(standby.cluster().namespace(), standby.set().getMetadata().getName())
+            .topologies()
+            .stream()
+            .flatMap(topology ->
+                Fields.entries(Fields.at(topology, "status", "topology")).values().stream())
+            .anyMatch(unit -> source.folder().equals(unit.get("standbyOf")));
+  }
 
-private void requireNoObstacle() {
- switchover().obstacle().ifPresent(obstacle -> { throw new ViewException(ViewException.Kind.REFUSED, obstacle); });
-}
+  private void requireNoObstacle() {
+    switchover()
+        .obstacle()
+        .ifPresent(obstacle -> {
+          throw new ViewException(ViewException.Kind.REFUSED, obstacle);
+        });
+  }
 
-/** A promoted standby applies its own passwords, which can undo a rotation. It may have the Secret of a Database's owner before it has that DatabaseUser. */
-private List<String> changingPasswords() {
- Map<String, PasswordReference> declared = standby.passwordsByUser();
- var warnings = new ArrayList<String>();
- source.passwordsByUser().forEach((user, current) -> {
-   PasswordReference next = declared.getOrDefault(user, current);
-   Optional<String> password = standby.password(next);
-   if (password.isPresent() && !password.equals(source.password(current))) {
-     warnings.add("The password of DatabaseUser %s changes, because Secret %s of %s has another one. To keep it, first copy the source's password into that Secret.".formatted(user, next.name(), standby.label()));
-   }
- });
- return warnings;
-}
+  /**
+   * A promoted standby applies its own passwords, which can undo a rotation. It may have the Secret
+   * of a Database's owner before it has that DatabaseUser.
+   */
+  private List<String> changingPasswords() {
+    Map<String, PasswordReference> declared = standby.passwordsByUser();
+    var warnings = new ArrayList<String>();
+    source
+        .passwordsByUser()
+        .forEach((user, current) -> {
+          PasswordReference next = declared.getOrDefault(user, current);
+          Optional<String> password = standby.password(next);
+          if (password.isPresent() && !password.equals(source.password(current))) {
+            warnings.add(
+                "The password of DatabaseUser %s changes, because Secret %s of %s has another one. To keep it, first copy the source's password into that Secret."
+                    .formatted(user, next.name(), standby.label()));
+          }
+        });
+    return warnings;
+  }
 }

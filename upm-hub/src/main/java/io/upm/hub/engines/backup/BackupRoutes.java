@@ -1,6 +1,5 @@
 package io.upm.hub.engines.backup;
 
-import io.upm.view.planner.OperationPlan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -36,6 +35,7 @@ import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.Patches;
 import io.upm.view.planner.BackupPlanner;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.OperationPlan;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -78,7 +78,9 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Instant restorableFrom,
       @Nullable Instant restorableUntil,
       boolean pointInTime,
-      boolean archivingFails, boolean endUnknown, @Nullable Instant lastObserved,
+      boolean archivingFails,
+      boolean endUnknown,
+      @Nullable Instant lastObserved,
       boolean verifiable,
       List<RecoveryWindow.Gap> gaps,
       List<EngineSpec.Action> actions) {}
@@ -116,7 +118,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     ListPage<BackupItem> page = ListPage.of(all, call);
     Optional<RecoveryWindow> window = backups.recoveryWindow();
     Optional<Instant> from = window.map(_ -> backups.storedSet().bases().getFirst().time());
-return ApiReply.ok(
+    return ApiReply.ok(
         new BackupList(
             page.items(),
             page.total(),
@@ -126,8 +128,13 @@ return ApiReply.ok(
                 .findFirst()
                 .map(BackupItem::ended)
                 .orElse(null),
-            from.orElse(null), window.map(RecoveryWindow::until).orElse(null), window.isPresent(),
-window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow::unknown).isPresent(), window.map(RecoveryWindow::observed).orElse(null),backups
+            from.orElse(null),
+            window.map(RecoveryWindow::until).orElse(null),
+            window.isPresent(),
+            window.filter(RecoveryWindow::failing).isPresent(),
+            window.filter(RecoveryWindow::unknown).isPresent(),
+            window.map(RecoveryWindow::observed).orElse(null),
+            backups
                 .engine()
                 .flatMap(engine ->
                     sets.engines()
@@ -151,7 +158,9 @@ window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow
             null,
             null,
             /* pointInTime= */ false,
-            /* archivingFails= */ false, /* endUnknown= */ false, /* lastObserved= */ null,
+            /* archivingFails= */ false,
+            /* endUnknown= */ false,
+            /* lastObserved= */ null,
             /* verifiable= */ true,
             /* gaps= */ List.of(),
             List.of()));
@@ -276,7 +285,8 @@ window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
     String name = call.path("id");
-    if (!CatalogCodec.setOf(cluster.require(Backup.class, project, name)).equals(call.path("name"))) {
+    if (!CatalogCodec.setOf(cluster.require(Backup.class, project, name))
+        .equals(call.path("name"))) {
       throw ApiProblem.notFound("Backup", name);
     }
     ObjectNode patch = Patches.specField("discard", BooleanNode.TRUE);

@@ -44,7 +44,13 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
       @Nullable String problem) {}
 
   private record StoredItem(
-      String path, String engine, int backups, Instant newest, boolean pointInTime, @Nullable RecoveryWindow recoveryWindow, List<String> warnings) {}
+      String path,
+      String engine,
+      int backups,
+      Instant newest,
+      boolean pointInTime,
+      @Nullable RecoveryWindow recoveryWindow,
+      List<String> warnings) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(
@@ -164,14 +170,17 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
         new StoreBucket(buckets, fleet.of(call), call.path("project"), call.path("id"))
             .read(/* selector= */ "")) {
       List<StoredBackup> bases = set.bases();
-      if (!bases.isEmpty()) { Optional<RecoveryWindow> window = RecoveryWindow.of(set);
+      if (!bases.isEmpty()) {
+        Optional<RecoveryWindow> window = RecoveryWindow.of(set);
         items.add(
             new StoredItem(
                 set.path(),
                 bases.getLast().type(),
                 bases.size(),
                 bases.getLast().time(),
-                window.isPresent(), window.orElse(null), set.skipped().stream().map(StoredSet.Skipped::message).toList()));
+                window.isPresent(),
+                window.orElse(null),
+                set.skipped().stream().map(StoredSet.Skipped::message).toList()));
       }
     }
     return ApiReply.items(items);

@@ -24,7 +24,8 @@ import java.util.Optional;
 public record SetBackups(
     String project,
     String name,
-    List<Backup> objects, List<Unit> units,
+    List<Backup> objects,
+    List<Unit> units,
     Optional<UnitSet> live,
     Optional<EngineSpec> engine) {
   public StoredSet storedSet() {
@@ -35,10 +36,13 @@ public record SetBackups(
   /** Scheduled log backups reach the present, because a restore takes one more first. */
   Optional<RecoveryWindow> recoveryWindow() {
     StoredSet stored = storedSet();
-    return RecoveryWindow.of(!stored.logArchive() && flushableStore().isPresent() ? stored.assumingLogsUntilNow() : stored);
+    return RecoveryWindow.of(
+        !stored.logArchive() && flushableStore().isPresent()
+            ? stored.assumingLogsUntilNow()
+            : stored);
   }
 
-/**
+  /**
    * Whether agents have archived logs by themselves. For a deleted set, only its scheduled backups
    * tell that it had {@code spec.backup}.
    */
@@ -84,8 +88,11 @@ public record SetBackups(
     Optional<String> type =
         live.map(set -> set.getSpec().type())
             .or(() -> objects.stream().findFirst().map(backup -> backup.getSpec().type()));
-    List<Unit> units = cluster.list(Unit.class, project).stream()
-        .filter(unit -> name.equals(unit.getMetadata().getLabels().get(Names.LABEL_SET))).toList();
-    return new SetBackups(project, name, objects, units, live, type.flatMap(one -> engines.find(cluster, one, "")));
+    List<Unit> units =
+        cluster.list(Unit.class, project).stream()
+            .filter(unit -> name.equals(unit.getMetadata().getLabels().get(Names.LABEL_SET)))
+            .toList();
+    return new SetBackups(
+        project, name, objects, units, live, type.flatMap(one -> engines.find(cluster, one, "")));
   }
 }

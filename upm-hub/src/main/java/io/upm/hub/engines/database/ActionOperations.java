@@ -1,6 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.planner.LifecyclePlanner;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.SetBackupSpec;
@@ -16,6 +15,7 @@ import io.upm.spi.activity.EngineActivity;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Target;
+import io.upm.view.planner.LifecyclePlanner;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,7 +85,7 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
   private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
     Optional<String> named = fields.choice("unit", SetOperation.unitNames(snapshot));
     Target target = Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty());
-Unit unit = target.preferredUnit();
+    Unit unit = target.preferredUnit();
     String unitName = unit.getMetadata().getName();
     var request =
         new ActionCall.Request(
@@ -110,25 +110,21 @@ Unit unit = target.preferredUnit();
     Optional<String> session =
         Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0])
             .filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
-    return 
-        set.change("operation." + action.name())
-            .following(LifecyclePlanner.runAction(target, call, action.destructive()))
-            .takingTime()
-            .blame("spec.parameters", "parameters.parameters")
-            .blame("spec.parameters.", "parameters.parameters.")
-            .blame("spec.secretRef", "parameters.secret")
-            .describe(
-                "Run %s%s on %s."
-                    .formatted(
-                        action.name(),
-                        session.map(" for session %s"::formatted).orElse(""),
-                        unitName),
-                store.isPresent()
-                    ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
-                    : command
-                        .option("--secret", request.secret())
-                        .flag("--stop-engine", request.stopEngine())
-                        .in(set.project()));
-    
+    return set.change("operation." + action.name())
+        .following(LifecyclePlanner.runAction(target, call, action.destructive()))
+        .takingTime()
+        .blame("spec.parameters", "parameters.parameters")
+        .blame("spec.parameters.", "parameters.parameters.")
+        .blame("spec.secretRef", "parameters.secret")
+        .describe(
+            "Run %s%s on %s."
+                .formatted(
+                    action.name(), session.map(" for session %s"::formatted).orElse(""), unitName),
+            store.isPresent()
+                ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
+                : command
+                    .option("--secret", request.secret())
+                    .flag("--stop-engine", request.stopEngine())
+                    .in(set.project()));
   }
 }

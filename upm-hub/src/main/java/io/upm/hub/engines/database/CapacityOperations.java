@@ -41,12 +41,11 @@ record CapacityOperations(RequestedSet set) {
                   .integer("units", 1, NewSetRequest.MAX_UNITS)
                   .orElseThrow(() -> fields.missing("units"));
           return change("scale", edit -> edit.units(units))
-                  .blame("", "parameters.units")
-                  .describe(
-                      "Scale %s from %d to %d units.".formatted(set.name(), current, units),
-                      ShellCommand.upm("scale", set.name(), "--units", String.valueOf(units))
-                          .in(set.project()));
-          
+              .blame("", "parameters.units")
+              .describe(
+                  "Scale %s from %d to %d units.".formatted(set.name(), current, units),
+                  ShellCommand.upm("scale", set.name(), "--units", String.valueOf(units))
+                      .in(set.project()));
         });
   }
 

@@ -1,7 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.planner.LifecyclePlanner;
-import io.upm.view.planner.OperationPlan;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
@@ -14,6 +12,8 @@ import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,33 +44,31 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
           Target target = target(fields);
           boolean force = fields.flag("force").orElse(false);
           Restart restart = Restart.of(target, force);
-          return set.change("operation.restart").following(LifecyclePlanner.restart(target, restart, Instant.now()))
-                  .takingTime()
-                  .describe(
-                      "Restart %s.".formatted(String.join(", then ", restart.units())),
-                      command("restart", target).flag("--force", force));
-          
+          return set.change("operation.restart")
+              .following(LifecyclePlanner.restart(target, restart, Instant.now()))
+              .takingTime()
+              .describe(
+                  "Restart %s.".formatted(String.join(", then ", restart.units())),
+                  command("restart", target).flag("--force", force));
         });
   }
 
-
-
   private SetOperation stop() {
-    
+
     return operation(
         "stop",
         "Stops the engine. Pods and volumes are kept.",
-        unitForm(), LifecyclePlanner.stop(wholeSet()).obstacle(),
+        unitForm(),
+        LifecyclePlanner.stop(wholeSet()).obstacle(),
         fields -> {
           Target target = target(fields);
           PlannedChange change =
-              set.change("operation.stop").following(LifecyclePlanner.stop(target))
+              set.change("operation.stop")
+                  .following(LifecyclePlanner.stop(target))
                   .takingTime()
                   .describe("Stop %s.".formatted(target.name()), command("stop", target));
-          
-          return target.whole()
-              ? change.confirmWith(set.name())
-              : change;
+
+          return target.whole() ? change.confirmWith(set.name()) : change;
         });
   }
 
@@ -99,8 +97,9 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
                       "Start %s.".formatted(target.name()),
                       command("start", target).flag("--accept-data-loss", acceptDataLoss));
           Optional<MoveMark> mark = MoveMark.of(set.set());
-mark.filter(_ -> !MoveMark.startsAsStandby(set.set())).ifPresent(move -> moves.requireTargetStopped(move, set.name()));
-mark.ifPresent(_ -> change.confirmWith(set.name()));
+          mark.filter(_ -> !MoveMark.startsAsStandby(set.set()))
+              .ifPresent(move -> moves.requireTargetStopped(move, set.name()));
+          mark.ifPresent(_ -> change.confirmWith(set.name()));
           if (set.spec().hibernate() && !target.whole()) {
             throw ApiProblem.conflict("A hibernated set starts only as a whole.");
           }
@@ -121,14 +120,13 @@ mark.ifPresent(_ -> change.confirmWith(set.name()));
                 .following(LifecyclePlanner.hibernate(wholeSet()))
                 .confirmWith(set.name())
                 .takingTime()
-                
                 .describe(
                     "Hibernate %s.".formatted(set.name()),
                     ShellCommand.upm("stop", set.name(), "--hibernate").in(set.project())));
   }
 
   private SetOperation pause() {
-OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ true);
+    OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ true);
     return operation(
         "pause",
         "Holds back all changes of the spec. The database keeps running.",
@@ -143,7 +141,7 @@ OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ true);
   }
 
   private SetOperation resume() {
-OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ false);
+    OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ false);
     return operation(
         "resume",
         "Applies the changes that a pause has held back.",
@@ -193,8 +191,6 @@ OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ false);
   private Target wholeSet() {
     return Target.of(snapshot, set.project(), set.name(), /* whole= */ true);
   }
-
-
 
   private ShellCommand command(String verb, Target target) {
     return ShellCommand.upm(verb, (target.whole() ? "" : "unit/") + target.name())

@@ -1,6 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.operation.Patches;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Database;
 import io.upm.api.EngineEdition;
@@ -17,6 +16,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.Patches;
 import io.upm.view.operation.QuantityText;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.KnownEngine;
@@ -117,9 +117,9 @@ public final class NewSetRequest {
     Patches.mergeInto(spec, fields.object("spec").tree());
     var change = new PlannedChange(cluster, "unitset.create", project, name).takingTime();
     ObjectNode set = ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec);
-change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
+    change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
     FIELD_OF_MANIFEST.forEach(change::blame);
-    
+
     return change.describe(
         "Create the %s database %s in project %s."
             .formatted(
@@ -130,8 +130,6 @@ change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
             ? ShellCommand.applyManifest()
             : command.in(project));
   }
-
-
 
   /** For an engine that declares no editions, any edition is a suffix of the image's tag. */
   private Optional<String> edition() {
@@ -212,7 +210,8 @@ change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
       if (fields.text("owner").isPresent()) {
         throw ApiProblem.invalid("owner", "An owner needs a database.");
       }
-      return Optional.empty(); }
+      return Optional.empty();
+    }
     EngineSpec.Provisioning support =
         Optional.ofNullable(engine.databases())
             .orElseThrow(() ->
@@ -228,8 +227,6 @@ change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
     command.option("--database", database).option("--owner", fields.text("owner"));
     return Optional.of(manifest);
   }
-
-
 
   static Optional<String> size(RequestFields fields, String name) {
     return fields

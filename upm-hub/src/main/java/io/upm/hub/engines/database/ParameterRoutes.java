@@ -1,6 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.planner.OperationPlan;
 import static io.upm.view.operation.SetEdit.parameterKey;
 
 import io.upm.api.ConditionTypes;
@@ -26,6 +25,7 @@ import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Fields;
 import io.upm.view.plan.Redaction;
+import io.upm.view.planner.OperationPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,25 +199,27 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
     RequestedSet set = sets.of(call);
     ShellCommand command = ShellCommand.upm("set", set.name());
     var names = new TreeSet<String>();
-    OperationPlan plan = set.planner().edit(edit ->
-            fields
-                .tree()
-                .propertyStream()
-                .map(Map.Entry::getKey)
-                .forEach(typed -> {
-                  String name = typed.strip();
-                  names.add(name);
-                  if (fields.has(typed)) {
-                    edit.parameter(name, fields.text(typed).orElse(""));
-                    command.add(name + "=" + fields.text(typed).orElse(""));
-                  } else {
-                    SetOperation.refusalOf(() -> edit.removeParameter(name))
-                        .ifPresent(reason -> {
-                          throw ApiProblem.invalid(fields.path(name), reason);
-                        });
-                    command.add("--unset", name);
-                  }
-                }));
+    OperationPlan plan =
+        set.planner()
+            .edit(edit ->
+                fields
+                    .tree()
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .forEach(typed -> {
+                      String name = typed.strip();
+                      names.add(name);
+                      if (fields.has(typed)) {
+                        edit.parameter(name, fields.text(typed).orElse(""));
+                        command.add(name + "=" + fields.text(typed).orElse(""));
+                      } else {
+                        SetOperation.refusalOf(() -> edit.removeParameter(name))
+                            .ifPresent(reason -> {
+                              throw ApiProblem.invalid(fields.path(name), reason);
+                            });
+                        command.add("--unset", name);
+                      }
+                    }));
     PlannedChange change =
         set.change("parameters.change")
             .following(plan)

@@ -1,9 +1,6 @@
 package io.upm.hub.engines.database;
 
 import io.upm.api.BackupStore;
-import io.upm.view.planner.OperationPlan;
-import io.upm.view.planner.RestoreSource;
-import io.upm.view.planner.RestoreTarget;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -23,7 +20,10 @@ import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.RestorePlanner;
+import io.upm.view.planner.RestoreSource;
+import io.upm.view.planner.RestoreTarget;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;
@@ -45,8 +45,8 @@ public final class RestoreRequest {
   private final String from;
   private final String backup;
   private final RestoreTarget target;
-private String until;
-private Optional<UnitSet> failed = Optional.empty();
+  private String until;
+  private Optional<UnitSet> failed = Optional.empty();
 
   public RestoreRequest(
       UserCluster cluster, EngineCatalog engines, BucketReads buckets, ApiCall call) {
@@ -69,7 +69,7 @@ private Optional<UnitSet> failed = Optional.empty();
             "parameters");
     this.name = ResourcePath.newName(fields, "name", ResourcePath.MAX_NAME_LENGTH);
     this.target = new RestoreTarget(cluster.reader(project), name);
-this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
+    this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
     this.backup = target("backup");
     this.until = target("until");
   }
@@ -85,7 +85,10 @@ this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
 
   public PlannedChange plan() {
     // A name whose volumes exist is an invalid field, and any other taken name a conflict.
-failed = target.cluster().pvcsOf(name).isEmpty() ? target.requireNoData(from) : KubernetesErrors.forField("name", () -> target.requireNoData(from));
+    failed =
+        target.cluster().pvcsOf(name).isEmpty()
+            ? target.requireNoData(from)
+            : KubernetesErrors.forField("name", () -> target.requireNoData(from));
     if (fields.text("store").isPresent()) {
       return planFromBucket(BackupRoutes.existingStore(cluster, project, fields));
     }
@@ -156,8 +159,10 @@ failed = target.cluster().pvcsOf(name).isEmpty() ? target.requireNoData(from) : 
                     ApiProblem.invalid(
                         "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
     Optional<BackupStore> bucket = Optional.of(cluster.require(BackupStore.class, project, store));
-var source = new RestoreSource(stored, choose(stored), bucket, /* original= */ Optional.empty());
-return describe(source, store, fields.flag("copyDeclared")).varies("spec.restoreFrom.parameters.source");
+    var source =
+        new RestoreSource(stored, choose(stored), bucket, /* original= */ Optional.empty());
+    return describe(source, store, fields.flag("copyDeclared"))
+        .varies("spec.restoreFrom.parameters.source");
   }
 
   private PlannedChange plan(SetBackups backups, StoredSet stored) {
@@ -169,45 +174,64 @@ return describe(source, store, fields.flag("copyDeclared")).varies("spec.restore
             .map(one -> one.getSpec().store())
             .orElse("");
     var source = new RestoreSource(stored, choice, /* bucket= */ Optional.empty(), backups.live());
-return describe(source, store, Optional.of(copiesDeclared()));
-}
+    return describe(source, store, Optional.of(copiesDeclared()));
+  }
 
-private OperationPlan plan(RestoreSource source, String store, Optional<Boolean> copyDeclared) {
-var request = new RestorePlanner.Request(store, /* manifest= */ Optional.empty(), !backup.isEmpty(), fields.integer("units", 1, NewSetRequest.MAX_UNITS), NewSetRequest.size(fields, "storageSize"),
- new CreatePlanner.Tuning(NewSetRequest.size(fields, "memory"), /* cpu= */ Optional.empty(), fields.textMap("parameters")), fields.flag("continueBackups").orElse(false), copyDeclared);
-var planner = new RestorePlanner(target, source, request, engines.describe(cluster, source.choice().base().type(), /* pluginVersion= */ ""));
-planner.backupObstacle().filter(_ -> request.continueBackups()).ifPresent(reason -> { throw ApiProblem.invalid("continueBackups", reason + " Schedule backups after the restore."); });
-var _ = KubernetesErrors.forField("copyDeclared", planner::declared);
-return planner.plan(failed);
-}
+  private OperationPlan plan(RestoreSource source, String store, Optional<Boolean> copyDeclared) {
+    var request =
+        new RestorePlanner.Request(
+            store,
+            /* manifest= */ Optional.empty(),
+            !backup.isEmpty(),
+            fields.integer("units", 1, NewSetRequest.MAX_UNITS),
+            NewSetRequest.size(fields, "storageSize"),
+            new CreatePlanner.Tuning(
+                NewSetRequest.size(fields, "memory"),
+                /* cpu= */ Optional.empty(),
+                fields.textMap("parameters")),
+            fields.flag("continueBackups").orElse(false),
+            copyDeclared);
+    var planner =
+        new RestorePlanner(
+            target,
+            source,
+            request,
+            engines.describe(cluster, source.choice().base().type(), /* pluginVersion= */ ""));
+    planner
+        .backupObstacle()
+        .filter(_ -> request.continueBackups())
+        .ifPresent(reason -> {
+          throw ApiProblem.invalid(
+              "continueBackups", reason + " Schedule backups after the restore.");
+        });
+    var _ = KubernetesErrors.forField("copyDeclared", planner::declared);
+    return planner.plan(failed);
+  }
 
-private PlannedChange describe(RestoreSource source, String store, Optional<Boolean> copyDeclared) {
-return new PlannedChange(cluster, "unitset.restore", project, name).following(plan(source, store, copyDeclared))
-// The plans of 0.3.0 lack it, and must keep their approvals.
-.varies("spec.backup.keepFor")
-            .takingTime()
-            .blame("metadata.name", "name")
-            .blame("spec.units", "units")
-            .blame("spec.resources", "memory")
-            .blame("spec.parameters", "parameters")
-            .blame("spec.storage", "storageSize")
-            .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
-            .describe(
-                "Restore %s into the new database %s, from %s."
-                    .formatted(from, name, source.choice().description()),
-                backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
-                    ? command()
-                    : ShellCommand.applyManifest());
-    
+  private PlannedChange describe(
+      RestoreSource source, String store, Optional<Boolean> copyDeclared) {
+    return new PlannedChange(cluster, "unitset.restore", project, name)
+        .following(plan(source, store, copyDeclared))
+        // The plans of 0.3.0 lack it, and must keep their approvals.
+        .varies("spec.backup.keepFor")
+        .takingTime()
+        .blame("metadata.name", "name")
+        .blame("spec.units", "units")
+        .blame("spec.resources", "memory")
+        .blame("spec.parameters", "parameters")
+        .blame("spec.storage", "storageSize")
+        .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
+        .describe(
+            "Restore %s into the new database %s, from %s."
+                .formatted(from, name, source.choice().description()),
+            backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
+                ? command()
+                : ShellCommand.applyManifest());
   }
 
   private boolean copiesDeclared() {
     return fields.flag("copyDeclared").orElse(false);
   }
-
-
-
-
 
   private ShellCommand command() {
     return ShellCommand.upm("restore", name, "--from", from)

@@ -1,7 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.planner.OperationPlan;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.upm.api.UnitLabels;
 import io.upm.hub.api.HubPermission;
@@ -9,10 +7,12 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
+import io.upm.view.planner.OperationPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * An operation that a UnitSet's engine supports.
@@ -53,9 +53,11 @@ record SetOperation(
     }
   }
 
-  static Optional<String> obstacleOf(Supplier<OperationPlan> planner) { return refusalOf(planner::get).or(() -> planner.get().obstacle()); }
+  static Optional<String> obstacleOf(Supplier<OperationPlan> planner) {
+    try { return planner.get().obstacle(); } catch (ViewException e) { return Optional.ofNullable(e.getMessage()); }
+  }
 
-static Optional<String> when(boolean blocked, String reason) {
+  static Optional<String> when(boolean blocked, String reason) {
     return Optional.of(reason).filter(_ -> blocked);
   }
 

@@ -1,9 +1,7 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.planner.OperationPlan;
-import io.upm.view.planner.TopologyPlanner;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.hub.api.HubPermission;
@@ -16,6 +14,8 @@ import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.Rebuild;
 import io.upm.view.operation.TopologyProgress;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.TopologyPlanner;
 import io.upm.view.status.ServiceRows;
 import io.upm.view.status.StatusAssembly;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class TopologyOperations {
   private final EngineSpec.Topology kind;
   private final TopologyProgress progress;
   private final TopologyPlanner planner;
-private final List<String> nodes;
+  private final List<String> nodes;
   private final List<String> replicas;
   private final Optional<String> topologyObstacle;
 
@@ -51,8 +51,18 @@ private final List<String> nodes;
     this.nodes = List.copyOf(Fields.entries(Fields.at(topology, "status", "topology")).keySet());
     this.replicas = nodes.stream().filter(node -> !node.equals(primary(topology))).toList();
     String[] api = topology.getApiVersion().split("/", 2);
-this.planner = new TopologyPlanner(new ResourceDefinitionContext.Builder().withGroup(api[0]).withVersion(api[1]).withKind(kind.kind()).withPlural(kind.plural()).build(), progress);
-this.topologyObstacle = planner.pause()
+    this.planner =
+        new TopologyPlanner(
+            new ResourceDefinitionContext.Builder()
+                .withGroup(api[0])
+                .withVersion(api[1])
+                .withKind(kind.kind())
+                .withPlural(kind.plural())
+                .build(),
+            progress);
+    this.topologyObstacle =
+        planner
+            .pause()
             .or(() ->
                 Optional.of(
                         "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby. If its source is lost, use upm promote.")
@@ -128,8 +138,7 @@ this.topologyObstacle = planner.pause()
               .describe(
                   "Switch the primary of %s over from %s to %s."
                       .formatted(set.name(), primary(topology), to),
-                  ShellCommand.upm("switchover", name(), "--to", to).in(set.project()))
-              ;
+                  ShellCommand.upm("switchover", name(), "--to", to).in(set.project()));
         });
   }
 
@@ -152,13 +161,12 @@ this.topologyObstacle = planner.pause()
         fields -> {
           String to = fields.choice("to", nodes).orElseThrow(() -> fields.missing("to"));
           boolean acceptDataLoss = fields.flag("acceptDataLoss").orElse(false);
-          return edit("promote", planner.promote( to, acceptDataLoss))
-                  .describe(
-                      "Promote %s to the primary of %s.".formatted(to, set.name()),
-                      ShellCommand.upm("promote", name(), "--to", to)
-                          .flag("--accept-data-loss", acceptDataLoss)
-                          .in(set.project()));
-          
+          return edit("promote", planner.promote(to, acceptDataLoss))
+              .describe(
+                  "Promote %s to the primary of %s.".formatted(to, set.name()),
+                  ShellCommand.upm("promote", name(), "--to", to)
+                      .flag("--accept-data-loss", acceptDataLoss)
+                      .in(set.project()));
         });
   }
 
@@ -173,11 +181,10 @@ this.topologyObstacle = planner.pause()
         SetOperation.when(candidates.isEmpty(), withoutCandidates),
         fields -> {
           String unit = fields.choice("unit", candidates).orElseThrow(() -> fields.missing("unit"));
-          return edit(id, planner.setFenced( unit, isolated))
-                  .describe(
-                      "%s %s.".formatted(isolated ? "Fence" : "Unfence", unit),
-                      ShellCommand.upm(id, unit).in(set.project()));
-          
+          return edit(id, planner.setFenced(unit, isolated))
+              .describe(
+                  "%s %s.".formatted(isolated ? "Fence" : "Unfence", unit),
+                  ShellCommand.upm(id, unit).in(set.project()));
         });
   }
 
@@ -207,8 +214,7 @@ this.topologyObstacle = planner.pause()
                       .formatted(
                           unit,
                           call.getSpec().parameterTree().path(ActionDescriptor.DONOR).asText()),
-                  ShellCommand.upm("rebuild", unit).option("--from", from).in(set.project()))
-              ;
+                  ShellCommand.upm("rebuild", unit).option("--from", from).in(set.project()));
         });
   }
 
@@ -230,7 +236,9 @@ this.topologyObstacle = planner.pause()
         planner);
   }
 
-private PlannedChange edit(String id, OperationPlan plan) { return set.change("operation." + id).takingTime().following(plan); }
+  private PlannedChange edit(String id, OperationPlan plan) {
+    return set.change("operation." + id).takingTime().following(plan);
+  }
 
   private String name() {
     return topology.getMetadata().getName();

@@ -1,6 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -26,6 +25,7 @@ import io.upm.view.StatusView;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.SetRollout;
+import io.upm.view.plan.GitOpsTools;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -162,10 +162,18 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                     .flag("--delete-volumes", deleteVolumes)
                     .in(set.project()));
     // The request of anyone but an owner must get as far as its audited refusal.
-return change.following(set.planner().delete(statuses.snapshot(set.cluster(), set.project(), set.name()), deleteVolumes,
- secret -> set.may(HubPermission.OWN) ? set.cluster().find(Secret.class, set.project(), secret) : Optional.empty(),
- inventory -> { inventory.deleted().forEach(line -> change.warn("Deleted: " + line)); inventory.kept().forEach(line -> change.warn("Kept: " + line)); }));
+    return change.following(
+        set.planner()
+            .delete(
+                statuses.snapshot(set.cluster(), set.project(), set.name()),
+                deleteVolumes,
+                secret ->
+                    set.may(HubPermission.OWN)
+                        ? set.cluster().find(Secret.class, set.project(), secret)
+                        : Optional.empty(),
+                inventory -> {
+                  inventory.deleted().forEach(line -> change.warn("Deleted: " + line));
+                  inventory.kept().forEach(line -> change.warn("Kept: " + line));
+                }));
   }
-
-
 }

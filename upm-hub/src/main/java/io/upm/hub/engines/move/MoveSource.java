@@ -1,6 +1,5 @@
 package io.upm.hub.engines.move;
 
-import io.upm.view.plan.GitOpsTools;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.EngineSpec;
@@ -23,6 +22,7 @@ import io.upm.view.operation.SetRollout;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
+import io.upm.view.plan.GitOpsTools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -52,7 +52,8 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
           "retire");
   private static final int FINISH_RETRIES = 2;
 
-  private record Check(@Nullable JsonNode safeguards, 
+  private record Check(
+      @Nullable JsonNode safeguards,
       String targetCluster,
       String targetProject,
       String targetStore,
@@ -143,7 +144,8 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             : MoveMethod.of(fields);
     MoveTarget target = checkedTarget(source, method, fields);
     return ApiReply.ok(
-        new Check(target.objects().safeguards().orElse(null), 
+        new Check(
+            target.objects().safeguards().orElse(null),
             target.cluster().name(),
             target.objects().project(),
             target.objects().store(),

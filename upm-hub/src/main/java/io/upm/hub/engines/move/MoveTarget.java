@@ -75,7 +75,8 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
             project,
             engine,
             chooseStore(source, cluster, project, fields),
-            fields.text("storageClass"), fields.flag("deferSafeguards").orElse(false)));
+            fields.text("storageClass"),
+            fields.flag("deferSafeguards").orElse(false)));
   }
 
   static String place(UserCluster cluster, String project) {
@@ -213,7 +214,7 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
           "%s has already been moved to %s, and may have newer writes there. Check which of the two is current before you delete one."
               .formatted(source.name(), place()));
     } else if (existing.isPresent()
-        || !cluster.reader(objects.project()).pvcsOf( source.name()).isEmpty()) {
+        || !cluster.reader(objects.project()).pvcsOf(source.name()).isEmpty()) {
       obstacles.add(
           "%s has a database %s, or its volumes, and a move never overwrites data. Delete it with its volumes, or choose another project."
               .formatted(place(), source.name()));

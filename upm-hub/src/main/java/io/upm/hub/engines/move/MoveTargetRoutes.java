@@ -71,7 +71,8 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             "method",
             "backup",
             "targetStore",
-            "storageClass", "deferSafeguards",
+            "storageClass",
+            "deferSafeguards",
             "testName");
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
@@ -86,7 +87,13 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
     MoveTarget target = MoveTarget.of(source.set(), source.snapshot(), cluster, project, fields);
     if (method == MoveMethod.STANDBY) {
       fields.only(
-          "sourceCluster", "sourceProject", "name", "method", "targetStore", "storageClass", "deferSafeguards");
+          "sourceCluster",
+          "sourceProject",
+          "name",
+          "method",
+          "targetStore",
+          "storageClass",
+          "deferSafeguards");
       return createStandby(source, target);
     }
     String location = source.backupLocation(fields.requiredText("backup"));
@@ -117,7 +124,7 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
   private static PlannedChange createTest(MoveTarget target, String name, String location) {
     String project = target.objects().project();
     // The deletion of the test would take these volumes with it.
-    if (!target.cluster().reader(project).pvcsOf( name).isEmpty()) {
+    if (!target.cluster().reader(project).pvcsOf(name).isEmpty()) {
       throw ApiProblem.invalid(
           "testName", "%s has volumes already. Use another name.".formatted(name));
     }

@@ -1,6 +1,5 @@
 package io.upm.hub.engines.move;
 
-import io.upm.view.backup.SpecFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -17,6 +16,7 @@ import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.Snapshot;
 import io.upm.view.backup.SetDefinition;
+import io.upm.view.backup.SpecFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -39,12 +39,11 @@ record MovedObjects(
     String project,
     EngineSpec engine,
     String store,
-    Optional<String> storageClass, boolean deferSafeguards) {
+    Optional<String> storageClass,
+    boolean deferSafeguards) {
   /** These annotations describe the state of the original object. */
   private static final List<String> LOCAL_ANNOTATIONS =
       List.of("upm.io/", "unit-operator/", "kubectl.kubernetes.io/", "meta.helm.sh/");
-
-  
 
   private UnitSet set() {
     return source.set().orElseThrow();
@@ -89,13 +88,16 @@ record MovedObjects(
   }
 
   /** Returns the source's safeguards against deletion, if it has any. */
-Optional<ObjectNode> safeguards() { return Optional.of(UserCluster.toJson(set().getSpec()).retain(SpecFields.SAFEGUARD.names())).filter(fields -> !fields.isEmpty()); }
+  Optional<ObjectNode> safeguards() {
+    return Optional.of(UserCluster.toJson(set().getSpec()).retain(SpecFields.SAFEGUARD.names()))
+        .filter(fields -> !fields.isEmpty());
+  }
 
-private ObjectNode emptySet() {
+  private ObjectNode emptySet() {
     ObjectNode manifest = copyOf(set());
     manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);
     ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.MOVE, manifest.path("spec"));
-manifest.set("spec", deferSafeguards ? spec.remove(SpecFields.SAFEGUARD.names()) : spec);
+    manifest.set("spec", deferSafeguards ? spec.remove(SpecFields.SAFEGUARD.names()) : spec);
     pinDefaults(spec);
     storageClass.ifPresent(name -> {
       if (spec.has("storageSize")) {
@@ -137,10 +139,9 @@ manifest.set("spec", deferSafeguards ? spec.remove(SpecFields.SAFEGUARD.names())
   /** Returns a UnitSet with one unit that restores all that is archived so far. */
   ObjectNode testSet(String name, String backupLocation) {
     JsonNode restored = restoredSet(backupLocation, "latest").path("spec");
-ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.MOVE_TEST, restored);
-spec.set("restoreFrom", restored.path("restoreFrom"));
-spec
-        .put("units", 1)
+    ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.MOVE_TEST, restored);
+    spec.set("restoreFrom", restored.path("restoreFrom"));
+    spec.put("units", 1)
         .putObject("persistentVolumeClaimRetentionPolicy")
         .put("whenDeleted", "Delete");
     ObjectNode manifest = ResourcePath.of(UnitSet.class).manifest(project, name);

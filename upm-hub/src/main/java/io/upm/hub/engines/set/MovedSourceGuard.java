@@ -10,7 +10,6 @@ import java.time.Instant;
 /** Keeps the source of a move from starting while its target may accept writes. */
 public record MovedSourceGuard(ClusterFleet fleet) {
 
-
   /**
    * It reads the target's row, because the user may have no role there. The last row of an
    * unreachable cluster counts too, since its databases keep running.

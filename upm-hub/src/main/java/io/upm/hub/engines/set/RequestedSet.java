@@ -1,6 +1,5 @@
 package io.upm.hub.engines.set;
 
-import io.upm.view.planner.SetPlanner;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -23,6 +22,7 @@ import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.SetPlanner;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -154,13 +154,13 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     };
   }
 
-
-
   public ClusterWrite patch(JsonNode patch) {
     return ClusterWrite.merge(UnitSet.class, project(), name(), patch);
   }
 
-public SetPlanner planner() { return new SetPlanner(cluster.reader(project()), set); }
+  public SetPlanner planner() {
+    return new SetPlanner(cluster.reader(project()), set);
+  }
 
   public boolean hasUnit(@Nullable String unit) {
     return unit != null && unit.matches(Pattern.quote(name()) + "-\\d{1,3}");

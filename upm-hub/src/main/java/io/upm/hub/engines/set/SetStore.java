@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** A BackupStore, as the place where a UnitSet keeps its backups and logs. */
 public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec) {
-  
 
   /** Returns the store of a set's {@code spec.backup}. */
   public static Optional<SetStore> find(RequestedSet set) {
@@ -43,7 +42,9 @@ public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec
    * Whether this store can decrypt what another one writes now. Needs the right to read Secrets.
    */
   public boolean hasCurrentKeyOf(SetStore other) {
-    return cluster.reader(project).canDecrypt(spec, other.cluster.reader(other.project), other.spec);
+    return cluster
+        .reader(project)
+        .canDecrypt(spec, other.cluster.reader(other.project), other.spec);
   }
 
   /** Whether this store can also decrypt what another one wrote before a key rotation. */

@@ -1,8 +1,6 @@
 package io.upm.hub.engines.standby;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.view.planner.OperationPlan;
-import io.upm.view.planner.StandbyPlanner;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
@@ -14,6 +12,8 @@ import io.upm.hub.engines.set.SetStore;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.view.operation.StandbySwitchover;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.StandbyPlanner;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  *
  * @param source the set that is, or was, the primary
  */
-public record SwitchoverPair(
-    RequestedSet source, RequestedSet standby, StandbyPlanner planner) {
+public record SwitchoverPair(RequestedSet source, RequestedSet standby, StandbyPlanner planner) {
   /**
    * The schema SwitchoverProgress of the API.
    *
@@ -36,33 +35,54 @@ public record SwitchoverPair(
 
   public static SwitchoverPair of(RequestedSet source, RequestedSet standby) {
     return new SwitchoverPair(source, standby, new StandbyPlanner(side(source), side(standby)));
-}
+  }
 
-private static StandbyPlanner.Side side(RequestedSet set) {
- return new StandbyPlanner.Side(set.cluster().reader(set.project()), set.set(), SetStore.require(set).spec(), set.qualifiedName());
-}
+  private static StandbyPlanner.Side side(RequestedSet set) {
+    return new StandbyPlanner.Side(
+        set.cluster().reader(set.project()),
+        set.set(),
+        SetStore.require(set).spec(),
+        set.qualifiedName());
+  }
 
-void requireRequestable() { requireNoRefusal(planner.check()); }
+  void requireRequestable() {
+    requireNoRefusal(planner.check());
+  }
 
-/** Neither set is patched, or even previewed, if a GitOps tool manages one of them. */
-private static void requireNoRefusal(OperationPlan plan) {
- plan.refusals().stream().findFirst().ifPresent(refusal -> {
-  throw refusal.reason() == OperationPlan.Reason.STATE ? ApiProblem.conflict(refusal.message()) : new ApiProblem(ApiProblem.Reason.MANAGED_EXTERNALLY, refusal.message());
- });
-}
+  /** Neither set is patched, or even previewed, if a GitOps tool manages one of them. */
+  private static void requireNoRefusal(OperationPlan plan) {
+    plan.refusals().stream()
+        .findFirst()
+        .ifPresent(refusal -> {
+          throw refusal.reason() == OperationPlan.Reason.STATE
+              ? ApiProblem.conflict(refusal.message())
+              : new ApiProblem(ApiProblem.Reason.MANAGED_EXTERNALLY, refusal.message());
+        });
+  }
 
-PlannedChange demotion(Optional<String> address) {
- return patching(source, "switchover.demote", planner.demotion(address), "Make %s a standby of %s.".formatted(source.qualifiedName(), standby.qualifiedName())).blame("spec.standbyOf.address", "address");
-}
+  PlannedChange demotion(Optional<String> address) {
+    return patching(
+            source,
+            "switchover.demote",
+            planner.demotion(address),
+            "Make %s a standby of %s.".formatted(source.qualifiedName(), standby.qualifiedName()))
+        .blame("spec.standbyOf.address", "address");
+  }
 
-PlannedChange promotion() {
- return patching(standby, "switchover.promote", planner.promotion(), "Make %s the primary, once it has every commit of %s.".formatted(standby.qualifiedName(), source.qualifiedName()));
-}
+  PlannedChange promotion() {
+    return patching(
+        standby,
+        "switchover.promote",
+        planner.promotion(),
+        "Make %s the primary, once it has every commit of %s."
+            .formatted(standby.qualifiedName(), source.qualifiedName()));
+  }
 
-private PlannedChange patching(RequestedSet set, String action, OperationPlan plan, String summary) {
-requireNoRefusal(plan);
-JsonNode patch = plan.writes().getFirst().body();
-// A retry must also pass once the roles have changed, so this is not limited to a standby.
+  private PlannedChange patching(
+      RequestedSet set, String action, OperationPlan plan, String summary) {
+    requireNoRefusal(plan);
+    JsonNode patch = plan.writes().getFirst().body();
+    // A retry must also pass once the roles have changed, so this is not limited to a standby.
     return new PlannedChange(set.cluster(), action, set.project(), set.name())
         .following(plan)
         .takingTime()

@@ -1,6 +1,5 @@
 package io.upm.hub.workflows.run;
 
-import io.upm.view.plan.GitOpsTools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,6 +20,7 @@ import io.upm.hub.workflows.definition.StepRoutes;
 import io.upm.hub.workflows.definition.Template;
 import io.upm.hub.workflows.definition.Workflow;
 import io.upm.hub.workflows.definition.Workflow.Step;
+import io.upm.view.plan.GitOpsTools;
 import io.upm.view.plan.PlanView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,8 +150,7 @@ final class RunPlanner {
         .managedBy()
         .ifPresent(tool -> {
           throw new ApiProblem(
-              ApiProblem.Reason.MANAGED_EXTERNALLY,
-              GitOpsTools.refusal(tool, change.object()));
+              ApiProblem.Reason.MANAGED_EXTERNALLY, GitOpsTools.refusal(tool, change.object()));
         });
     ChangePreview.Forecast forecast = preview.forecast();
     String manifest = preview.manifest(secrets::json);

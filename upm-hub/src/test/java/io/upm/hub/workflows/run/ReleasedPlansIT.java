@@ -1,12 +1,12 @@
 package io.upm.hub.workflows.run;
 
-import io.upm.hub.recorded.RecordedStandbys;
-import io.upm.hub.recorded.DirectApiServer;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.api.Names;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Names;
+import io.upm.hub.recorded.DirectApiServer;
 import io.upm.hub.recorded.RecordedCluster;
+import io.upm.hub.recorded.RecordedStandbys;
 import io.upm.hub.workflows.definition.WorkflowCatalog;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An approval covers the digest of a plan's text. If an upgrade changed that text, open tickets
- * would lose their approvals. The expected files are what this test gets from the hubs of 0.2.0 and 0.3.0, so never regenerate them.
+ * would lose their approvals. The expected files are what this test gets from the hubs of 0.2.0 and
+ * 0.3.0, so never regenerate them.
  */
 class ReleasedPlansIT {
   private static final String CHANGES =
@@ -63,16 +64,31 @@ class ReleasedPlansIT {
       var standbys = new RecordedStandbys(cluster.server());
       standbys.upgradeEngine("postgresql");
       try (var hub = new RunHarness(cluster, folder)) {
-        assertPinned("released-plans.txt", changes(hub, "shop", CHANGES), workflow(hub, "delete-database", "'deleteVolumes':true"));
+        assertPinned(
+            "released-plans.txt",
+            changes(hub, "shop", CHANGES),
+            workflow(hub, "delete-database", "'deleteVolumes':true"));
 
         addBackupOfDeletedSet(cluster.server());
         standbys.addStore();
-        cluster.server().patch(SHOP.formatted("v1alpha2", "unitsets/orders"),
-            "{'spec':{'deletionProtection':true,'finalBackup':true,'networkPolicy':{},'minReadySeconds':5}}".replace('\'', '"')).orThrow();
+        cluster
+            .server()
+            .patch(
+                SHOP.formatted("v1alpha2", "unitsets/orders"),
+                "{'spec':{'deletionProtection':true,'finalBackup':true,'networkPolicy':{},'minReadySeconds':5}}"
+                    .replace('\'', '"'))
+            .orThrow();
         String changes = changes(hub, "shop", CHANGES_OF_0_3);
         String moves = changes(hub, "sandbox", MOVES);
         standbys.addStandby();
-        assertPinned("released-plans-0.3.0.txt", changes, moves, workflow(hub, "switch-over-to-standby", "'targetCluster':'local','targetProject':'sandbox'"));
+        assertPinned(
+            "released-plans-0.3.0.txt",
+            changes,
+            moves,
+            workflow(
+                hub,
+                "switch-over-to-standby",
+                "'targetCluster':'local','targetProject':'sandbox'"));
       }
     }
   }
@@ -87,27 +103,45 @@ class ReleasedPlansIT {
     ObjectNode backup = server.get(path + "orders-before-migration").orThrow().deepCopy();
     backup.withObjectProperty("spec").put("unitSet", "ledger");
     backup.withObjectProperty("status").remove("call");
-    backup.putObject("metadata").put("name", "ledger").putObject("labels").put(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule("ledger"));
-    backup.withObject("/metadata/annotations").put("upm.io/keep-for", "90d").put(Names.ANNOTATION_DEFINITION,
-        "{'name':'ledger','spec':{'storageSize':'3Gi','units':3,'topology':{'mode':'rpl_sync'}}}".replace('\'', '"'));
+    backup
+        .putObject("metadata")
+        .put("name", "ledger")
+        .putObject("labels")
+        .put(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule("ledger"));
+    backup
+        .withObject("/metadata/annotations")
+        .put("upm.io/keep-for", "90d")
+        .put(
+            Names.ANNOTATION_DEFINITION,
+            "{'name':'ledger','spec':{'storageSize':'3Gi','units':3,'topology':{'mode':'rpl_sync'}}}"
+                .replace('\'', '"'));
     server.apply(path + "ledger", backup.toString());
     server.patch(path + "ledger/status", backup.retain("status").toString()).orThrow();
   }
 
   private static String changes(RunHarness hub, String project, String lines) {
-    return lines.lines().map(line -> line.split(" ", 3))
-        .map(words -> "{'method':'%s','path':'/clusters/local/projects/%s/%s','body':%s}".formatted(words[0], project, words[1], words[2]))
+    return lines
+        .lines()
+        .map(line -> line.split(" ", 3))
+        .map(words ->
+            "{'method':'%s','path':'/clusters/local/projects/%s/%s','body':%s}"
+                .formatted(words[0], project, words[1], words[2]))
         .map(parameters -> planText(hub, WorkflowCatalog.CHANGE, parameters))
         .collect(Collectors.joining("\n"));
   }
 
   private static String workflow(RunHarness hub, String name, String parameters) {
-    return planText(hub, name, "{'cluster':'local','project':'shop','name':'orders',%s}".formatted(parameters));
+    return planText(
+        hub, name, "{'cluster':'local','project':'shop','name':'orders',%s}".formatted(parameters));
   }
 
   /** A run keeps its own copy of the workflow, and each test has new UIDs. */
   private static String planText(RunHarness hub, String workflow, String parameters) {
-    return hub.runs.plan(RunHarness.request(workflow, parameters, RunHarness.ADMIN)).text()
-        .replaceFirst(", sha256 .*", "").replaceAll("\\p{XDigit}{8}-[-\\p{XDigit}]{27}", "UID") + "\n";
+    return hub.runs
+            .plan(RunHarness.request(workflow, parameters, RunHarness.ADMIN))
+            .text()
+            .replaceFirst(", sha256 .*", "")
+            .replaceAll("\\p{XDigit}{8}-[-\\p{XDigit}]{27}", "UID")
+        + "\n";
   }
 }

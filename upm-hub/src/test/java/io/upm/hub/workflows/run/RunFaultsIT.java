@@ -1,6 +1,5 @@
 package io.upm.hub.workflows.run;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.hub.recorded.RecordedCluster;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs each built-in workflow with a fault before and after each write to the store, the audit log
@@ -267,22 +267,40 @@ class RunFaultsIT {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"standby", "restore"})
-void aMoveProtectsItsTargetOnlyOnceThatHasTheData(String method) {
-hub.fault = RunHarness.Fault.NONE;
-hub.writes.clear();
-cluster.reset();
-allowMoves();
-cluster.server().patch(PlayedOperator.pathOf("shop", "unitsets/orders"), "{\"spec\":{\"deletionProtection\":true,\"finalBackup\":true}}").orThrow();
+  @ValueSource(strings = {"standby", "restore"})
+  void aMoveProtectsItsTargetOnlyOnceThatHasTheData(String method) {
+    hub.fault = RunHarness.Fault.NONE;
+    hub.writes.clear();
+    cluster.reset();
+    allowMoves();
+    cluster
+        .server()
+        .patch(
+            PlayedOperator.pathOf("shop", "unitsets/orders"),
+            "{\"spec\":{\"deletionProtection\":true,\"finalBackup\":true}}")
+        .orThrow();
 
-RunView run = hub.finish(hub.startApproved("move-database", TO_SANDBOX.formatted(",'method':'%s'".formatted(method))));
+    RunView run =
+        hub.finish(
+            hub.startApproved(
+                "move-database", TO_SANDBOX.formatted(",'method':'%s'".formatted(method))));
 
-assertThat(run.state()).as(run.message()).isEqualTo(RunState.DONE);
-assertThat(hub.writes).filteredOn(write -> write.body().contains("deletionProtection")).map(RunHarness.Write::request).containsExactly("PATCH sandbox/unitsets/orders");
-assertThat(cluster.server().get(PlayedOperator.pathOf("sandbox", "unitsets/orders")).orThrow().path("spec").toString()).contains("\"deletionProtection\":true", "\"finalBackup\":true");
-}
+    assertThat(run.state()).as(run.message()).isEqualTo(RunState.DONE);
+    assertThat(hub.writes)
+        .filteredOn(write -> write.body().contains("deletionProtection"))
+        .map(RunHarness.Write::request)
+        .containsExactly("PATCH sandbox/unitsets/orders");
+    assertThat(
+            cluster
+                .server()
+                .get(PlayedOperator.pathOf("sandbox", "unitsets/orders"))
+                .orThrow()
+                .path("spec")
+                .toString())
+        .contains("\"deletionProtection\":true", "\"finalBackup\":true");
+  }
 
-private void cause(Failure failure, long ticket) {
+  private void cause(Failure failure, long ticket) {
     switch (failure) {
       case KILL -> throw new RunHarness.Killed();
       case LOST_CONNECTION -> throw new RunHarness.Disconnected();

@@ -1,15 +1,11 @@
 package io.upm.plugin.kit.backup;
 
-import io.upm.records.manifest.SignedManifests;
 import io.upm.records.manifest.ManifestCheck;
-import java.util.List;
+import io.upm.records.manifest.SignedManifests;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.List;
 
 /**
  * Signs manifests with the encryption key, and verifies them. {@link NewBackup}, {@link
@@ -37,7 +33,8 @@ public final class ManifestAuthentication {
   }
 
   /** Signs a manifest for readers that have any one of several keys. */
-  public static BackupManifest sign(Place folder, BackupManifest manifest, List<EncryptionKey> keys) {
+  public static BackupManifest sign(
+      Place folder, BackupManifest manifest, List<EncryptionKey> keys) {
     return SignedManifests.sign(folder.toString(), manifest, keys);
   }
 
@@ -61,6 +58,9 @@ public final class ManifestAuthentication {
 
   /** Whether the BackupStore has {@code spec.requireAuthentication}. */
   public static boolean isRequired(ActionContext context) {
-    return context.secret(BackupManifest.REQUIRE_AUTHENTICATION).filter(value -> value.reveal().equals("true")).isPresent();
+    return context
+        .secret(BackupManifest.REQUIRE_AUTHENTICATION)
+        .filter(value -> value.reveal().equals("true"))
+        .isPresent();
   }
 }
