@@ -85,7 +85,9 @@ class SameWritesIT extends OnRecordedHub {
                     "{'name':'blog','engine':'postgresql','mode':'rpl_sync','cpu':'2','storageClass':'missing','database':'My_Blog','parameters':{'work_mem':'8MB'}}")));
   }
 
-  @Test
+  @Test void parameters() { assertThat(assertSameWrites(() -> {}, () -> owner.patch(ApiProbe.ORDERS + "/parameters", json("{'parameters':{'max_connections':'222'}}")))).contains("only after a restart: max_connections"); }
+
+@Test
   void backup() {
     assertSameWrites(
         () -> {}, () -> owner.post(ApiProbe.ORDERS + "/backups", json("{'verify':true}")));

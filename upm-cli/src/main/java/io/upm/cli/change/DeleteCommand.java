@@ -17,7 +17,6 @@ import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.planner.ObjectWrite;
 import io.upm.view.planner.OperationPlan;
-import io.upm.view.planner.SetPlanner;
 import io.upm.view.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.Optional;
@@ -68,7 +67,7 @@ public final class DeleteCommand extends BaseCommand {
       String setName = set.getMetadata().getName();
       PlanRunner runner = change.runner();
       OperationPlan plan =
-          new SetPlanner(runner.cluster(), set)
+          change.planner(set)
               .delete(
                   new ClusterReader(client).read(namespace, setName),
                   deleteVolumes,

@@ -58,7 +58,7 @@ public final class ScaleCommand extends BaseCommand {
       UnitSet set = change.read(name);
       UnitSetSpec current = set.effectiveSpec();
       String setName = set.getMetadata().getName();
-      OperationPlan plan = change.planner(name).edit(edit -> edit.units(units));
+      OperationPlan plan = change.planner(set).edit(edit -> edit.units(units));
       change.runner().present(plan);
       plan.dataLoss().ifPresent(confirmation::require);
       return change.apply(

@@ -1,5 +1,6 @@
 package io.upm.cli.change;
 
+import io.upm.cli.command.ClusterEngines;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.ProxySpec;
@@ -36,14 +37,16 @@ final class SetChange {
 
   private final KubernetesClient client;
   private final String namespace;
-  private final PlanRunner runner;
+  private final CommandLine command;
+private final PlanRunner runner;
   private final WaitOptions waiting;
   private final Instant start = Instant.now();
 
   SetChange(KubernetesClient client, String namespace, CommandLine command, WaitOptions waiting) {
     this.client = client;
     this.namespace = namespace;
-    this.runner = new PlanRunner(client, namespace, command.getCommandSpec());
+    this.command = command;
+this.runner = new PlanRunner(client, namespace, command.getCommandSpec());
     this.waiting = waiting;
   }
 
@@ -57,7 +60,7 @@ final class SetChange {
   /** Patches the set, and returns the name of the one that has the patch. */
   String patch(String name, Consumer<SetEdit> change) {
     for (int attempt = 1; ; attempt++) {
-      OperationPlan plan = planner(name).edit(change);
+      OperationPlan plan = planner(read(name)).edit(change);
       try {
         runner.run(plan);
         return plan.writes().getFirst().name();
@@ -157,9 +160,7 @@ final class SetChange {
     return runner;
   }
 
-  SetPlanner planner(String name) {
-    return new SetPlanner(runner.cluster(), read(name));
-  }
+SetPlanner planner(UnitSet set) { return new SetPlanner(runner.cluster(), set, () -> ClusterEngines.find(ClusterEngines.list(client, command.getCommandSpec()), set.getSpec().type(), set.getSpec().pluginVersion())); }
 
   void print(String line) {
     runner.print(line);

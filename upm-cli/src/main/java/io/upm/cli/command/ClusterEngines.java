@@ -17,14 +17,14 @@ import picocli.CommandLine.Model.CommandSpec;
  * Reads the cluster's Engine objects, because this machine may have another version of a plugin, or
  * none.
  */
-final class ClusterEngines {
+public final class ClusterEngines {
   /** The manual must also be at hand without a cluster. */
   private static final int MANUAL_TIMEOUT_SECONDS = 5;
 
   private ClusterEngines() {}
 
   /** Returns none if the user has chosen local plugins. */
-  static List<KnownEngine> list(KubernetesClient client, CommandSpec command) {
+  public static List<KnownEngine> list(KubernetesClient client, CommandSpec command) {
     try {
       return prefersLocalPlugins(command)
           ? List.of()
@@ -39,7 +39,11 @@ final class ClusterEngines {
     }
   }
 
-  /** Returns the manual of the active plugin, or empty if no cluster provides it in time. */
+  /** Returns the engine of a plugin's version, or the active one for an empty version. */
+public static Optional<KnownEngine> find(List<KnownEngine> engines, String type, String pluginVersion) { return engines.stream().filter(engine -> engine.spec().type().equals(type)).filter(engine -> pluginVersion.isEmpty() ? engine.spec().plugin().active() : engine.spec().plugin().version().equals(pluginVersion)).findFirst();
+}
+
+/** Returns the manual of the active plugin, or empty if no cluster provides it in time. */
   static Optional<EngineManual> manual(Connection connection, CommandSpec command, String type) {
     return findActive(connection, command, type, MANUAL_TIMEOUT_SECONDS)
         .flatMap(engine -> engine.traits().map(traits -> EngineManual.of(engine.spec(), traits)));

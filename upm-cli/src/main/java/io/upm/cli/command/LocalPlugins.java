@@ -84,13 +84,7 @@ public final class LocalPlugins {
     if (ofCluster == null) {
       ofCluster = ClusterEngines.list(client, command);
     }
-    return ofCluster.stream()
-        .filter(engine -> engine.spec().type().equals(type))
-        .filter(engine ->
-            pluginVersion.isEmpty()
-                ? engine.spec().plugin().active()
-                : engine.spec().plugin().version().equals(pluginVersion))
-        .findFirst()
+    return ClusterEngines.find(ofCluster, type, pluginVersion)
         .or(() -> describe(type));
   }
 

@@ -119,15 +119,8 @@ public final class PlanRunner {
     } catch (KubernetesClientException e) {
       if (write.verb() == ObjectWrite.Verb.EDIT
           && String.valueOf(e.getMessage()).contains("unknown field")) {
-        throw new CliException(
-            ExitCodes.FAILURE,
-            "%s doesn't support upm %s%s"
-                .formatted(
-                    write.kind(),
-                    command.name(),
-                    command.name().equals("promote")
-                        ? ". To change the primary, use upm switchover"
-                        : ""));
+        String operation = switch (command.name()) { case "promote" -> "promotion. To change the primary, use upm switchover"; case "fence", "unfence" -> "fencing"; default -> command.name(); };
+throw new CliException(ExitCodes.FAILURE, write.kind() + " doesn't support " + operation);
       }
       throw e;
     }

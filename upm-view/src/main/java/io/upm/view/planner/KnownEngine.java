@@ -1,5 +1,8 @@
 package io.upm.view.planner;
 
+import org.jspecify.annotations.Nullable;
+import io.upm.api.UnitSetSpec;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -42,7 +45,22 @@ public record KnownEngine(
         .findFirst();
   }
 
-  /** A qualified version names its edition itself. Any other is in the first matching series. */
+  /** Returns the release series that have a set's edition and version. */
+public Stream<EngineSpec.Series> seriesOf(UnitSetSpec set) {
+Optional<EngineEdition> own = editions.stream().filter(one -> one.name().equals(set.edition())).findFirst();
+return spec.series().stream().filter(series -> isWithin(set, series.since(), series.until())).filter(series -> editions.stream().filter(one -> one.series().contains(series.name())).findFirst().equals(own));
+}
+
+public List<EngineSpec.Parameter> parametersOf(UnitSetSpec set) {
+List<String> series = seriesOf(set).map(EngineSpec.Series::name).toList();
+return spec.parameters().stream().filter(one -> one.series().stream().anyMatch(series::contains)).filter(one -> isWithin(set, one.since(), one.until())).toList();
+}
+
+private static boolean isWithin(UnitSetSpec set, @Nullable String since, @Nullable String until) {
+return EngineVersion.tryParse(set.version()).filter(version -> since == null || version.atLeast(since)).filter(version -> until == null || version.before(until)).isPresent();
+}
+
+/** A qualified version names its edition itself. Any other is in the first matching series. */
   Optional<String> editionOf(String versionText) {
     return EngineVersion.tryParse(versionText).stream()
         .flatMap(version ->

@@ -1,5 +1,8 @@
 package io.upm.view.planner;
 
+import io.upm.api.UpdateStrategySpec;
+import java.util.function.Supplier;
+import io.upm.api.EngineSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Plans a change of an existing UnitSet's spec, or its deletion. */
-public record SetPlanner(NamespaceReader cluster, UnitSet set) {
+public record SetPlanner(NamespaceReader cluster, UnitSet set, Supplier<Optional<KnownEngine>> engine) {
   public OperationPlan edit(Consumer<SetEdit> change) {
     var edit = new SetEdit(set);
     change.accept(edit);
@@ -32,7 +35,9 @@ public record SetPlanner(NamespaceReader cluster, UnitSet set) {
         SetEdit.databaseOf(set).map(name -> cluster.require(UnitSet.class, name));
     ObjectWrite write = ObjectWrite.merge(database.orElse(set), patch);
     var plan = new OperationPlan().write(write);
-    JsonNode spec = write.after().at(database.isPresent() ? "/spec/proxy" : "/spec");
+    String path = database.isPresent() ? "/spec/proxy" : "/spec";
+neededRestart(patch.at(path + "/parameters")).ifPresent(plan::warn);
+JsonNode spec = write.after().at(path);
     if (spec.path("units").asInt(Integer.MAX_VALUE) < set.getSpec().units()) {
       if (spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled")
           .asText(whenScaled())
@@ -49,7 +54,14 @@ public record SetPlanner(NamespaceReader cluster, UnitSet set) {
     return plan;
   }
 
-  private String whenScaled() {
+  private Optional<String> neededRestart(JsonNode parameters) {
+if (parameters.isEmpty() || UpdateStrategySpec.orDefault(set.effectiveSpec().updateStrategy()).restartsForParameters()) { return Optional.empty(); }
+List<String> changed = parameters.propertyStream().map(Map.Entry::getKey).map(SetEdit::parameterKey).toList();
+return engine.get().stream().flatMap(known -> known.parametersOf(set.effectiveSpec()).stream()).filter(one -> one.impact().equals("restart")).map(EngineSpec.Parameter::name)
+ .filter(name -> changed.contains(SetEdit.parameterKey(name))).distinct().reduce((first, next) -> first + ", " + next).map("These parameters take effect only after a restart: %s."::formatted);
+}
+
+private String whenScaled() {
     return ClaimRetentionSpec.orDefault(set.effectiveSpec().persistentVolumeClaimRetentionPolicy())
             .deletesWhenScaled()
         ? "Delete"

@@ -160,7 +160,7 @@ public abstract class ArchiveScenario {
     var acknowledged = writer.stop();
     NumberedWriter.awaitRows(cluster, ledgerOf(SET), acknowledged);
     assertThat(upm("status", SET).out()).doesNotContain("except between");
-    assertThat(upm("restore", "copy", "--from", SET).expect(0).err()).doesNotContain("Warning");
+    assertThat(upm("restore", "copy", "--from", SET).expect(0).err()).doesNotContainPattern("Warning: (?!The new database has no scheduled backups)");
     NumberedWriter.awaitRows(cluster, ledgerOf("copy"), acknowledged);
   }
 

@@ -10,7 +10,6 @@ import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.planner.KnownEngine;
 import java.util.List;
@@ -128,12 +127,7 @@ record CapacityOperations(RequestedSet set) {
   }
 
   private List<EngineTraits.UpgradeTarget> upgradeTargets(KnownEngine engine) {
-    return set.seriesOfEdition(engine.spec()).stream()
-        .filter(series ->
-            EngineVersion.tryParse(set.spec().version())
-                .filter(
-                    version -> version.atLeast(series.since()) && version.before(series.until()))
-                .isPresent())
+    return engine.seriesOf(set.spec())
         .findFirst()
         .flatMap(series -> engine.traits().map(traits -> traits.series().get(series.name())))
         .map(EngineTraits.SeriesTraits::targets)

@@ -10,7 +10,6 @@ import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus;
-import io.upm.api.UpdateStrategySpec;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -22,7 +21,6 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Fields;
 import io.upm.view.plan.Redaction;
 import io.upm.view.planner.OperationPlan;
@@ -31,11 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,29 +163,9 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
     return Optional.ofNullable(unit.getStatus()).map(UnitStatus::configSyncStatus).stream();
   }
 
-  /** Returns the parameters that the set's version has. */
-  private static List<EngineSpec.Parameter> catalog(RequestedSet set) {
-    Optional<EngineSpec> engine = set.engine();
-    Optional<EngineVersion> version = EngineVersion.tryParse(set.spec().version());
-    if (engine.isEmpty() || version.isEmpty()) {
-      return List.of();
-    }
-    Set<String> series =
-        set.seriesOfEdition(engine.get()).stream()
-            .filter(one -> isWithin(version.get(), one.since(), one.until()))
-            .map(EngineSpec.Series::name)
-            .collect(Collectors.toSet());
-    return engine.get().parameters().stream()
-        .filter(one ->
-            one.series().stream().anyMatch(series::contains)
-                && isWithin(version.get(), one.since(), one.until()))
-        .toList();
-  }
+private static List<EngineSpec.Parameter> catalog(RequestedSet set) { return set.knownEngine().map(engine -> engine.parametersOf(set.spec())).orElse(List.of()); }
 
-  private static boolean isWithin(
-      EngineVersion version, @Nullable String since, @Nullable String until) {
-    return (since == null || version.atLeast(since)) && (until == null || version.before(until));
-  }
+
 
   private PlannedChange change(ApiCall call) {
     RequestFields fields = call.fields("parameters").object("parameters");
@@ -220,8 +196,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
                         command.add("--unset", name);
                       }
                     }));
-    PlannedChange change =
-        set.change("parameters.change")
+    return set.change("parameters.change")
             .following(plan)
             .takingTime()
             .blame("spec.", "")
@@ -229,22 +204,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
             .describe(
                 "Change %s of %s.".formatted(String.join(", ", names), set.name()),
                 command.in(set.project()));
-    List<String> needRestart =
-        catalog(set).stream()
-            .filter(one ->
-                one.impact().equals("restart")
-                    && names.stream()
-                        .anyMatch(name -> parameterKey(name).equals(parameterKey(one.name()))))
-            .map(EngineSpec.Parameter::name)
-            .distinct()
-            .toList();
-    if (!needRestart.isEmpty()
-        && !UpdateStrategySpec.orDefault(set.spec().updateStrategy()).restartsForParameters()) {
-      change.warn(
-          "These parameters take effect only after a restart: %s."
-              .formatted(String.join(", ", needRestart)));
-    }
-    return change;
+    
   }
 
   /** Returns the values of the primary, or else of the first unit. */

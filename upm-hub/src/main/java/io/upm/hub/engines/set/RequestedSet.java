@@ -3,7 +3,6 @@ package io.upm.hub.engines.set;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SetTopologySpec;
@@ -23,7 +22,6 @@ import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.planner.KnownEngine;
 import io.upm.view.planner.SetPlanner;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -73,19 +71,7 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     return engines.find(cluster, spec().type(), spec().pluginVersion());
   }
 
-  /** Returns the engine's release series that belong to the set's edition. */
-  public List<EngineSpec.Series> seriesOfEdition(EngineSpec engine) {
-    List<EngineEdition> editions = engines.editions(cluster, engine);
-    Optional<EngineEdition> own =
-        editions.stream().filter(one -> one.name().equals(spec().edition())).findFirst();
-    return engine.series().stream()
-        .filter(series ->
-            editions.stream()
-                .filter(one -> one.series().contains(series.name()))
-                .findFirst()
-                .equals(own))
-        .toList();
-  }
+
 
   public EngineSpec requireEngine() {
     return engine()
@@ -159,7 +145,7 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   }
 
   public SetPlanner planner() {
-    return new SetPlanner(cluster.reader(project()), set);
+    return new SetPlanner(cluster.reader(project()), set, this::knownEngine);
   }
 
   public boolean hasUnit(@Nullable String unit) {
