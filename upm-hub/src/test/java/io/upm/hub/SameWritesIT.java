@@ -85,9 +85,19 @@ class SameWritesIT extends OnRecordedHub {
                     "{'name':'blog','engine':'postgresql','mode':'rpl_sync','cpu':'2','storageClass':'missing','database':'My_Blog','parameters':{'work_mem':'8MB'}}")));
   }
 
-  @Test void parameters() { assertThat(assertSameWrites(() -> {}, () -> owner.patch(ApiProbe.ORDERS + "/parameters", json("{'parameters':{'max_connections':'222'}}")))).contains("only after a restart: max_connections"); }
+  @Test
+  void parameters() {
+    assertThat(
+            assertSameWrites(
+                () -> {},
+                () ->
+                    owner.patch(
+                        ApiProbe.ORDERS + "/parameters",
+                        json("{'parameters':{'max_connections':'222'}}"))))
+        .contains("only after a restart: max_connections");
+  }
 
-@Test
+  @Test
   void backup() {
     assertSameWrites(
         () -> {}, () -> owner.post(ApiProbe.ORDERS + "/backups", json("{'verify':true}")));

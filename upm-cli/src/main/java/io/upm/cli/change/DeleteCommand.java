@@ -67,7 +67,8 @@ public final class DeleteCommand extends BaseCommand {
       String setName = set.getMetadata().getName();
       PlanRunner runner = change.runner();
       OperationPlan plan =
-          change.planner(set)
+          change
+              .planner(set)
               .delete(
                   new ClusterReader(client).read(namespace, setName),
                   deleteVolumes,

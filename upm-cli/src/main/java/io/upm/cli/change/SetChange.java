@@ -1,10 +1,10 @@
 package io.upm.cli.change;
 
-import io.upm.cli.command.ClusterEngines;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
+import io.upm.cli.command.ClusterEngines;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
@@ -38,7 +38,7 @@ final class SetChange {
   private final KubernetesClient client;
   private final String namespace;
   private final CommandLine command;
-private final PlanRunner runner;
+  private final PlanRunner runner;
   private final WaitOptions waiting;
   private final Instant start = Instant.now();
 
@@ -46,7 +46,7 @@ private final PlanRunner runner;
     this.client = client;
     this.namespace = namespace;
     this.command = command;
-this.runner = new PlanRunner(client, namespace, command.getCommandSpec());
+    this.runner = new PlanRunner(client, namespace, command.getCommandSpec());
     this.waiting = waiting;
   }
 
@@ -160,7 +160,16 @@ this.runner = new PlanRunner(client, namespace, command.getCommandSpec());
     return runner;
   }
 
-SetPlanner planner(UnitSet set) { return new SetPlanner(runner.cluster(), set, () -> ClusterEngines.find(ClusterEngines.list(client, command.getCommandSpec()), set.getSpec().type(), set.getSpec().pluginVersion())); }
+  SetPlanner planner(UnitSet set) {
+    return new SetPlanner(
+        runner.cluster(),
+        set,
+        () ->
+            ClusterEngines.find(
+                ClusterEngines.list(client, command.getCommandSpec()),
+                set.getSpec().type(),
+                set.getSpec().pluginVersion()));
+  }
 
   void print(String line) {
     runner.print(line);

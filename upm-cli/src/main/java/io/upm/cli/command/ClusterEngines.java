@@ -40,10 +40,18 @@ public final class ClusterEngines {
   }
 
   /** Returns the engine of a plugin's version, or the active one for an empty version. */
-public static Optional<KnownEngine> find(List<KnownEngine> engines, String type, String pluginVersion) { return engines.stream().filter(engine -> engine.spec().type().equals(type)).filter(engine -> pluginVersion.isEmpty() ? engine.spec().plugin().active() : engine.spec().plugin().version().equals(pluginVersion)).findFirst();
-}
+  public static Optional<KnownEngine> find(
+      List<KnownEngine> engines, String type, String pluginVersion) {
+    return engines.stream()
+        .filter(engine -> engine.spec().type().equals(type))
+        .filter(engine ->
+            pluginVersion.isEmpty()
+                ? engine.spec().plugin().active()
+                : engine.spec().plugin().version().equals(pluginVersion))
+        .findFirst();
+  }
 
-/** Returns the manual of the active plugin, or empty if no cluster provides it in time. */
+  /** Returns the manual of the active plugin, or empty if no cluster provides it in time. */
   static Optional<EngineManual> manual(Connection connection, CommandSpec command, String type) {
     return findActive(connection, command, type, MANUAL_TIMEOUT_SECONDS)
         .flatMap(engine -> engine.traits().map(traits -> EngineManual.of(engine.spec(), traits)));

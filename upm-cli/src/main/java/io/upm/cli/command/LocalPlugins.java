@@ -84,8 +84,7 @@ public final class LocalPlugins {
     if (ofCluster == null) {
       ofCluster = ClusterEngines.list(client, command);
     }
-    return ClusterEngines.find(ofCluster, type, pluginVersion)
-        .or(() -> describe(type));
+    return ClusterEngines.find(ofCluster, type, pluginVersion).or(() -> describe(type));
   }
 
   /** Describes an engine without a cluster, unless this machine has no plugin for it. */

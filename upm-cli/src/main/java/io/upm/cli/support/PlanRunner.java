@@ -119,8 +119,13 @@ public final class PlanRunner {
     } catch (KubernetesClientException e) {
       if (write.verb() == ObjectWrite.Verb.EDIT
           && String.valueOf(e.getMessage()).contains("unknown field")) {
-        String operation = switch (command.name()) { case "promote" -> "promotion. To change the primary, use upm switchover"; case "fence", "unfence" -> "fencing"; default -> command.name(); };
-throw new CliException(ExitCodes.FAILURE, write.kind() + " doesn't support " + operation);
+        String operation =
+            switch (command.name()) {
+              case "promote" -> "promotion. To change the primary, use upm switchover";
+              case "fence", "unfence" -> "fencing";
+              default -> command.name();
+            };
+        throw new CliException(ExitCodes.FAILURE, write.kind() + " doesn't support " + operation);
       }
       throw e;
     }

@@ -1,20 +1,20 @@
 package io.upm.view.planner;
 
-import org.jspecify.annotations.Nullable;
-import io.upm.api.UnitSetSpec;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
+import io.upm.api.UnitSetSpec;
 import io.upm.spi.engine.EngineVersion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of an Engine object.
@@ -46,21 +46,34 @@ public record KnownEngine(
   }
 
   /** Returns the release series that have a set's edition and version. */
-public Stream<EngineSpec.Series> seriesOf(UnitSetSpec set) {
-Optional<EngineEdition> own = editions.stream().filter(one -> one.name().equals(set.edition())).findFirst();
-return spec.series().stream().filter(series -> isWithin(set, series.since(), series.until())).filter(series -> editions.stream().filter(one -> one.series().contains(series.name())).findFirst().equals(own));
-}
+  public Stream<EngineSpec.Series> seriesOf(UnitSetSpec set) {
+    Optional<EngineEdition> own =
+        editions.stream().filter(one -> one.name().equals(set.edition())).findFirst();
+    return spec.series().stream()
+        .filter(series -> isWithin(set, series.since(), series.until()))
+        .filter(series ->
+            editions.stream()
+                .filter(one -> one.series().contains(series.name()))
+                .findFirst()
+                .equals(own));
+  }
 
-public List<EngineSpec.Parameter> parametersOf(UnitSetSpec set) {
-List<String> series = seriesOf(set).map(EngineSpec.Series::name).toList();
-return spec.parameters().stream().filter(one -> one.series().stream().anyMatch(series::contains)).filter(one -> isWithin(set, one.since(), one.until())).toList();
-}
+  public List<EngineSpec.Parameter> parametersOf(UnitSetSpec set) {
+    List<String> series = seriesOf(set).map(EngineSpec.Series::name).toList();
+    return spec.parameters().stream()
+        .filter(one -> one.series().stream().anyMatch(series::contains))
+        .filter(one -> isWithin(set, one.since(), one.until()))
+        .toList();
+  }
 
-private static boolean isWithin(UnitSetSpec set, @Nullable String since, @Nullable String until) {
-return EngineVersion.tryParse(set.version()).filter(version -> since == null || version.atLeast(since)).filter(version -> until == null || version.before(until)).isPresent();
-}
+  private static boolean isWithin(UnitSetSpec set, @Nullable String since, @Nullable String until) {
+    return EngineVersion.tryParse(set.version())
+        .filter(version -> since == null || version.atLeast(since))
+        .filter(version -> until == null || version.before(until))
+        .isPresent();
+  }
 
-/** A qualified version names its edition itself. Any other is in the first matching series. */
+  /** A qualified version names its edition itself. Any other is in the first matching series. */
   Optional<String> editionOf(String versionText) {
     return EngineVersion.tryParse(versionText).stream()
         .flatMap(version ->

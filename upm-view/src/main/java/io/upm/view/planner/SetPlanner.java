@@ -1,15 +1,14 @@
 package io.upm.view.planner;
 
-import io.upm.api.UpdateStrategySpec;
-import java.util.function.Supplier;
-import io.upm.api.EngineSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UpdateStrategySpec;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetDeletion;
@@ -20,9 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Plans a change of an existing UnitSet's spec, or its deletion. */
-public record SetPlanner(NamespaceReader cluster, UnitSet set, Supplier<Optional<KnownEngine>> engine) {
+public record SetPlanner(
+    NamespaceReader cluster, UnitSet set, Supplier<Optional<KnownEngine>> engine) {
   public OperationPlan edit(Consumer<SetEdit> change) {
     var edit = new SetEdit(set);
     change.accept(edit);
@@ -36,8 +37,8 @@ public record SetPlanner(NamespaceReader cluster, UnitSet set, Supplier<Optional
     ObjectWrite write = ObjectWrite.merge(database.orElse(set), patch);
     var plan = new OperationPlan().write(write);
     String path = database.isPresent() ? "/spec/proxy" : "/spec";
-neededRestart(patch.at(path + "/parameters")).ifPresent(plan::warn);
-JsonNode spec = write.after().at(path);
+    neededRestart(patch.at(path + "/parameters")).ifPresent(plan::warn);
+    JsonNode spec = write.after().at(path);
     if (spec.path("units").asInt(Integer.MAX_VALUE) < set.getSpec().units()) {
       if (spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled")
           .asText(whenScaled())
@@ -55,13 +56,24 @@ JsonNode spec = write.after().at(path);
   }
 
   private Optional<String> neededRestart(JsonNode parameters) {
-if (parameters.isEmpty() || UpdateStrategySpec.orDefault(set.effectiveSpec().updateStrategy()).restartsForParameters()) { return Optional.empty(); }
-List<String> changed = parameters.propertyStream().map(Map.Entry::getKey).map(SetEdit::parameterKey).toList();
-return engine.get().stream().flatMap(known -> known.parametersOf(set.effectiveSpec()).stream()).filter(one -> one.impact().equals("restart")).map(EngineSpec.Parameter::name)
- .filter(name -> changed.contains(SetEdit.parameterKey(name))).distinct().reduce((first, next) -> first + ", " + next).map("These parameters take effect only after a restart: %s."::formatted);
-}
+    if (parameters.isEmpty()
+        || UpdateStrategySpec.orDefault(set.effectiveSpec().updateStrategy())
+            .restartsForParameters()) {
+      return Optional.empty();
+    }
+    List<String> changed =
+        parameters.propertyStream().map(Map.Entry::getKey).map(SetEdit::parameterKey).toList();
+    return engine.get().stream()
+        .flatMap(known -> known.parametersOf(set.effectiveSpec()).stream())
+        .filter(one -> one.impact().equals("restart"))
+        .map(EngineSpec.Parameter::name)
+        .filter(name -> changed.contains(SetEdit.parameterKey(name)))
+        .distinct()
+        .reduce((first, next) -> first + ", " + next)
+        .map("These parameters take effect only after a restart: %s."::formatted);
+  }
 
-private String whenScaled() {
+  private String whenScaled() {
     return ClaimRetentionSpec.orDefault(set.effectiveSpec().persistentVolumeClaimRetentionPolicy())
             .deletesWhenScaled()
         ? "Delete"

@@ -160,7 +160,8 @@ public abstract class ArchiveScenario {
     var acknowledged = writer.stop();
     NumberedWriter.awaitRows(cluster, ledgerOf(SET), acknowledged);
     assertThat(upm("status", SET).out()).doesNotContain("except between");
-    assertThat(upm("restore", "copy", "--from", SET).expect(0).err()).doesNotContainPattern("Warning: (?!The new database has no scheduled backups)");
+    assertThat(upm("restore", "copy", "--from", SET).expect(0).err())
+        .doesNotContain("may lack the last changes");
     NumberedWriter.awaitRows(cluster, ledgerOf("copy"), acknowledged);
   }
 

@@ -127,7 +127,8 @@ record CapacityOperations(RequestedSet set) {
   }
 
   private List<EngineTraits.UpgradeTarget> upgradeTargets(KnownEngine engine) {
-    return engine.seriesOf(set.spec())
+    return engine
+        .seriesOf(set.spec())
         .findFirst()
         .flatMap(series -> engine.traits().map(traits -> traits.series().get(series.name())))
         .map(EngineTraits.SeriesTraits::targets)

@@ -163,9 +163,9 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
     return Optional.ofNullable(unit.getStatus()).map(UnitStatus::configSyncStatus).stream();
   }
 
-private static List<EngineSpec.Parameter> catalog(RequestedSet set) { return set.knownEngine().map(engine -> engine.parametersOf(set.spec())).orElse(List.of()); }
-
-
+  private static List<EngineSpec.Parameter> catalog(RequestedSet set) {
+    return set.knownEngine().map(engine -> engine.parametersOf(set.spec())).orElse(List.of());
+  }
 
   private PlannedChange change(ApiCall call) {
     RequestFields fields = call.fields("parameters").object("parameters");
@@ -197,14 +197,13 @@ private static List<EngineSpec.Parameter> catalog(RequestedSet set) { return set
                       }
                     }));
     return set.change("parameters.change")
-            .following(plan)
-            .takingTime()
-            .blame("spec.", "")
-            .blame("spec.proxy.", "")
-            .describe(
-                "Change %s of %s.".formatted(String.join(", ", names), set.name()),
-                command.in(set.project()));
-    
+        .following(plan)
+        .takingTime()
+        .blame("spec.", "")
+        .blame("spec.proxy.", "")
+        .describe(
+            "Change %s of %s.".formatted(String.join(", ", names), set.name()),
+            command.in(set.project()));
   }
 
   /** Returns the values of the primary, or else of the first unit. */

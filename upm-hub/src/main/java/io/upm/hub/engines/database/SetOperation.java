@@ -54,7 +54,11 @@ record SetOperation(
   }
 
   static Optional<String> obstacleOf(Supplier<OperationPlan> planner) {
-    try { return planner.get().obstacle(); } catch (ViewException e) { return Optional.ofNullable(e.getMessage()); }
+    try {
+      return planner.get().obstacle();
+    } catch (ViewException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
   }
 
   static Optional<String> when(boolean blocked, String reason) {

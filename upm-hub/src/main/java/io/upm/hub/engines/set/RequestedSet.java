@@ -71,8 +71,6 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     return engines.find(cluster, spec().type(), spec().pluginVersion());
   }
 
-
-
   public EngineSpec requireEngine() {
     return engine()
         .orElseThrow(() ->
