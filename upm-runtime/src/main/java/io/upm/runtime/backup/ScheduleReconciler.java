@@ -27,6 +27,7 @@ import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
@@ -41,6 +42,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -209,6 +211,11 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
       return UpdateControl.noUpdate();
     }
     ScheduleDecision decision = DecideSchedule.decide(view);
+    for (Backup backup : new AdoptedBackups(view).needingRecord()) {
+      String period = AdoptedBackups.periodOf(schedule).orElseThrow();
+      MetadataPatch.merge(
+          client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_KEEP_FOR, period)));
+    }
     act(schedule, decision);
     return statuses.write(schedule, ScheduleReport.status(view, decision), decision.recheck());
   }
