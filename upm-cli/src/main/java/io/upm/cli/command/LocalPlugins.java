@@ -84,14 +84,7 @@ public final class LocalPlugins {
     if (ofCluster == null) {
       ofCluster = ClusterEngines.list(client, command);
     }
-    return ofCluster.stream()
-        .filter(engine -> engine.spec().type().equals(type))
-        .filter(engine ->
-            pluginVersion.isEmpty()
-                ? engine.spec().plugin().active()
-                : engine.spec().plugin().version().equals(pluginVersion))
-        .findFirst()
-        .or(() -> describe(type));
+    return ClusterEngines.find(ofCluster, type, pluginVersion).or(() -> describe(type));
   }
 
   /** Describes an engine without a cluster, unless this machine has no plugin for it. */

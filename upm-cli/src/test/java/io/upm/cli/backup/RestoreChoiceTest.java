@@ -9,6 +9,7 @@ import io.upm.cli.text.BackupText;
 import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.SpecFields;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;
 import io.upm.view.backup.StoredSet;
@@ -202,7 +203,7 @@ class RestoreChoiceTest {
     var source = new StoredSet("shop", "orders", List.of(base), false);
     var fields =
         RestoreManifest.withEdition(
-            RestoreManifest.inheritedFrom(TestManifests.tree(sourceSpec)),
+            SpecFields.keptBy(SpecFields.Purpose.COPY, TestManifests.tree(sourceSpec)),
             List.of("fork"),
             Optional.ofNullable(ofBackup));
 

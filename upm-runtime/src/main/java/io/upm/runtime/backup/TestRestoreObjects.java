@@ -19,7 +19,7 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.runtime.engine.DataCheck;
-import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.SpecFields;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -81,18 +81,10 @@ final class TestRestoreObjects {
   private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
-    return inheritedByRestores(original).toBuilder()
+    return inheritedFrom(original).toBuilder()
         .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
-        .sharedConfigName(original.sharedConfigName())
         .resources(verify.resources() == null ? original.resources() : verify.resources())
         .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
-        .emptyDir(original.emptyDir())
-        .secret(original.secret())
-        .certificateSecret(original.certificateSecret())
-        .podAntiAffinityPreset(original.podAntiAffinityPreset())
-        .certificateProfile(original.certificateProfile())
-        .plugin(original.plugin())
-        .topologySpreadConstraints(original.topologySpreadConstraints())
         .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
         .persistentVolumeClaimRetentionPolicy(
             new ClaimRetentionSpec(
@@ -110,14 +102,10 @@ final class TestRestoreObjects {
     return new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName());
   }
 
-  /**
-   * Returns what {@code upm restore} takes from the original, without the short form of the
-   * volumes.
-   */
-  private static UnitSetSpec inheritedByRestores(UnitSetSpec original) {
+  /** Returns what the test takes from the original, without the short form of the volumes. */
+  private static UnitSetSpec inheritedFrom(UnitSetSpec original) {
     ObjectNode spec =
-        RestoreManifest.inheritedFrom(JSON.valueToTree(original))
-            .put("type", original.type())
+        SpecFields.keptBy(SpecFields.Purpose.TEST_RESTORE, JSON.valueToTree(original))
             .put("units", 1);
     return JSON.convertValue(
         spec.remove(List.of("storageSize", "storageClassName")), UnitSetSpec.class);

@@ -154,7 +154,7 @@ public final class S3Store implements ObjectStore {
       byte[] content = run(task("read", key), bytes -> {}).path("content").binaryValue();
       return Optional.of(JSON.readValue(content, BackupManifest.class));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw PluginException.user(key + " is damaged: it is not a valid manifest", e);
     }
   }
 

@@ -87,4 +87,12 @@ public record StoredSet(
   public String path() {
     return namespace + "/" + name;
   }
+
+  /** Returns a note if the set was recreated before this backup. */
+  public Optional<String> previousGenerationWarning(StoredBackup backup) {
+    return lastOfPreviousGeneration(backup)
+        .map(earlier ->
+            "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
+                .formatted(path(), earlier.id()));
+  }
 }

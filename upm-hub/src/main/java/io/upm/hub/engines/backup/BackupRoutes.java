@@ -36,6 +36,7 @@ import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.Patches;
 import io.upm.view.planner.BackupPlanner;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.OperationPlan;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -238,8 +239,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
             parameters,
             keep,
             verify);
-    ObjectNode manifest = KubernetesErrors.forField("action", () -> planner.plan(request));
-    String action = manifest.at("/spec/action").asText();
+    OperationPlan plan = KubernetesErrors.forField("action", () -> planner.plan(request));
+    String action = plan.writes().getFirst().body().at("/spec/action").asText();
     ShellCommand command =
         ShellCommand.upm("backup", set.name(), "--store", store, "--action", action)
             .flag("--verify", verify)
@@ -248,7 +249,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         .properties()
         .forEach(entry -> command.add("-p", entry.getKey() + "=" + entry.getValue().asText()));
     return set.change("backup.create")
-        .write(ClusterWrite.create(Backup.class, manifest))
+        .following(plan)
         .takingTime()
         .blame("spec.", "")
         .describe("Back up %s to %s.".formatted(set.name(), store), command.in(set.project()));

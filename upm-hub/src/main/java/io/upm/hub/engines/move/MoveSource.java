@@ -11,7 +11,6 @@ import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.Snapshot;
@@ -23,6 +22,7 @@ import io.upm.view.operation.SetRollout;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
+import io.upm.view.plan.GitOpsTools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +122,7 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
     if (!obstacles.isEmpty()) {
       throw ApiProblem.conflict(String.join(" ", obstacles));
     }
-    ManifestText.gitOpsTool(UserCluster.toJson(set.set()))
+    GitOpsTools.managing(UserCluster.toJson(set.set()))
         .ifPresent(tool -> {
           throw new ApiProblem(
               ApiProblem.Reason.MANAGED_EXTERNALLY,
