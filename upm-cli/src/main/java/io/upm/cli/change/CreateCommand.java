@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Database;
 import io.upm.api.EngineSpec;
 import io.upm.api.ProxySpec;
 import io.upm.cli.command.LocalPlugins;
@@ -12,6 +11,7 @@ import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.ConnectText;
 import io.upm.view.InstalledKinds;
@@ -20,6 +20,8 @@ import io.upm.view.StatusView;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.OperationPlan;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.util.List;
@@ -218,34 +220,29 @@ public final class CreateCommand implements Callable<Integer> {
           "UnitSet %1$s exists already. Choose another name, or see it with: upm status %1$s -n %2$s"
               .formatted(set.name(), namespace));
     }
-    Optional<Manifest> missing =
-        declared.filter(one ->
-            CreatePlanner.needsDatabase(
-                one.spec(),
-                Optional.ofNullable(
-                    client
-                        .resources(Database.class)
-                        .inNamespace(namespace)
-                        .withName(one.name())
-                        .get())));
-    List<String> claims = change.claims(set.name());
+    PlanRunner runner = change.runner();
+    OperationPlan plan =
+        CreatePlanner.plan(
+            runner.cluster(),
+            set.tree(Optional.of(namespace)),
+            declared.map(one -> one.tree(Optional.of(namespace))));
+    runner.present(plan);
+    Optional<ObjectWrite> missing = plan.writes().stream().skip(1).findFirst();
     try {
-      missing.ifPresent(one -> one.in(client, namespace).dryRun().create());
-      set.in(client, namespace).create();
+      missing.flatMap(_ -> declared).ifPresent(one -> one.in(client, namespace).dryRun().create());
+      runner.send(plan.writes().getFirst());
     } catch (KubernetesClientException e) {
       SetChange.requireAdmitted(e);
       throw e;
     }
-    missing.ifPresent(one -> createDatabaseObject(client, namespace, set, one));
+    missing.ifPresent(one -> createDatabaseObject(runner, set, one));
     change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
-    CreatePlanner.existingData(set.name(), set.spec(), claims).ifPresent(change::print);
   }
 
   /** The engine's own checks of a database need its UnitSet, so the dry run has skipped them. */
-  private static void createDatabaseObject(
-      KubernetesClient client, String namespace, Manifest set, Manifest database) {
+  private static void createDatabaseObject(PlanRunner runner, Manifest set, ObjectWrite database) {
     try {
-      database.in(client, namespace).create();
+      runner.send(database);
     } catch (KubernetesClientException e) {
       throw new CliException(
           ExitCodes.FAILURE,
@@ -253,7 +250,7 @@ public final class CreateCommand implements Callable<Integer> {
               .formatted(
                   set.name(),
                   e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage(),
-                  namespace));
+                  database.namespace()));
     }
   }
 

@@ -10,7 +10,6 @@ import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus;
-import io.upm.api.UpdateStrategySpec;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -18,24 +17,21 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.telemetry.ActivityRoutes;
 import io.upm.hub.fleet.ClusterRoutes;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Fields;
 import io.upm.view.plan.Redaction;
+import io.upm.view.planner.OperationPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,28 +163,8 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
     return Optional.ofNullable(unit.getStatus()).map(UnitStatus::configSyncStatus).stream();
   }
 
-  /** Returns the parameters that the set's version has. */
   private static List<EngineSpec.Parameter> catalog(RequestedSet set) {
-    Optional<EngineSpec> engine = set.engine();
-    Optional<EngineVersion> version = EngineVersion.tryParse(set.spec().version());
-    if (engine.isEmpty() || version.isEmpty()) {
-      return List.of();
-    }
-    Set<String> series =
-        set.seriesOfEdition(engine.get()).stream()
-            .filter(one -> isWithin(version.get(), one.since(), one.until()))
-            .map(EngineSpec.Series::name)
-            .collect(Collectors.toSet());
-    return engine.get().parameters().stream()
-        .filter(one ->
-            one.series().stream().anyMatch(series::contains)
-                && isWithin(version.get(), one.since(), one.until()))
-        .toList();
-  }
-
-  private static boolean isWithin(
-      EngineVersion version, @Nullable String since, @Nullable String until) {
-    return (since == null || version.atLeast(since)) && (until == null || version.before(until));
+    return set.knownEngine().map(engine -> engine.parametersOf(set.spec())).orElse(List.of());
   }
 
   private PlannedChange change(ApiCall call) {
@@ -199,51 +175,35 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
     RequestedSet set = sets.of(call);
     ShellCommand command = ShellCommand.upm("set", set.name());
     var names = new TreeSet<String>();
-    ClusterWrite write =
-        set.edit(edit ->
-            fields
-                .tree()
-                .propertyStream()
-                .map(Map.Entry::getKey)
-                .forEach(typed -> {
-                  String name = typed.strip();
-                  names.add(name);
-                  if (fields.has(typed)) {
-                    edit.parameter(name, fields.text(typed).orElse(""));
-                    command.add(name + "=" + fields.text(typed).orElse(""));
-                  } else {
-                    SetOperation.refusalOf(() -> edit.removeParameter(name))
-                        .ifPresent(reason -> {
-                          throw ApiProblem.invalid(fields.path(name), reason);
-                        });
-                    command.add("--unset", name);
-                  }
-                }));
-    PlannedChange change =
-        set.change("parameters.change")
-            .write(write)
-            .takingTime()
-            .blame("spec.", "")
-            .blame("spec.proxy.", "")
-            .describe(
-                "Change %s of %s.".formatted(String.join(", ", names), set.name()),
-                command.in(set.project()));
-    List<String> needRestart =
-        catalog(set).stream()
-            .filter(one ->
-                one.impact().equals("restart")
-                    && names.stream()
-                        .anyMatch(name -> parameterKey(name).equals(parameterKey(one.name()))))
-            .map(EngineSpec.Parameter::name)
-            .distinct()
-            .toList();
-    if (!needRestart.isEmpty()
-        && !UpdateStrategySpec.orDefault(set.spec().updateStrategy()).restartsForParameters()) {
-      change.warn(
-          "These parameters take effect only after a restart: %s."
-              .formatted(String.join(", ", needRestart)));
-    }
-    return change;
+    OperationPlan plan =
+        set.planner()
+            .edit(edit ->
+                fields
+                    .tree()
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .forEach(typed -> {
+                      String name = typed.strip();
+                      names.add(name);
+                      if (fields.has(typed)) {
+                        edit.parameter(name, fields.text(typed).orElse(""));
+                        command.add(name + "=" + fields.text(typed).orElse(""));
+                      } else {
+                        SetOperation.refusalOf(() -> edit.removeParameter(name))
+                            .ifPresent(reason -> {
+                              throw ApiProblem.invalid(fields.path(name), reason);
+                            });
+                        command.add("--unset", name);
+                      }
+                    }));
+    return set.change("parameters.change")
+        .following(plan)
+        .takingTime()
+        .blame("spec.", "")
+        .blame("spec.proxy.", "")
+        .describe(
+            "Change %s of %s.".formatted(String.join(", ", names), set.name()),
+            command.in(set.project()));
   }
 
   /** Returns the values of the primary, or else of the first unit. */
