@@ -55,7 +55,8 @@ final class UnitReport {
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
     Optional<DesiredCondition> archive =
-        view.currentReport().flatMap(report -> ArchiveConditions.toCondition(report.health()));
+        view.currentReport()
+            .flatMap(report -> ArchiveConditions.toCondition(report.health().facts()));
     archive.ifPresent(desired::add);
     List<Condition> conditions =
         new ArrayList<>(

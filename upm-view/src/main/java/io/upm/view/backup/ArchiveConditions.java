@@ -12,6 +12,7 @@ import io.upm.view.Fields;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,8 +28,8 @@ public final class ArchiveConditions {
   private ArchiveConditions() {}
 
   /** Returns the condition for what an engine reports, if it reports on an archive. */
-  public static Optional<Conditions.DesiredCondition> toCondition(Health health) {
-    return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL))
+  public static Optional<Conditions.DesiredCondition> toCondition(Map<String, String> facts) {
+    return Optional.ofNullable(facts.get(Health.RESTORABLE_UNTIL))
         .map(text ->
             Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
   }

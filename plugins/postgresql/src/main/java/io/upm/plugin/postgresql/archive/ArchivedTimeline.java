@@ -1,7 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
-import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -57,7 +56,7 @@ public final class ArchivedTimeline {
     if (highest != null) {
       return health.withFact(FACT, String.valueOf(highest));
     }
-    return StandbyStart.hasServedInTopology(ReadyWal.of(instance).data())
+    return ReadyWal.of(instance).isMarkedInSync()
         ? health.withFact(FACT, READING)
         : health;
   }

@@ -169,10 +169,20 @@ public record ReadyWal(Path data) {
    * manually.
    */
   boolean hasPrimaryConninfo() throws IOException {
+    return hasSetting("(?s)primary_conninfo = '.+'");
+  }
+
+  /** Whether the data has been a primary's or an in-sync standby's. */
+  boolean isMarkedInSync() {
+    return FileWork.get(
+        "postgresql.auto.conf can't be read", () -> hasSetting("upm\\.standing = 'whole:.*'"));
+  }
+
+  private boolean hasSetting(String pattern) throws IOException {
     Path settings = data.resolve("postgresql.auto.conf");
     return Files.exists(settings)
         && Files.readAllLines(settings, StandardCharsets.ISO_8859_1).stream()
-            .anyMatch(line -> line.matches("(?s)primary_conninfo = '.+'"));
+            .anyMatch(line -> line.matches(pattern));
   }
 
   private Path statusFile(String name, String state) {

@@ -363,13 +363,6 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     }
   }
 
-  /** Whether the data has been a primary's or an in-sync standby's. */
-  public static boolean hasServedInTopology(Path data) {
-    return readAutoConf(data)
-        .getOrDefault(DATA_MARKER, "")
-        .startsWith(inSyncMarker(/* server= */ ""));
-  }
-
   /** Returns 0 for data that was never part of a topology. */
   public static long epoch(Path data) {
     return Long.parseLong(readAutoConf(data).getOrDefault(EPOCH, "0"));
