@@ -3,6 +3,7 @@ package io.upm.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.upm.api.ConditionTypes;
 import io.upm.api.ProxySpec;
+import io.upm.view.catalog.RecoveryWindow;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.BackupText;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.StoredSet;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -18,7 +18,7 @@ import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.StoredSet;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.ObjectWrite;
 import io.upm.view.planner.OperationPlan;

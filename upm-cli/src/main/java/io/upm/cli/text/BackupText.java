@@ -1,9 +1,9 @@
 package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
-import io.upm.view.RecoveryWindow;
-import io.upm.view.backup.StoredBackup;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.RecoveryWindow;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

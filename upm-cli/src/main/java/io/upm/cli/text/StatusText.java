@@ -2,7 +2,6 @@ package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
 import io.upm.view.DurationText;
-import io.upm.view.RecoveryWindow;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.BackupRow;
 import io.upm.view.StatusView.CallRow;
@@ -15,6 +14,7 @@ import io.upm.view.StatusView.VolumeRow;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RepeatedProblems;
+import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.status.Severity;
 import java.time.Duration;
 import java.time.Instant;

@@ -15,7 +15,7 @@ import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.spi.instance.Health;
 import io.upm.view.Fields;
-import io.upm.view.backup.ArchiveConditions;
+import io.upm.view.catalog.ArchiveConditions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

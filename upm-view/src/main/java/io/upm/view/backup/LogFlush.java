@@ -16,6 +16,8 @@ import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.spi.action.BackupProfile;
+import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.StoredSet;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,7 +1,9 @@
 package io.upm.view.backup;
 
-import io.upm.view.RecoveryWindow;
 import io.upm.view.ViewException;
+import io.upm.view.catalog.RecoveryWindow;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;

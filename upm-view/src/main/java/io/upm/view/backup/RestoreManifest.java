@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.ViewException;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

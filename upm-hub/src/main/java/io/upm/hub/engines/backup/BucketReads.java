@@ -2,9 +2,9 @@ package io.upm.hub.engines.backup;
 
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.http.ProxyRules;
-import io.upm.view.backup.StoredSet;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.bucket.BucketReader;
+import io.upm.view.catalog.StoredSet;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;

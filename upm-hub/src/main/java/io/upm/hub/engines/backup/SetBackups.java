@@ -8,10 +8,10 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.view.RecoveryWindow;
-import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.LogFlush;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.RecoveryWindow;
+import io.upm.view.catalog.StoredSet;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,9 +7,9 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.ViewException;
-import io.upm.view.backup.StoredSet;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.bucket.BucketReader;
+import io.upm.view.catalog.StoredSet;
 import java.util.List;
 import java.util.Map;
 

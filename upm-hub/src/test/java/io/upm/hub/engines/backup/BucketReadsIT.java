@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.upm.api.BackupStoreSpec;
 import io.upm.view.ViewException;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.StoredSet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,10 +1,9 @@
-package io.upm.view.backup;
+package io.upm.view.catalog;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.upm.records.catalog.ArchiveReport;
-import io.upm.view.RecoveryWindow;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.upm.view.backup;
+package io.upm.view.catalog;
 
 import static io.upm.records.catalog.ArchiveReportCodec.time;
 
@@ -15,8 +15,7 @@ import io.upm.records.catalog.ArchiveReport.State;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.BackupDescriptor;
-import io.upm.view.Fields;
-import io.upm.view.backup.StoredBackup.Content;
+import io.upm.view.catalog.StoredBackup.Content;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,14 +88,14 @@ public final class CatalogCodec {
       return Optional.empty();
     }
     Content content = contentOf(backup);
-    return timeOf(content, status.values(), Fields.text(status.completionTime()))
+    return timeOf(content, status.values(), Objects.toString(status.completionTime(), ""))
         .map(time ->
             new StoredBackup(
-                Fields.text(backup.getMetadata().getName()),
-                Fields.text(status.location()),
+                Objects.toString(backup.getMetadata().getName(), ""),
+                Objects.toString(status.location(), ""),
                 content,
                 backup.getSpec().type(),
-                Fields.text(status.engineVersion()),
+                Objects.toString(status.engineVersion(), ""),
                 backup.getSpec().action(),
                 time,
                 Objects.requireNonNullElse(status.bytes(), 0L),
@@ -126,7 +125,7 @@ public final class CatalogCodec {
                 !isContinuous && contentOf(one) == Content.LOGS && !one.getSpec().discarded())
             .flatMap(one -> Stream.ofNullable(one.getStatus()))
             .filter(status -> status.completionTime() != null)
-            .max(Comparator.comparing(status -> Fields.text(status.completionTime())));
+            .max(Comparator.comparing(status -> Objects.toString(status.completionTime(), "")));
     Optional<ArchiveReport> report =
         ArchiveConditions.fromUnits(units)
             .filter(one ->
@@ -143,7 +142,7 @@ public final class CatalogCodec {
 
   public static String setOf(Backup backup) {
     return Optional.ofNullable(backup.getSpec().unitSet())
-        .orElseGet(() -> Fields.text(backup.getSpec().unit()).replaceFirst("-\\d+$", ""));
+        .orElseGet(() -> Objects.toString(backup.getSpec().unit(), "").replaceFirst("-\\d+$", ""));
   }
 
   public static Content contentOf(Backup backup) {

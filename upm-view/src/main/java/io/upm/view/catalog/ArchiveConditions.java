@@ -1,4 +1,4 @@
-package io.upm.view.backup;
+package io.upm.view.catalog;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -8,7 +8,6 @@ import io.upm.api.Unit;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.instance.Health;
-import io.upm.view.Fields;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class ArchiveConditions {
                 .thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
         .or(() ->
             conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
-                .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
+                .max(Comparator.comparing(last -> Objects.toString(last.getLastTransitionTime(), "")))
                 .flatMap(last ->
                     ArchiveReportCodec.time(last.getLastTransitionTime())
                         .map(at -> parse(last, at))));
@@ -77,6 +76,6 @@ public final class ArchiveConditions {
   }
 
   private static ArchiveReport parse(Condition condition, @Nullable Instant lastObserved) {
-    return ArchiveReportCodec.parse(Fields.text(condition.getMessage()), lastObserved);
+    return ArchiveReportCodec.parse(Objects.toString(condition.getMessage(), ""), lastObserved);
   }
 }

@@ -1,12 +1,9 @@
-package io.upm.view;
+package io.upm.view.catalog;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.ArchiveReport.State;
-import io.upm.view.backup.CatalogCodec;
-import io.upm.view.backup.StoredBackup;
-import io.upm.view.backup.StoredSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

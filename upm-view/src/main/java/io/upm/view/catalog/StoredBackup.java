@@ -1,4 +1,4 @@
-package io.upm.view.backup;
+package io.upm.view.catalog;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
