@@ -1,4 +1,4 @@
-package io.upm.view.backup;
+package io.upm.view.catalog;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -8,10 +8,10 @@ import io.upm.api.Unit;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.instance.Health;
-import io.upm.view.Fields;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,8 +27,8 @@ public final class ArchiveConditions {
   private ArchiveConditions() {}
 
   /** Returns the condition for what an engine reports, if it reports on an archive. */
-  public static Optional<Conditions.DesiredCondition> toCondition(Health health) {
-    return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL))
+  public static Optional<Conditions.DesiredCondition> toCondition(Map<String, String> facts) {
+    return Optional.ofNullable(facts.get(Health.RESTORABLE_UNTIL))
         .map(text ->
             Conditions.DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", text));
   }
@@ -63,7 +63,7 @@ public final class ArchiveConditions {
                 .thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
         .or(() ->
             conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
-                .max(Comparator.comparing(last -> Fields.text(last.getLastTransitionTime())))
+                .max(Comparator.comparing(last -> Objects.toString(last.getLastTransitionTime(), "")))
                 .flatMap(last ->
                     ArchiveReportCodec.time(last.getLastTransitionTime())
                         .map(at -> parse(last, at))));
@@ -76,6 +76,6 @@ public final class ArchiveConditions {
   }
 
   private static ArchiveReport parse(Condition condition, @Nullable Instant lastObserved) {
-    return ArchiveReportCodec.parse(Fields.text(condition.getMessage()), lastObserved);
+    return ArchiveReportCodec.parse(Objects.toString(condition.getMessage(), ""), lastObserved);
   }
 }
