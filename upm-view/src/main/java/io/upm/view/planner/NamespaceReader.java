@@ -22,7 +22,10 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
   private static final String ENCRYPTION_KEY = "encryptionKey";
 
   public <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
-    return Optional.ofNullable(client.resources(type).inNamespace(namespace).withName(name).get());
+    // A name from another object's spec must not leave its segment of the request's path.
+    return Optional.of(name)
+        .filter(_ -> name.matches("[a-z0-9][-a-z0-9.]*"))
+        .map(_ -> client.resources(type).inNamespace(namespace).withName(name).get());
   }
 
   public <T extends HasMetadata> T require(Class<T> type, String name) {
