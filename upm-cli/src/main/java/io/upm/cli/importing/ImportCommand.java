@@ -91,6 +91,9 @@ public final class ImportCommand extends BaseCommand {
       description = "Only lists what prevents the import, and what won't be imported.")
   private boolean check;
 
+ @Option(names = "--trust-owners", description = "Starts even if code of the source's users would run with an administrator's privileges.")
+ private boolean trustOwners;
+
   @Option(
       names = {"-y", "--yes"},
       description = "Starts without asking for confirmation.")
@@ -157,7 +160,8 @@ public final class ImportCommand extends BaseCommand {
     require(
         from != null || !(check || caFile != null || !tls.isEmpty() || !into.isEmpty()),
         "--check, --into, --tls and --ca-file need --from");
-    require(abort || !targetOnly, "--target-only needs --abort");
+    require(from != null || !trustOwners, "--trust-owners needs --from");
+require(abort || !targetOnly, "--target-only needs --abort");
     require(
         tls.matches("|verify|require|disable"),
         "--tls: \"%s\" is not one of verify, require and disable".formatted(tls));
@@ -192,7 +196,7 @@ public final class ImportCommand extends BaseCommand {
             into,
             "tls",
             tls,
-            ImportSecret.CA,
+            ImportSecret.TRUST_OWNERS, trustOwners ? "true" : "", ImportSecret.CA,
             readCa(),
             ImportSecret.PASSWORD,
             readPassword());

@@ -22,10 +22,11 @@ final class ImportSecret {
   static final String PASSWORD = "password";
   static final String CA = "ca.crt";
   static final String ID = "id";
+static final String TRUST_OWNERS = "trustOwners";
 
   /** These keys are parameters of the actions. */
   private static final List<String> PARAMETERS =
-      List.of(ID, "host", "port", "user", "database", "targetDatabase", "tls");
+      List.of(ID, "host", "port", "user", "database", "targetDatabase", "tls", TRUST_OWNERS);
 
   private ImportSecret() {}
 
@@ -77,7 +78,8 @@ final class ImportSecret {
       String value = value(secret, key);
       if (key.equals("port") && value.matches("\\d{1,5}")) {
         parameters.put(key, Integer.parseInt(value));
-      } else if (!value.isEmpty()) {
+      } else if (key.equals(TRUST_OWNERS) && !value.isEmpty()) { parameters.put(key, Boolean.parseBoolean(value));
+} else if (!value.isEmpty()) {
         parameters.put(key, value);
       }
     }

@@ -36,7 +36,12 @@ public final class ImportFindings {
     blockIf(!names.isEmpty(), message.replace("%s", list(names)));
   }
 
-  /** Adds a blocker if the data volume is too small. */
+  /** Like {@link #blockFor}, for users' code that would gain privileges. With the user's consent, it is only reported. */
+ public void blockUnlessTrusted(ImportParameters parameters, List<String> names, String message) {
+  if (parameters.trustsOwners()) { omitFor(names, message); } else { blockFor(names, message + " If you trust their owners, add --trust-owners instead."); }
+ }
+
+ /** Adds a blocker if the data volume is too small. */
   public void requireSpace(Instance instance, long bytes) {
     long free =
         FileWork.get(

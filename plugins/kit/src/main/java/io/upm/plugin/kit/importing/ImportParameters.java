@@ -42,7 +42,18 @@ public record ImportParameters(
         @Max(3600)
         @Nullable Integer maxPauseSeconds,
     @JsonPropertyDescription("Only for import-abort: if true, the source is not contacted.")
-        @Nullable Boolean targetOnly) {
+        @Nullable Boolean targetOnly,
+ @JsonPropertyDescription("If true, the import starts even if code of the source's users would run with an administrator's privileges.")
+ @Nullable Boolean trustOwners) {
+
+ /** Creates parameters that don't trust the source's users. */
+ public ImportParameters(String id, String host, @Nullable Integer port, String user, @Nullable String database, @Nullable String targetDatabase, @Nullable String tls, @Nullable Integer maxPauseSeconds, @Nullable Boolean targetOnly) {
+  this(id, host, port, user, database, targetDatabase, tls, maxPauseSeconds, targetOnly, null);
+ }
+
+ /** Whether the code of the source's users may run with an administrator's privileges. */
+ public boolean trustsOwners() { return Boolean.TRUE.equals(trustOwners); }
+
 
   /** Returns the name of the import's temporary objects, which needs no quotes in SQL. */
   public String objectName() {
