@@ -99,6 +99,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
         PostgresSession.openLocal(
             context.instance(), context.accounts(), PrivateRecovery.UNLIMITED)) {
       check(name, session, context);
+session.prepareForDdl();
       DumpedGlobals.createMissingRoles(dump, session, context);
       load(dump, prefix, name, session, context);
     } catch (SQLException e) {

@@ -1,5 +1,9 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import java.nio.file.Path;
+import io.upm.spi.PluginException;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
@@ -91,7 +95,12 @@ final class DumpedGlobals {
       ActionContext context)
       throws SQLException {
     if (has(dump, prefix + PROPERTIES)) {
-      dump.get(prefix + PROPERTIES, Feed.of(psql(database, context)), _ -> {});
+      String script = read(dump, prefix + PROPERTIES, context);
+ PropertiesScript.check(script);
+ // The script must not depend on the client_encoding that an earlier run has restored.
+ byte[] input = ("\\encoding UTF8\n" + script).getBytes(StandardCharsets.UTF_8);
+ ProcessRunner.Result result = context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
+ if (!result.succeeded()) { throw PluginException.retryable("The database's settings can't be restored: " + PostgresPrograms.lastLines(result.output()), null); }
     } else {
       session.run("GRANT CONNECT, TEMPORARY ON DATABASE %s TO PUBLIC".formatted(database));
     }
@@ -107,16 +116,7 @@ final class DumpedGlobals {
         session.rows("SELECT quote_ident(rolname) AS name FROM pg_roles").stream()
             .map(row -> row.getOrDefault("name", ""))
             .collect(Collectors.toSet());
-    String script =
-        FileWork.get(
-            "the dump's roles can't be read",
-            () -> {
-              try (StagingFolder folder =
-                  StagingFolder.make(context.instance().layout().run(), "roles-")) {
-                dump.getFile(ROLES, folder.path().resolve(ROLES), _ -> {});
-                return Files.readString(folder.path().resolve(ROLES));
-              }
-            });
+    String script = read(dump, ROLES, context);
     // The statements have password hashes.
     session.run(Unlogged.NO_SAMPLING);
     session.run(
@@ -129,7 +129,16 @@ final class DumpedGlobals {
                 .collect(Collectors.joining("; "))));
   }
 
-  private static boolean has(FoundBackup dump, String object) {
+  private static String read(FoundBackup dump, String object, ActionContext context) {
+ return FileWork.get("the dump's %s can't be read".formatted(object), () -> {
+  try (StagingFolder folder = StagingFolder.make(context.instance().layout().run(), "roles-")) {
+   Path file = folder.path().resolve("script.sql");
+   dump.getFile(object, file, _ -> {});
+   return Files.readString(file);
+  }});
+}
+
+private static boolean has(FoundBackup dump, String object) {
     return dump.manifest().objects().stream().anyMatch(one -> one.key().equals(object));
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.client;
 
+import io.upm.spi.PluginException;
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.client.VerifiedSockets;
@@ -191,6 +192,8 @@ public final class PostgresSession extends SqlSession {
   /**
    * Prepares a superuser's session for DDL in a user's database. The database's owner may have set
    * a role for all sessions, and may own the function of an event trigger.
+   *
+   * @throws PluginException of kind USER if such a trigger can't be turned off
    */
   public void prepareForDdl() throws SQLException {
     run(
@@ -198,8 +201,15 @@ public final class PostgresSession extends SqlSession {
         SET role = none;
         SELECT set_config(name, CASE name WHEN 'event_triggers' THEN 'off' ELSE 'replica' END, false) FROM pg_settings
         WHERE name IN ('event_triggers', 'session_replication_role')
-          AND EXISTS (SELECT FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid JOIN pg_roles r ON r.oid = proowner WHERE NOT rolsuper)
-        """);
+          AND EXISTS (SELECT %s)
+        """.formatted(OwnerCode.EVENT_TRIGGERS));
+    String refusal = value(
+        """
+        SELECT format('Event trigger %1$I of database %2$I would run a function of user %3$I as the superuser.'
+          ' Run in that database: ALTER EVENT TRIGGER %1$I ENABLE. If you trust the function, you can instead run: ALTER FUNCTION %4$s OWNER TO %5$I.',
+          evtname, current_database(), rolname, evtfoid::regprocedure, current_user)
+        """ + OwnerCode.UNSTOPPABLE_EVENT_TRIGGERS);
+    if (!refusal.isEmpty()) { throw PluginException.user(refusal); }
   }
 
   public boolean inRecovery() throws SQLException {

@@ -20,7 +20,10 @@ final class ImportCatalog {
   /** The condition for tables whose rows are replicated. */
   static final String REPLICATED = "relkind = 'r' AND relpersistence = 'p'";
 
-  /** The condition for all tables that clients can write to. */
+  /** The condition for tables that a subscription can't truncate. It would have to truncate the partitioned table that refers to them too, but the source publishes only partitions. */
+ static final String REFERENCED_BY_PARTITIONED = "c.oid IN (SELECT confrelid FROM pg_constraint JOIN pg_partitioned_table ON partrelid = conrelid)";
+
+ /** The condition for all tables that clients can write to. */
   static final String WRITABLE = "relkind IN ('r', 'p')";
 
   /**

@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.importing;
 
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.postgresql.client.OwnerCode;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.REPLICATED;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.WRITABLE;
 import static io.upm.plugin.postgresql.importing.ImportCatalog.column;
@@ -88,7 +90,7 @@ final class PostgresImportCheck {
     this.local = local;
   }
 
-  ImportFindings run(Instance instance) throws SQLException {
+  ImportFindings run(Instance instance, ImportParameters parameters) throws SQLException {
     int major = Integer.parseInt(source.value("SHOW server_version_num")) / 10_000;
     int targetMajor = PostgresEngine.majorVersion(instance);
     findings.blockIf(
@@ -102,7 +104,11 @@ final class PostgresImportCheck {
     checkTables();
     checkOwners(major);
     SubscriptionOwner.reportLimits(source, local, servers.targetDatabase(), findings);
-    checkReplicability();
+    SubscriptionOwner.checkRowCode(source, local, parameters, findings);
+int earlierBlockers = findings.blockers().size();
+checkEventTriggers(targetMajor, parameters);
+// This check creates temporary functions, which fires the event triggers.
+if (findings.blockers().size() == earlierBlockers) { checkReplicability(); }
     checkImage();
     checkTargetDatabase();
     listOmissions();
@@ -192,7 +198,18 @@ final class PostgresImportCheck {
     }
   }
 
-  /** Like a subscription, this session has no schema of users in its search_path. */
+  private void checkEventTriggers(int targetMajor, ImportParameters parameters) throws SQLException {
+ findings.blockUnlessTrusted(parameters, column(source, "SELECT evtname" + OwnerCode.EVENT_TRIGGERS + " AND evtenabled IN ('O', 'A') AND rolname <> current_user"),
+  "These event triggers would run another user's function as the import's user on the source: %s. Run for each: ALTER EVENT TRIGGER … DISABLE.");
+ if (targetMajor < 17) {
+  List<String> superusers = column(local, "SELECT rolname FROM pg_roles WHERE rolsuper");
+  findings.blockFor(source.rows("SELECT evtname, pg_get_userbyid(proowner) AS owner FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid WHERE evtenabled IN ('A', 'R')").stream()
+    .filter(row -> !superusers.contains(row.get("owner"))).map(row -> row.getOrDefault("evtname", "")).toList(),
+   "Before PostgreSQL 17, these event triggers would run a user's function as the UnitSet's superuser: %s. Run for each: ALTER EVENT TRIGGER … ENABLE, without ALWAYS or REPLICA.");
+ }
+}
+
+/** Like a subscription, this session has no schema of users in its search_path. */
   private void checkReplicability() throws SQLException {
     var incomparable = new ArrayList<String>();
     for (String table :
@@ -298,7 +315,8 @@ final class PostgresImportCheck {
     findings.omitFor(
         relations(source, "relkind = 'r' AND relpersistence = 'u'"),
         "These unlogged tables arrive empty: %s.");
-    String largeObjects = source.value("SELECT count(*) FROM pg_largeobject_metadata");
+    findings.omitFor(relations(source, ImportCatalog.REFERENCED_BY_PARTITIONED), "TRUNCATE of these tables would stall the import, because a partitioned table refers to them: %s. Use DELETE until the cutover.");
+String largeObjects = source.value("SELECT count(*) FROM pg_largeobject_metadata");
     if (!largeObjects.equals("0")) {
       findings.omit("Large objects are not copied. The source has %s.".formatted(largeObjects));
     }

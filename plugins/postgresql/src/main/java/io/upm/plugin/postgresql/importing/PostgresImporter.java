@@ -37,13 +37,15 @@ public final class PostgresImporter implements Importer {
   private static final Duration SLOT_RELEASE_TIMEOUT = Duration.ofSeconds(90);
 
   private final PostgresImportServers servers;
-  private final ActionContext context;
+  private final ImportParameters parameters;
+private final ActionContext context;
   private final Duration maxPause;
   private final String name;
 
   public PostgresImporter(ImportParameters parameters, ActionContext context) {
     this.servers = new PostgresImportServers(parameters, context);
-    this.context = context;
+    this.parameters = parameters;
+this.context = context;
     this.maxPause = parameters.maxPause();
     this.name = parameters.objectName();
   }
@@ -52,7 +54,7 @@ public final class PostgresImporter implements Importer {
   public ImportFindings check() throws SQLException {
     try (SqlSession local = servers.openMaintenance();
         SqlSession source = servers.openSource()) {
-      return new PostgresImportCheck(servers, source, local).run(context.instance());
+      return new PostgresImportCheck(servers, source, local).run(context.instance(), parameters);
     } finally {
       servers.deleteCaFile();
     }
@@ -80,7 +82,8 @@ public final class PostgresImporter implements Importer {
       source.run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", name);
     }
     try (SqlSession target = servers.openTarget()) {
-      target.run("BEGIN");
+      SubscriptionOwner.checkCopiedSchema(target, parameters);
+target.run("BEGIN");
       // The source may discard a change only when the synchronous standbys have it too.
       target.run(
           Unlogged.statements(
@@ -151,7 +154,7 @@ public final class PostgresImporter implements Importer {
                 .formatted(
                     errors,
                     context.instance().identity().unit(),
-                    SubscriptionOwner.adviceOnFailure(target, name));
+                    SubscriptionOwner.adviceOnFailure(target, name) + adviceOnTruncate(target));
     Map<String, String> tables =
         target
             .row(
@@ -204,7 +207,12 @@ public final class PostgresImporter implements Importer {
             lag);
   }
 
-  /** A failed worker is restarted every five seconds, and looks healthy in between. */
+  private static String adviceOnTruncate(SqlSession target) throws SQLException {
+ return ImportCatalog.relations(target, ImportCatalog.REFERENCED_BY_PARTITIONED).isEmpty() ? "" :
+ " The error \"cannot truncate a table\" means that the source truncated one that a partitioned table refers to. Abort the import in that case, start it again, and use DELETE until the cutover.";
+}
+
+/** A failed worker is restarted every five seconds, and looks healthy in between. */
   private static boolean keepsFailing(SqlSession target, String errorsQuery, String errors)
       throws SQLException {
     for (int second = 0; second < RETRY_SECONDS && !errors.equals("0"); second++) {

@@ -1,5 +1,8 @@
 package io.upm.plugin.postgresql.importing;
 
+import io.upm.spi.PluginException;
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -30,15 +33,44 @@ final class SubscriptionOwner {
   private static final String HAS_SEQUENCE =
       "c.oid IN (SELECT refobjid FROM pg_depend JOIN pg_sequence ON seqrelid = objid WHERE classid = 'pg_class'::regclass AND refclassid = classid)";
 
+  /** Selects the objects that run code for each applied row, other than that of extensions. */
+  static final String ROW_CODE =
+      """
+      SELECT pg_describe_object(class, id, 0) FROM (%s) e(class, id, tree), %s
+      WHERE %s OR p.oid >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (p.tableoid, p.oid, 'e'))
+        OR EXISTS (SELECT FROM regexp_matches(tree, ':opno ([0-9]+)', 'g') used WHERE used[1]::oid >= 16384
+          AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_operator'::regclass AND objid = used[1]::oid AND deptype = 'e'))
+      UNION SELECT pg_describe_object(tableoid, oid, 0) FROM pg_trigger WHERE tgenabled IN ('A', 'R')
+      UNION SELECT format('type %%s', rngtypid::regtype) FROM pg_range WHERE rngsubdiff::oid >= 16384 ORDER BY 1
+      """.formatted(OwnerCode.TABLE_EXPRESSIONS, OwnerCode.CALLS, OwnerCode.HAS_EFFECTS);
+
+  private static final String MISSING_SCHEMA_GRANTS =
+      "SELECT DISTINCT format('GRANT USAGE ON SCHEMA %s TO %s', relnamespace::regnamespace, relowner::regrole)" + ImportCatalog.RELATIONS + "AND " + ImportCatalog.REPLICATED
+      + " AND NOT has_schema_privilege(relowner, relnamespace, 'USAGE') AND current_setting('server_version_num')::int >= 160000";
+
   private SubscriptionOwner() {}
+
+  /** Finds the code in a database that the local server would have to run as the superuser. */
+  static void checkRowCode(SqlSession database, SqlSession local, ImportParameters parameters, ImportFindings findings) throws SQLException {
+    if (ImportCatalog.isTrue(local, MUST_BE_SUPERUSER)) {
+      findings.blockUnlessTrusted(parameters, ImportCatalog.column(database, ROW_CODE),
+        "Before PostgreSQL 15.11, the UnitSet would run the functions of these objects as its superuser: %s. Raise spec.version.");
+    }
+  }
+
+  /** Checks what only the copy shows for certain. Users may have changed the source since its check, and roles lose attributes and memberships. */
+  static void checkCopiedSchema(SqlSession target, ImportParameters parameters) throws SQLException {
+    var findings = new ImportFindings();
+    checkRowCode(target, target, parameters, findings);
+    findings.blockFor(ImportCatalog.column(target, MISSING_SCHEMA_GRANTS),
+      "The UnitSet copies each table as its owner, who may not use the table's schema there. Run these statements on the source, and start again: %s.");
+    if (!findings.blockers().isEmpty()) { throw PluginException.user(String.join(" ", findings.blockers())); }
+  }
 
   static void reportLimits(
       SqlSession source, SqlSession local, String database, ImportFindings findings)
       throws SQLException {
-    if (ImportCatalog.isTrue(local, MUST_BE_SUPERUSER)) {
-      findings.omit(
-          "Before PostgreSQL 15.11, the UnitSet runs the tables' checks and triggers as its superuser. Raise spec.version first, unless you trust their owners.");
-    }
+    
     if (!ImportCatalog.isTrue(local, IS_RESTRICTED)) {
       return;
     }

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.load;
 
+import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresClient;
@@ -86,9 +87,7 @@ public final class DumpLoader {
 
   /** Loads everything but the rows of materialized views. */
   public void load() throws SQLException, IOException {
-    PostgresLogin login =
-        PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database);
-    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
+    try (PostgresSession session = openSession()) {
       session.run("SET role = none; " + Unlogged.NO_SAMPLING);
       runAll(
           session,
@@ -115,9 +114,19 @@ public final class DumpLoader {
    * Call it when the database has its owner, because the views' queries may need that role's
    * privileges.
    */
-  public void refreshViews() throws IOException {
-    restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
-  }
+  public void refreshViews() throws SQLException, IOException {
+ try (PostgresSession session = openSession()) {
+  session.run("SET role = none");
+  List<Map<String, String>> triggers = session.rows("SELECT quote_ident(evtname) AS name, CASE evtenabled WHEN 'A' THEN 'ALWAYS' ELSE 'REPLICA' END AS mode" + OwnerCode.UNSTOPPABLE_EVENT_TRIGGERS);
+  for (Map<String, String> trigger : triggers) { session.run("ALTER EVENT TRIGGER %s DISABLE".formatted(trigger.get("name"))); }
+  restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
+  for (Map<String, String> trigger : triggers) { session.run("ALTER EVENT TRIGGER %s ENABLE %s".formatted(trigger.get("name"), trigger.get("mode"))); }
+ }
+}
+
+private PostgresSession openSession() throws SQLException {
+ return PostgresSession.open(PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database), TIMEOUT);
+}
 
   private static List<DumpEntry> inPhase(Phase phase, Collection<DumpEntry> entries) {
     return entries.stream().filter(entry -> entry.phase(Set.of()) == phase).toList();

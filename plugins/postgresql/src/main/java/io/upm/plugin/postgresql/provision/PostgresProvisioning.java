@@ -76,7 +76,7 @@ final class PostgresProvisioning {
       opened.prepareForDdl();
       opened.run("SET lock_timeout = '20s'; " + Unlogged.NO_SAMPLING);
       return opened;
-    } catch (SQLException e) {
+    } catch (SQLException | RuntimeException e) {
       opened.close();
       throw e;
     }

@@ -72,7 +72,8 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     command.addAll(List.of("--default_transaction_read_only=off", "--log_checkpoints=off"));
     // Even in single-user mode a commit waits for the synchronous standbys, and none can connect.
     command.addAll(List.of("--synchronous_standby_names=", "--log_min_error_statement=panic"));
-    command.add("--");
+    // The saved programs of an old version have no JIT compiler.
+command.addAll(List.of("--jit=off", "--"));
     String lines =
         statements.stream()
             .map(statement -> statement.replace('\n', ' ') + "\n")

@@ -120,12 +120,12 @@ final class MajorUpgrade {
     Path newSettings =
         settings(staging.resolve("later.conf"), SettingsFile.read(layout.configuration()), false);
     Path hba = Files.writeString(staging.resolve("hba.conf"), "local all all trust\n");
-    // This runs crash recovery if the server was killed. pg_upgrade accepts only data that was shut
+    var oldServer = new ImageTools.Server(preparation.programs(), layout.data(), old);
+// This runs crash recovery if the server was killed. pg_upgrade accepts only data that was shut
     // down cleanly.
     bothVersions.runSingleUser(
-        new ImageTools.Server(preparation.programs(), layout.data(), old),
-        PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8),
-        List.of());
+        oldServer, PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8), List.of());
+ if (preparation.infoValue(EvaluatedDefinitions.CONSENT).isEmpty()) { EvaluatedDefinitions.requireNone(bothVersions, oldServer); }
     initdb(
         newData,
         new PostgresPrograms(instance, preparation.programs())

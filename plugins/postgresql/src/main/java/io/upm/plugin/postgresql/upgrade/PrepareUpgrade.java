@@ -47,7 +47,9 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
       @JsonPropertyDescription(
               "Comma-separated extensions that your image has and the official image lacks.")
           @FormField(advanced = true)
-          @Nullable String extensions) {}
+          @Nullable String extensions,
+ @JsonPropertyDescription("If true, pg_upgrade may run the functions of the databases' owners as the superuser.")
+ @FormField(advanced = true) @Nullable Boolean trustOwners) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -95,6 +97,7 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
         refuseIfAny(
             UpgradeChecks.obstacles(
                 login, to.at(0), Objects.requireNonNullElse(parameters.extensions(), "")));
+ if (Boolean.TRUE.equals(parameters.trustOwners())) { info.put(EvaluatedDefinitions.CONSENT, "on"); } else { EvaluatedDefinitions.requireNone(login); }
         refuseIfAny(
             FileWork.get("the volume can't be inspected", () -> checkDiskSpace(context, bytes)));
       }

@@ -30,6 +30,14 @@ final class UpgradeChecks {
       tcn tsm_system_rows tsm_system_time unaccent uuid-ossp xml2\
       """;
 
+  /** Selects each type with the types that its values directly contain. */
+  static final String CONTAINED_TYPES =
+      """
+      SELECT oid, unnest(ARRAY[typbasetype, typelem]) FROM pg_type
+      UNION ALL SELECT reltype, atttypid FROM pg_class JOIN pg_attribute ON attrelid = oid WHERE reltype <> 0
+      UNION ALL SELECT unnest(ARRAY[rngtypid, rngmultitypid]), rngsubtype FROM pg_range
+      """;
+
   /**
    * Selects columns of types whose stored values change their meaning in an upgrade, and of all
    * types that contain one at any depth. The row types of the system catalogs differ in each major
@@ -37,10 +45,7 @@ final class UpgradeChecks {
    */
   private static final String INCOMPATIBLE_COLUMNS =
       """
-      WITH RECURSIVE holds(whole, part) AS (
-        SELECT oid, unnest(ARRAY[typbasetype, typelem]) FROM pg_type
-        UNION ALL SELECT reltype, atttypid FROM pg_class JOIN pg_attribute ON attrelid = oid WHERE reltype <> 0
-        UNION ALL SELECT unnest(ARRAY[rngtypid, rngmultitypid]), rngsubtype FROM pg_range),
+      WITH RECURSIVE holds(whole, part) AS (%s),
       unfit(id) AS (
         SELECT oid FROM pg_type WHERE oid < 16384 AND (typtype = 'c'
           OR typname ~ '^reg(collation|config|dictionary|namespace|oper|operator|proc|procedure)$'
@@ -49,7 +54,7 @@ final class UpgradeChecks {
       SELECT attrelid::regclass || '.' || quote_ident(attname) AS name FROM pg_attribute
       JOIN pg_class r ON r.oid = attrelid JOIN unfit ON id = atttypid
       WHERE r.oid >= 16384 AND relkind IN ('r', 'm', 'i') AND relpersistence <> 't'\
-      """;
+      """.formatted(CONTAINED_TYPES);
 
   /**
    * A server that shuts down sends all changes to connected consumers. Changes that remain in a

@@ -1,5 +1,9 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
+import org.jspecify.annotations.Nullable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -145,6 +149,104 @@ class PostgresOwnerCodeIT {
       session.run("SET ROLE \"awkward reader\"");
       assertThat(session.value("SELECT count(*) FROM public.\"é\"")).isEqualTo("60");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock =
+      """
+      column c of table public.t | ALTER TABLE t ADD c int GENERATED ALWAYS AS (f(1)) STORED
+      index public.i | CREATE INDEX i ON t (f(coalesce(1, n)))
+      index public.i | CREATE INDEX i ON t (f(n + NULL))
+      index public.i | CREATE FUNCTION g(int) RETURNS int IMMUTABLE RETURN 1; CREATE INDEX i ON t (f(g(n)))
+      index public.i | CREATE FUNCTION g(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1 + public.f(1)'; CREATE INDEX i ON t (g(n))
+      index public.i | CREATE FUNCTION g(int, int = f(1)) RETURNS int IMMUTABLE RETURN $1; CREATE INDEX i ON t (g(n))
+      view public.v | CREATE VIEW v AS SELECT '{1}'::d[]
+      view public.v | CREATE DOMAIN q AS text CHECK (query_to_xml(VALUE, true, true, '') IS NOT NULL); CREATE VIEW v AS SELECT '{SELECT 1}'::q[]
+      table public.one | CREATE TABLE p (n d) PARTITION BY LIST (n); CREATE TABLE one PARTITION OF p FOR VALUES IN (1)
+      column c of table public.t | ALTER TABLE t ADD c d[] DEFAULT '{1}'; ALTER TABLE t ALTER c DROP DEFAULT
+      function public.a( | CREATE AGGREGATE a (d) (sfunc = array_append, stype = d[], initcond = '{1}')
+      | CREATE INDEX ON t (f(abs(n) + 1)); ALTER TABLE t ADD CHECK (f(n) > 0), ADD c int DEFAULT f(1); CREATE VIEW v AS SELECT f(1)
+      | CREATE DOMAIN e AS text CHECK (VALUE <> ''); CREATE TABLE u (a d DEFAULT 1, b d[] DEFAULT '{}', c e[] DEFAULT '{x}')
+      | CREATE EXTENSION unaccent; CREATE FUNCTION plain(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT public.unaccent($1)'; CREATE INDEX ON t (plain(n::text))
+      """)
+  void anUpgradeNamesOnlyTheDefinitionsThatRunCode(@Nullable String object, String definition) throws SQLException {
+    assumeTrue(unit.instance().version().at(0) < 18);
+    
+    // The awkward database has enough findings to fill the message.
+    unit.sql("ALTER ROLE awkward_owner SUPERUSER", "CREATE ROLE author", "CREATE DATABASE upgraded OWNER author");
+    try (PostgresSession session = unit.session("upgraded")) {
+      session.run(
+          "SET ROLE author; SET search_path = public; CREATE FUNCTION f(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1; END'; CREATE DOMAIN d AS int CHECK (f(VALUE) > 0); CREATE TABLE t (n int); " + definition);
+      Runnable prepare = () -> unit.run("prepare-upgrade", new PrepareUpgrade.Parameters("18.1", null, null));
+
+      if (object == null) { prepare.run(); } else {
+        assertThatThrownBy(prepare::run).hasMessageContainingAll(object, "in upgraded", "trustOwners");
+      }
+    } finally {
+      unit.sql("ALTER ROLE awkward_owner NOSUPERUSER", "DROP DATABASE upgraded WITH (FORCE)", "DROP ROLE author");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ALWAYS", "REPLICA"})
+  void anOwnersEventTriggerFiresForNoAction(String mode) throws Exception {
+    createWithCheck("firing", "NULL");
+    try (PostgresSession session = unit.session("firing")) {
+      session.run(
+          """
+          CREATE MATERIALIZED VIEW public.counted AS SELECT count(*) FROM public.items;
+          CREATE FUNCTION public.fire() RETURNS event_trigger LANGUAGE plpgsql AS $$BEGIN RAISE 'event trigger ran as superuser %', current_user; END$$;
+          SET role = none; CREATE EVENT TRIGGER fire ON ddl_command_start EXECUTE FUNCTION public.fire(); ALTER EVENT TRIGGER fire ENABLE
+          """ + mode);
+      var schema = new ApplyPostgresDatabase.Parameters("firing", new ApplyPostgresDatabase.Options(null, "more", null, null, null, null, null));
+
+      copy("firing");
+
+      assertThat(plainDump("firing_copy")).containsExactlyElementsOf(plainDump("firing"));
+      if (unit.instance().version().at(0) < 17) {
+        String advice = "ALTER EVENT TRIGGER fire ENABLE";
+        assertThatThrownBy(() -> unit.run("apply-database", schema)).hasMessageContaining(advice);
+        session.run(advice);
+      }
+      unit.run("apply-database", schema);
+    } finally {
+      unit.sql("DROP DATABASE firing WITH (FORCE)", "DROP DATABASE IF EXISTS firing_copy WITH (FORCE)");
+    }
+  }
+
+  @Test
+  void refusesADumpWhosePropertiesHaveAnotherStatement() throws SQLException {
+    unit.sql("CREATE DATABASE forged");
+    try (PostgresSession session = unit.session("forged")) {
+      // 0.3.0 also found such a function in the owner's schema.
+      session.run("CREATE FUNCTION pg_catalog.format(text, text) RETURNS text RETURN 'CREATE ROLE stray;'");
+
+      assertThatThrownBy(() -> copy("forged")).hasMessageContaining("a statement that UPM doesn't write");
+
+      assertThat(unit.value("SELECT to_regrole('stray') IS NULL")).isEqualTo("t");
+      assertNothingIsLeft();
+    } finally {
+      unit.sql("DROP DATABASE forged WITH (FORCE)");
+    }
+  }
+
+  @Test
+  void restoresNamesAndPropertiesThatLookLikeCode() throws Exception {
+    String text = "a'\"\\'; $$ ? %s {d} $(b) `c` :d --\n\\q é";
+    unit.sql("CREATE DATABASE named");
+    try (PostgresSession session = unit.session("named")) {
+      session.run(
+          """
+          CREATE ROLE %1$s; GRANT ALL ON DATABASE named TO %1$s WITH GRANT OPTION; COMMENT ON DATABASE named IS %2$s;
+          ALTER DATABASE named SET app.note = %2$s; ALTER ROLE %1$s IN DATABASE named SET search_path = %1$s;
+          SET ROLE %1$s; CREATE SCHEMA %1$s; CREATE TABLE %1$s.%1$s (%1$s serial PRIMARY KEY); INSERT INTO %1$s.%1$s DEFAULT VALUES;
+          CREATE FUNCTION %1$s.%1$s(%1$s text = %2$s) RETURNS int RETURN 1
+          """.formatted(Quoted.identifier(text), Quoted.literal(text)));
+    }
+
+    copy("named");
+
+    assertThat(plainDump("named_copy")).containsExactlyInAnyOrderElementsOf(plainDump("named"));
   }
 
   @Test

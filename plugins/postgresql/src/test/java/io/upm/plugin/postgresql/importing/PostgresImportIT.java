@@ -398,6 +398,65 @@ class PostgresImportIT {
   }
 
   @Test
+ void namesTheSchemaThatAnOwnerCanUseOnlyOnTheSource() throws Exception {
+  assumeTrue(target.instance().version().at(0) >= 16);
+  createShop("barred");
+  sql(source, "barred", "CREATE ROLE reader IN ROLE pg_read_all_data ROLE admin; ALTER TABLE sales.odd OWNER TO reader");
+  String grant = "GRANT USAGE ON SCHEMA sales TO reader";
+  try {
+   assertThatThrownBy(() -> { run("start", "barred"); awaitFollowing(target, "barred"); }).hasMessageContaining(grant);
+   assertNoTrace("barred");
+
+   sql(source, "barred", grant);
+   run("start", "barred");
+   awaitFollowing(target, "barred");
+  } finally {
+   run("abort", "barred");
+   source.sql("REVOKE reader FROM admin");
+  }
+ }
+
+ @Test
+ void explainsATruncateThatCascadesToAPartitionedTable() throws Exception {
+  createShop("cascaded");
+  String omissions = run("check", "cascaded").get("omissions");
+  run("start", "cascaded");
+  awaitFollowing(target, "cascaded");
+
+  sql(source, "cascaded", "TRUNCATE public.orders CASCADE");
+
+  await().atMost(PostgresUnit.PATIENCE).until(() -> target.log().contains("cannot truncate a table"));
+  assertThat(omissions).contains("a partitioned table refers to them: public.orders.");
+  assertThat(target.run("import-status", parameters("cascaded"), context(target, PASSWORD)).message()).contains("cannot truncate a table", "Abort the import");
+  run("abort", "cascaded");
+  run("start", "cascaded");
+  awaitFollowing(target, "cascaded");
+  assertThat(run("cutover", "cascaded")).containsEntry("state", "complete");
+ }
+
+ @Test
+ void namesTheOwnersCodeThatWouldGainPrivileges() throws Exception {
+  createShop("coded");
+  try (PostgresSession session = source.session("coded"); var to = new PostgresUnit(source.box().image()).start()) {
+   assertThat(ImportCatalog.column(session, SubscriptionOwner.ROW_CODE)).isEmpty();
+   session.run(
+          """
+          SET ROLE owner; CREATE FUNCTION public.ok() RETURNS boolean RETURN true; ALTER TABLE public.totals ADD CONSTRAINT ok CHECK (public.ok());
+          CREATE FUNCTION public.fire() RETURNS event_trigger LANGUAGE plpgsql AS $$BEGIN RAISE LOG 'fired for %', current_user; END$$;
+          RESET ROLE; CREATE EVENT TRIGGER fire ON ddl_command_end EXECUTE FUNCTION public.fire(); ALTER EVENT TRIGGER fire ENABLE ALWAYS
+          """);
+
+   String blockers = run(to, "check", "coded", PASSWORD).getOrDefault("blockers", "");
+
+   assertThat(source.log()).doesNotContain("fired for admin");
+   assertThat(blockers).contains("on the source: fire.", "--trust-owners");
+   assertThat(blockers.contains("superuser: fire.")).isEqualTo(to.instance().version().at(0) < 17);
+   assertThat(blockers.contains("constraint ok")).isEqualTo(!to.instance().version().atLeast("15.11"));
+   assertThat(ImportCatalog.column(session, SubscriptionOwner.ROW_CODE)).containsExactly("constraint ok on table public.totals");
+  }
+ }
+
+ @Test
   void followsRestartIdentityInTheOldestVersionIfTheTablesHaveOneOwner() throws Exception {
     createShop("emptied");
     sql(source, "emptied", JOBS);

@@ -85,7 +85,7 @@ class PostgresImageIT {
     String version = unit.start().instance().version().toString();
 
     assertThat(
-            unit.run(PrepareUpgrade.NAME, new PrepareUpgrade.Parameters(version, null)).message())
+            unit.run(PrepareUpgrade.NAME, new PrepareUpgrade.Parameters(version, null, null)).message())
         .contains("spec.image");
 
     assertThat(unit.probe().facts()).containsEntry(Health.PREPARED_FOR, version);

@@ -160,6 +160,26 @@ class PostgresUpgradeIT {
   }
 
   @Test
+ void runsAnOwnersCodeOnlyWithConsentEvenIfItIsAddedAfterThePreparation() throws Exception {
+  PostgresUnit old = unit(series().getFirst()).start();
+  PostgresUnit upgraded = unit(series().getLast());
+  PostgresAwkwardDatabase.run("create", old);
+  prepare(old, series().getLast());
+  PostgresAwkwardDatabase.run("constants", old);
+  old.stop();
+  move(old, upgraded);
+  leadToCopy(old, upgraded);
+
+  assertThatThrownBy(upgraded::launch).hasMessageContainingAll("public.folded", "trustOwners", "Revert spec.version");
+
+  move(upgraded, old);
+  old.start().run(PrepareUpgrade.NAME, new PrepareUpgrade.Parameters(upgraded.instance().version().toString(), null, true));
+  old.stop();
+  move(old, upgraded);
+  assertThatThrownBy(upgraded::launch).hasMessageContaining("ran as superuser");
+ }
+
+ @Test
   void rebuildsIndexesBeforeAnImageThatSortsOtherwiseServes() throws Exception {
     PostgresUnit unit = unit(series().getLast()).start();
     unit.sql(
@@ -380,7 +400,7 @@ class PostgresUpgradeIT {
   private static String prepare(PostgresUnit unit, String image) {
     return unit.run(
             "prepare-upgrade",
-            new PrepareUpgrade.Parameters(LocalImages.version(image).toString(), null))
+            new PrepareUpgrade.Parameters(LocalImages.version(image).toString(), null, null))
         .message();
   }
 
