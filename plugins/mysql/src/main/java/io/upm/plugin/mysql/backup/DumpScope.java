@@ -148,11 +148,9 @@ public record DumpScope(String database, List<String> tables) {
    */
   List<String> arguments(List<String> skipped) {
     var arguments = new ArrayList<String>();
-    if (tables.isEmpty()) {
-      arguments.add("--routines");
-    } else if (skipped.containsAll(tables)) {
+    if (!tables.isEmpty() && skipped.containsAll(tables)) {
       // Without a table's name it would dump the whole database.
-      arguments.addAll(List.of("--no-data", "--no-create-info", "--skip-triggers"));
+      arguments.addAll(List.of("--no-data", "--no-create-info"));
     }
     arguments.addAll(List.of("--", database));
     tables.stream().filter(table -> !skipped.contains(table)).forEach(arguments::add);

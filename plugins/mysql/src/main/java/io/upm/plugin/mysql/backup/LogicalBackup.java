@@ -122,7 +122,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
                   position.containsKey(StoredDump.PREPARED)
                       ? "; it lacks the prepared transactions that XA RECOVER lists, so take another one when they have ended"
                       : "",
-                  limits.stream().map("; "::concat).collect(Collectors.joining())),
+                  limits.stream().map("; "::concat).collect(Collectors.joining()) + StoredDump.describeOmitted(position)),
           position);
     }
   }

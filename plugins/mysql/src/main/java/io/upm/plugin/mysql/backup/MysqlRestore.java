@@ -166,7 +166,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         (newData, staging) -> {
           Map<String, String> position = load(plan, passwords, newData, staging, context);
           context.progress(plan.progress(plan.bytes(), "replacing the data"));
-          return new ActionResult(plan.resultMessage(), position);
+          return new ActionResult(plan.resultMessage() + StoredDump.describeOmitted(plan.source().manifest().position()), position);
         });
   }
 

@@ -132,7 +132,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
                 source.place(),
                 target,
                 resultNote(disabledEvents),
-                resultNote(origin, staleReferences)),
+                resultNote(origin, staleReferences) + StoredDump.describeOmitted(facts)),
         Map.of(DumpScope.DATABASE, target));
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup;
 
+import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.mysql.client.LocalMysql;
@@ -55,7 +56,18 @@ record StoredDump(
   /** The position key for the number of prepared XA transactions, which a dump can't contain. */
   static final String PREPARED = "preparedTransactions";
 
-  /** Returns the log position. */
+  /** The position key for the names of the stored programs that the dump lacks. */
+ static final String OMITTED = "omittedPrograms";
+
+ /** A new server creates the objects of these databases itself. */
+ private static final String DATABASES = "SELECT schema_name AS name FROM information_schema.schemata WHERE schema_name NOT IN ('sys', 'information_schema', 'performance_schema', 'ndbinfo') ORDER BY 1";
+
+ /** Returns a clause for the result of a backup or a restore, or nothing. */
+ static String describeOmitted(Map<String, String> position) {
+  return position.containsKey(OMITTED) ? "; it lacks these stored programs, whose text can't be loaded safely: %s. Recreate them without unusual quotes and comments".formatted(position.get(OMITTED)) : "";
+ }
+
+ /** Returns the log position. */
   Map<String, String> storeIn(NewBackup backup) throws IOException {
     try (MysqlSession server = LocalMysql.open(context);
         SessionDefaults defaults = SessionDefaults.forDump(context)) {
@@ -72,7 +84,8 @@ record StoredDump(
                         LogicalBackup.DATA, new Feed(shell, new byte[0], estimate), this::report));
         Map<String, String> position = takeSnapshots(dump, upload);
         defaults.restore();
-        dump.proceed(scripts -> addContents(scripts, dump.tables(), position, server));
+        dump.proceed(scripts -> { addContents(scripts, dump.tables(), position, server);
+ if (!scripts.omittedPrograms().isEmpty()) { position.put(OMITTED, ImportFindings.list(scripts.omittedPrograms())); } });
         upload.get();
         return position;
       }
@@ -106,7 +119,7 @@ record StoredDump(
     invalidViews.forEach(view -> arguments.add("--ignore-table=" + view));
     arguments.addAll(
         part.map(scope -> scope.arguments(skipped.stream().map(DumpedTable::name).toList()))
-            .orElse(List.of("--all-databases", "--routines", "--events")));
+            .orElse(List.of("--all-databases")));
     return arguments;
   }
 
@@ -174,8 +187,10 @@ record StoredDump(
       throws IOException, SQLException {
     if (part.isPresent()) {
       scripts.add(tables);
+String database = part.get().database();
+scripts.addTriggers(database, table -> includes(database, table));
       if (part.get().tables().isEmpty()) {
-        scripts.addEvents(part.get().database());
+        scripts.addRoutines(database); scripts.addEvents(database);
       }
       return;
     }
@@ -190,6 +205,8 @@ record StoredDump(
     for (Map<String, String> system : server.rows(REFERENCE_SYSTEMS)) {
       scripts.addToHead(system.get("statement") + ";\n");
     }
-    scripts.addWithDatabases(tables);
+    List<String> databases = server.rows(DATABASES).stream().map(row -> row.getOrDefault("name", "")).toList();
+ for (String database : databases) { scripts.addDatabase(database, tables); }
+ for (String database : databases) { scripts.use(database); scripts.addEvents(database); }
   }
 }

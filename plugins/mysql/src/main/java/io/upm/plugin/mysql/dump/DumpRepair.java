@@ -17,13 +17,30 @@ import java.util.UUID;
  * <p>The client and the server disagree about some quotes and comments. So the client could find
  * the delimiter within a user's stored program, and run the rest as the administrator. Each load
  * therefore gets a delimiter that no user can guess. For its events, mysqldump itself chooses one
- * that they don't contain.
+ * that they don't contain. All of this concerns only the programs in dumps of 0.3.0 and earlier.
+ *
+ * <p>A view is dumped in its author's character set, so the client is switched to that. The hold space has the dump's first line if that is {@link #CHECKED_PROGRAMS}, and a plus once the client was switched.
  */
 public final class DumpRepair {
+  /** The first line of a dump whose programs {@link StoredProgram} has written. They need no repair. */
+  static final String CHECKED_PROGRAMS = "-- UPM has checked the stored programs of this dump.";
+
+  /** In these, the second byte of a character may look like a backslash or a backtick. */
+  static final List<String> ASCII_UNSAFE_CHARSETS = List.of("big5", "cp932", "gb18030", "gbk", "sjis");
+
   /** The script for sed, with a placeholder for the end of the delimiter. */
   private static final String SCRIPT =
       """
       1i /*!80400 SET restrict_fk_on_non_standard_key = OFF */;
+      1{/^%2$s$/h}
+      /^\\/\\*!50001 SET character_set_client  *= \\(%3$s\\) \\*.;$/{
+        s|.*= \\(.*\\) .*|/*!\\\\C \\1 */;\\n&|
+        x;s/$/+/;x
+      }
+      /^\\/\\*!50001 SET character_set_client  *= @saved_cs_client \\*.;$/{
+        x;/+$/{x;s|^|/*!\\\\C utf8mb4 */;\\n|;x};x
+      }
+      x;/^-/{x;b dates};x
       /^DELIMITER ;;$/{
         N
         \\#\\n\\(CREATE\\|/\\*!50003 CREATE\\*/\\) #!b
@@ -45,8 +62,7 @@ public final class DumpRepair {
         b
       }
       \\|^/\\*!|!b
-      s|^\\(/\\*!40101 SET @OLD_SQL_MODE=.*_ON_ZERO\\)'|\\1,ALLOW_INVALID_DATES'|
-      \\|^/\\*!50[0-9]* CREATE\\*/ |!b
+      \\|^/\\*!50[0-9]* CREATE\\*/ |!b dates
       :body
       \\|\\*/ *;;$|!{
       N
@@ -54,18 +70,25 @@ public final class DumpRepair {
       }
       s#/\\*!50[0-9]* EVENT #EVENT #
       s| \\*/ *;;$|\\n;;|
+      :dates
+      s|^\\(/\\*!40101 SET @OLD_SQL_MODE=.*_ON_ZERO\\)'|\\1,ALLOW_INVALID_DATES'|
       """;
 
   private DumpRepair() {}
 
   /** The client's delimiter has at most 15 characters. */
   private static String script() {
-    return SCRIPT.formatted(UUID.randomUUID().toString().substring(24));
+    return SCRIPT.formatted(UUID.randomUUID().toString().substring(24), CHECKED_PROGRAMS, String.join("\\|", ASCII_UNSAFE_CHARSETS));
   }
 
-  /** An import creates no general tablespaces, so each table gets a file of its own. */
+  /** Whether the filter could take a line of a program for one of mysqldump's, and move a quote or the end of a comment. */
+ static boolean wouldChange(String program) {
+  return program.contains("\n/*!50001 SET character_set_client") || program.contains("\n) /*!50100 TABLESPACE `");
+ }
+
+ /** An import creates no general tablespaces, so each table gets a file of its own. */
   static String importScript() {
-    return "s|^) /\\*!50100 TABLESPACE `[^`]*` \\*/|)|\n" + script();
+    return "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script();
   }
 
   /** Returns a consumer that passes the corrected dump to a client. */

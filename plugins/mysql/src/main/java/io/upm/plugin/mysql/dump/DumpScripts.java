@@ -1,5 +1,7 @@
 package io.upm.plugin.mysql.dump;
 
+import java.util.function.Predicate;
+import java.util.ArrayList;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import java.io.BufferedOutputStream;
@@ -17,9 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the two files that complete mysqldump's output. The head precedes it, and creates the
- * tables that it skips. The tail is a script for the {@code mysql} client, whose output follows it:
- * the rows and triggers of those tables.
+ * Writes the two files that complete mysqldump's output. The head precedes it, and creates the tables that it skips, and the routines, which views may need. The tail is a script for the {@code mysql} client, whose output follows it: the rows of those tables, and all triggers and events.
  */
 public final class DumpScripts implements AutoCloseable {
   private static final String LOAD_SETTINGS =
@@ -42,12 +42,13 @@ public final class DumpScripts implements AutoCloseable {
   private final SqlSession server;
   private final OutputStream head;
   private final Writer tail;
+private final List<String> omittedPrograms = new ArrayList<>();
 
   DumpScripts(SqlSession server, Path head, Path tail) throws IOException {
     this.server = server;
     this.head = new BufferedOutputStream(Files.newOutputStream(head));
     this.tail = Files.newBufferedWriter(tail);
-    addToHead(LOAD_SETTINGS);
+    addToHead(DumpRepair.CHECKED_PROGRAMS + "\n" + LOAD_SETTINGS);
   }
 
   /** Adds statements that run before mysqldump's. */
@@ -55,23 +56,23 @@ public final class DumpScripts implements AutoCloseable {
     head.write(statements.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Adds tables of any database, and creates those databases. */
-  public void addWithDatabases(List<DumpedTable> tables) throws IOException, SQLException {
-    for (String database : tables.stream().map(DumpedTable::database).distinct().toList()) {
-      String use = "USE %s;\n".formatted(Sql.quoted(database));
-      addToHead(
-          server
-                  .row("SHOW CREATE DATABASE IF NOT EXISTS " + Sql.quoted(database))
-                  .orElseThrow()
-                  .get("create database")
-              + ";\n"
-              + use);
-      print(LOAD_SETTINGS + use);
-      add(tables.stream().filter(table -> table.database().equals(database)).toList());
-    }
-  }
+  /** Creates a database, and adds its routines, its triggers and those of the tables that it has. */
+ public void addDatabase(String database, List<DumpedTable> tables) throws IOException, SQLException {
+  addToHead(server.row("SHOW CREATE DATABASE IF NOT EXISTS " + Sql.quoted(database)).orElseThrow().get("create database") + ";\n");
+  use(database);
+  add(tables.stream().filter(table -> table.database().equals(database)).toList());
+  addRoutines(database);
+  addTriggers(database, _ -> true);
+ }
 
-  /** Adds tables to the database that the loading client uses. */
+ /** Selects the database for what is added next. */
+ public void use(String database) throws IOException {
+  String use = "USE %s;\n".formatted(Sql.quoted(database));
+  addToHead(use);
+  print(LOAD_SETTINGS + use);
+ }
+
+ /** Adds tables to the database that the loading client uses. */
   public void add(List<DumpedTable> tables) throws IOException, SQLException {
     for (DumpedTable table : tables) {
       TableDefinition definition = TableDefinition.read(table, server);
@@ -80,27 +81,36 @@ public final class DumpScripts implements AutoCloseable {
       addToHead(";\n");
       print(LOAD_SETTINGS);
       tail.write(rowsQuery(table, definition.storedColumns()));
-      for (Map<String, String> trigger :
-          server.rows(
-              "SELECT trigger_name AS name FROM information_schema.triggers WHERE event_object_schema = ? AND event_object_table = ? ORDER BY action_order",
-              table.database(),
-              table.name())) {
-        addProgram("TRIGGER", table.database(), trigger.getOrDefault("name", ""));
-      }
-    }
-  }
+      }}
 
-  /** Adds a database's events. They start to run at once, so they must follow all rows. */
-  public void addEvents(String database) throws IOException, SQLException {
-    for (Map<String, String> event :
-        server.rows(
-            "SELECT event_name AS name FROM information_schema.events WHERE event_schema = ?",
-            database)) {
-      addProgram("EVENT", database, event.getOrDefault("name", ""));
-    }
-  }
+ /** Adds a database's routines. */
+ public void addRoutines(String database) throws IOException, SQLException {
+  var programs = new ArrayList<>(StoredProgram.libraries(server, database));
+  programs.addAll(StoredProgram.routines(server, database));
+  for (StoredProgram program : programs) { head.write(scriptOf(program)); }
+  addToHead(LOAD_SETTINGS);
+ }
 
-  private static String rowsQuery(DumpedTable table, List<DumpedColumn> columns) {
+ /** Adds the triggers of some tables. They must follow the rows of those tables. */
+ public void addTriggers(String database, Predicate<String> tables) throws IOException, SQLException {
+  for (StoredProgram trigger : StoredProgram.triggers(server, database)) {
+   if (tables.test(trigger.table())) {
+    // If the table is dropped in the meantime, the dump fails instead of its restore.
+    tail.write("SELECT 1 FROM %s LIMIT 0; ROLLBACK TO SAVEPOINT unlocked;\n".formatted(new DumpedTable(database, trigger.table()).qualifiedName() + Sql.NOT_A_VIEW));
+    print(scriptOf(trigger));
+   }
+  }
+ }
+
+ /** Adds a database's events. They start to run at once, so they must follow all rows. */
+ public void addEvents(String database) throws IOException, SQLException {
+  for (StoredProgram event : StoredProgram.events(server, database)) { print(scriptOf(event)); }
+ }
+
+ /** Names the programs that were left out, because they can't be loaded safely. */
+ public List<String> omittedPrograms() { return List.copyOf(omittedPrograms); }
+
+ private static String rowsQuery(DumpedTable table, List<DumpedColumn> columns) {
     String insert =
         ";INSERT INTO %s (%s) VALUES"
             .formatted(
@@ -122,49 +132,17 @@ public final class DumpScripts implements AutoCloseable {
         table.qualifiedName() + " t" + Sql.NOT_A_VIEW);
   }
 
-  /** A stored program keeps the settings of the session that creates it. */
-  private void addProgram(String kind, String database, String name)
-      throws IOException, SQLException {
-    Map<String, String> program =
-        server
-            .row("SHOW CREATE %s %s.%s".formatted(kind, Sql.quoted(database), Sql.quoted(name)))
-            .orElseThrow();
-    String current =
-        server
-            .rows(
-                "SELECT default_collation_name AS name FROM information_schema.schemata WHERE schema_name = ?",
-                database)
-            .getFirst()
-            .getOrDefault("name", "");
-    String atCreation = program.getOrDefault("database collation", current);
-    changeCollation(current, atCreation);
-    String charset = program.get("character_set_client");
-    print(
-        "SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s';\nDELIMITER ;;"
-            .formatted(
-                program.get("sql_mode"),
-                program.getOrDefault("time_zone", "+00:00"),
-                charset,
-                program.get("collation_connection")));
-    String statement =
-        program.getOrDefault(kind.equals("EVENT") ? "create event" : "sql original statement", "");
-    tail.write("SELECT CONVERT(%s USING %s);\n".formatted(literal(statement), charset));
-    print(";;\nDELIMITER ;");
-    changeCollation(atCreation, current);
-  }
+  private byte[] scriptOf(StoredProgram program) throws SQLException {
+ StoredProgram.Script script = program.read(server);
+ if (!script.isLoadable()) { omittedPrograms.add(program.toString()); }
+ return script.bytes();
+}
 
-  /** A stored program's variables have the collation that its database had when it was created. */
-  private void changeCollation(String from, String to) throws IOException {
-    if (!from.equals(to)) {
-      print("ALTER DATABASE COLLATE %s;".formatted(to));
-    }
-  }
+private void print(String text) throws IOException { print(text.getBytes(StandardCharsets.UTF_8)); }
 
-  private void print(String text) throws IOException {
-    tail.write("SELECT %s;\n".formatted(literal(text)));
-  }
+private void print(byte[] bytes) throws IOException { tail.write("SELECT _latin1 X'%s';\n".formatted(HexFormat.of().formatHex(bytes))); }
 
-  private static String literal(String text) {
+private static String literal(String text) {
     return "_utf8mb4 X'%s'"
         .formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
   }

@@ -134,7 +134,7 @@ public final class ExactDump implements AutoCloseable {
                 "--verbose",
                 "--single-transaction",
                 "--quick",
-                "--triggers",
+                "--skip-triggers",
                 "--hex-blob",
                 "--set-gtid-purged=OFF",
                 "--default-character-set=utf8mb4",

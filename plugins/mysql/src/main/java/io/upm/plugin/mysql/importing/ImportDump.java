@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.importing;
 
+import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.WritePause;
@@ -31,7 +32,7 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
   /** Events would start to run on the target, so they are copied separately. */
   private static final List<String> OPTIONS =
       List.of(
-          "--routines",
+          
           "--skip-events",
           "--no-tablespaces",
           "--column-statistics=0",
@@ -65,7 +66,8 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
       }
       dump.proceed(scripts -> {
         scripts.addToHead("SET innodb_strict_mode = OFF;\n");
-        scripts.addWithDatabases(dump.tables());
+        for (String database : databases.names()) { scripts.addDatabase(database, dump.tables()); }
+ if (!scripts.omittedPrograms().isEmpty()) { throw PluginException.user(MysqlImportCheck.UNLOADABLE.formatted(ImportFindings.list(scripts.omittedPrograms()))); }
       });
       awaitSuccess(pipeline, target);
       return position;

@@ -1,5 +1,7 @@
 package io.upm.plugin.mysql.importing;
 
+import io.upm.plugin.mysql.dump.StoredProgram;
+import java.util.Map;
 import static io.upm.plugin.mysql.importing.ImportedDatabases.column;
 
 import io.upm.plugin.kit.client.SqlSession;
@@ -27,14 +29,26 @@ final class MysqlImportCheck {
   static final String ONE_UNIT =
       "An import needs a UnitSet with one unit, because its replication channel can't follow a failover. Scale the set to 1, and add units after the cutover.";
 
-  /** The first release with read-only databases. */
+  static final String UNLOADABLE = "The text of these stored programs can't be loaded safely: %s. Recreate them without unusual quotes and comments.";
+
+/** The first release with read-only databases. */
   private static final String OLDEST_SOURCE = "8.0.22";
 
   private static final int MAX_PASSWORD_BYTES = 32;
   private static final List<String> DATABASE_PRIVILEGES =
       List.of("SELECT", "SHOW VIEW", "TRIGGER", "EVENT", "LOCK TABLES", "ALTER");
 
-  private final SqlSession source;
+  /** All routines count, because ALTER ROUTINE can change their SQL SECURITY. A condition follows. */
+  private static final String DEFINED_OBJECTS =
+      """
+      SELECT CONCAT(db, '.', object) AS name, definer, security_type FROM (
+        SELECT table_schema, table_name, definer, security_type FROM information_schema.views WHERE security_type = 'DEFINER'
+        UNION ALL SELECT routine_schema, routine_name, definer, security_type FROM information_schema.routines
+        UNION ALL SELECT trigger_schema, trigger_name, definer, 'DEFINER' FROM information_schema.triggers
+        UNION ALL SELECT event_schema, event_name, definer, 'DEFINER' FROM information_schema.events) o (db, object, definer, security_type) WHERE
+      """;
+
+ private final SqlSession source;
   private final MysqlSession target;
   private final ImportedDatabases databases;
   private final ImportFindings findings = new ImportFindings();
@@ -89,7 +103,7 @@ final class MysqlImportCheck {
         .toList();
   }
 
-  ImportFindings run(Instance instance, Password password) throws SQLException {
+  ImportFindings run(Instance instance, Password password, ImportParameters parameters) throws SQLException {
     String version = source.value("SELECT VERSION()");
     if (!isSupported(version, instance.version())) {
       findings.blockIf(
@@ -104,7 +118,9 @@ final class MysqlImportCheck {
         "MySQL's replication takes passwords of at most 32 bytes. Give the source's user a shorter one.");
     checkServer();
     checkPrivileges();
-    checkContents();
+    // Reading a program needs those privileges.
+if (findings.blockers().isEmpty()) { checkPrograms(); }
+checkContents(); checkDefiners(parameters);
     checkTarget(instance);
     listOmissions();
     long bytes =
@@ -204,26 +220,27 @@ final class MysqlImportCheck {
                   + databases.contain("routine_schema")),
           "The UnitSet refuses these functions, which are declared neither deterministic nor read-only: %s. Set log_bin_trust_function_creators to ON in its spec.parameters.");
     }
-    var definers =
-        new ArrayList<>(
-            column(
-                source,
-                Stream.of(
-                        "views WHERE security_type = 'DEFINER' AND "
-                            + databases.contain("table_schema"),
-                        "routines WHERE security_type = 'DEFINER' AND "
-                            + databases.contain("routine_schema"),
-                        "triggers WHERE " + databases.contain("trigger_schema"),
-                        "events WHERE " + databases.contain("event_schema"))
-                    .map(from -> "SELECT DISTINCT definer FROM information_schema." + from)
-                    .collect(Collectors.joining(" UNION "))));
-    List<String> privileged =
-        column(
-            target,
-            "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv)");
-    findings.omitFor(
-        definers.stream().filter(privileged::contains).toList(),
-        "These definers have server-wide privileges in the UnitSet: %s. Their views and stored programs get those, so change the definers that you don't trust.");
+    }
+
+ private void checkPrograms() throws SQLException {
+  var unloadable = new ArrayList<String>();
+  for (String database : databases.names()) {
+   var programs = new ArrayList<>(StoredProgram.routines(source, database));
+   programs.addAll(StoredProgram.triggers(source, database));
+   for (StoredProgram program : programs) { if (!program.read(source).isLoadable()) { unloadable.add(program.toString()); } }
+  }
+  findings.blockFor(unloadable, UNLOADABLE);
+ }
+
+ private void checkDefiners(ImportParameters parameters) throws SQLException {
+  List<Map<String, String>> objects = source.rows(DEFINED_OBJECTS + databases.contain("db") + " ORDER BY name");
+  var gaining = new ArrayList<>(column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"));
+  // The source shows other accounts only to a user who may read its mysql schema.
+  gaining.removeAll(column(source, "SELECT REPLACE(grantee, '''', '') FROM information_schema.user_privileges WHERE privilege_type = 'SUPER'"));
+  findings.blockUnlessTrusted(parameters,
+   objects.stream().filter(row -> gaining.contains(row.get("definer"))).map(row -> "%s (%s)".formatted(row.get("name"), row.get("definer"))).toList(),
+   "These objects would get the server-wide privileges that their definers have in the UnitSet: %s. Recreate them with another definer.");
+  var definers = new ArrayList<>(objects.stream().filter(row -> "DEFINER".equals(row.get("security_type"))).map(row -> row.getOrDefault("definer", "")).distinct().toList());
     definers.removeAll(column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user"));
     findings.blockFor(
         definers,

@@ -51,7 +51,7 @@ public final class MysqlImporter implements Importer {
     try (MysqlSession target = servers.openTarget();
         SqlSession source = servers.openSource()) {
       return new MysqlImportCheck(source, target, MysqlImportCheck.select(parameters, source))
-          .run(context.instance(), servers.source().password());
+          .run(context.instance(), servers.source().password(), parameters);
     }
   }
 

@@ -45,7 +45,7 @@ class DumpScopeTest {
         .containsSubsequence("--", "--all-databases", "--help")
         .doesNotContain("--routines", "--events");
     assertThat(new DumpScope("shop", List.of()).arguments(List.of()))
-        .containsExactly("--routines", "--", "shop");
+        .containsExactly("--", "shop");
   }
 
   @Test

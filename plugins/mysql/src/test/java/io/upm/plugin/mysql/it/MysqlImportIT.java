@@ -41,6 +41,7 @@ class MysqlImportIT {
   private MysqlUnit target;
   private MysqlLoop loop;
   private String ca;
+private boolean trustOwners = true;
 
   @BeforeAll
   void startServers() throws Exception {
@@ -147,7 +148,7 @@ class MysqlImportIT {
     assertThat(Stream.of(source, target).map(MysqlAwkwardDatabase::foreignCalls)).containsOnly(0);
     assertThat(omissions)
         .contains(
-            "server-wide privileges in the UnitSet: root@%.",
+            "awkward.greet (root@%)",
             "awkward.votes.vote", "CREATE TEMPORARY TABLES");
   }
 
@@ -249,7 +250,22 @@ class MysqlImportIT {
     assertThat(target.value("SELECT COUNT(*) FROM bad.mine")).isEqualTo("0");
   }
 
-  private void setGtidModes(String... modes) {
+  @Test
+ void refusesCodeThatWouldGainPrivileges() throws Exception {
+  create("coded");
+  trustOwners = false;
+  try {
+   assertThat(run("check", "coded").get("blockers")).contains("coded.tick (root@%)", "--trust-owners");
+   source.run("GRANT SELECT ON mysql.* TO mover");
+   assertThat(run("check", "coded").get("blockers")).as("root is known to be the source's administrator").isEmpty();
+   source.run("REVOKE SELECT ON mysql.* FROM mover");
+  } finally { trustOwners = true; }
+  source.run("CREATE PROCEDURE coded.p () SELECT 1 --\1 \\C utf8mb4\n, 2");
+
+  assertThatThrownBy(() -> run("start", "coded")).hasMessageContaining("procedure coded.p");
+ }
+
+ private void setGtidModes(String... modes) {
     Stream.of(modes).forEach(mode -> source.run("SET GLOBAL gtid_mode = " + mode));
   }
 
@@ -314,10 +330,7 @@ class MysqlImportIT {
             source.box().port(),
             "mover",
             database,
-            null,
-            null,
-            null,
-            null);
+            null, null, null, null, trustOwners);
     return action.run(parameters, context).values();
   }
 }

@@ -64,7 +64,7 @@ class MysqlOwnerCodeIT {
   void reset() {
     earlierCalls = MysqlAwkwardDatabase.foreignCalls(unit);
     List.of("shop", "copy", "stray").forEach(name -> unit.run("DROP DATABASE IF EXISTS " + name));
-    unit.run("CREATE DATABASE shop");
+    unit.run("CREATE DATABASE shop"); unit.run("SET GLOBAL max_prepared_stmt_count = DEFAULT");
   }
 
   @Test
@@ -131,19 +131,53 @@ class MysqlOwnerCodeIT {
         "CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO SELECT 'a\\'; CREATE DATABASE stray; SELECT 1 -- '|SET sql_mode = 'NO_BACKSLASH_ESCAPES'|ALTER EVENT e COMMENT 'x'"
       })
   void noPartOfAProgramsTextBecomesAStatementOfTheRestore(String statements) throws SQLException {
-    try (MysqlSession session = unit.admin()) {
-      session.run("USE shop");
-      for (String statement : statements.split("\\|", -1)) {
-        session.run(statement);
-      }
-    }
+    runInShop(statements);
 
     copy("shop");
 
     assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
   }
 
-  @Test
+  @ParameterizedTest
+ @ValueSource(strings = {
+  "CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE stray; SELECT 1 -- '",
+  "CREATE EVENT p ON SCHEDULE AT '2037-01-01' DO DO 1 -/*!99999 */- '\n; CREATE DATABASE stray; DO 1 -- '",
+  "SET GLOBAL max_prepared_stmt_count = 0|CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE stray; SELECT 1 -- '",
+  "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\"",
+  "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\", '\" \\C utf8mb4 ',\n'; CREATE DATABASE stray; SELECT 1 -- '"
+ })
+ void aProgramThatWouldBeMisreadIsNamedAndTheRestIsRestored(String statements) throws SQLException {
+  unit.run("CREATE FUNCTION shop.kept () RETURNS TEXT DETERMINISTIC BEGIN RETURN 'C:\\\\Code'; END");
+  runInShop(statements);
+
+  String message = copy("shop");
+
+  assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
+  assertThat(message).contains("can't be loaded safely", "shop.p.");
+  assertThat(unit.value("SELECT copy.kept()")).isEqualTo("C:\\Code");
+ }
+
+ @Test
+ void aNameThatLooksLikeAProgramIsKept() throws SQLException {
+  runInShop("CREATE TABLE `t``'?\\` (`\nDELIMITER ;;\nCREATE x ;;\nDELIMITER ;\nx` INT)");
+
+  copy("shop");
+
+  assertThat(unit.rows("SHOW CREATE TABLE copy.`t``'?\\`")).isEqualTo(unit.rows("SHOW CREATE TABLE shop.`t``'?\\`"));
+  new CheckData().run(new CheckData.Parameters(null), context);
+ }
+
+ /** In Shift JIS, the second byte of the first column's name is a backtick. */
+ @Test
+ void aViewIsReadInItsOwnCharacterSet() throws SQLException {
+  runInShop("SET @view = 'CREATE VIEW v AS SELECT 1 AS `チ`, '';'' AS b'|SET NAMES sjis|PREPARE s FROM @view|EXECUTE s|SET NAMES utf8mb4|CREATE VIEW w AS SELECT '表'");
+
+  copy("shop");
+
+  assertThat(unit.rows("SELECT * FROM copy.v, copy.w")).isEqualTo(unit.rows("SELECT * FROM shop.v, shop.w"));
+ }
+
+ @Test
   void aRoutineThatQuotesADumpKeepsItsText() {
     unit.run(
         "CREATE FUNCTION shop.script () RETURNS TEXT DETERMINISTIC RETURN '\nDELIMITER ;;\nCREATE x ;;\nDELIMITER ;\n'");
@@ -153,12 +187,16 @@ class MysqlOwnerCodeIT {
     assertThat(unit.value("SELECT copy.script()")).isEqualTo(unit.value("SELECT shop.script()"));
   }
 
-  private static void swap() {
+  private static void runInShop(String statements) throws SQLException {
+ try (MysqlSession session = unit.admin()) { session.run("USE shop");
+  for (String statement : statements.split("\\|", -1)) { session.run(statement); } } }
+
+private static void swap() {
     unit.run("DROP TABLE shop.swapped");
     unit.run("CREATE SQL SECURITY INVOKER VIEW shop.swapped AS SELECT n FROM awkward.watching");
   }
 
-  private static void copy(String database) {
+  private static String copy(String database) {
     String backup =
         new LogicalBackup(InstantSource.system())
             .run(
@@ -167,6 +205,6 @@ class MysqlOwnerCodeIT {
                 context)
             .values()
             .getOrDefault("backup", "");
-    new RestoreDatabase().run(new RestoreDatabase.Parameters(backup, null, null, "copy"), context);
+    return new RestoreDatabase().run(new RestoreDatabase.Parameters(backup, null, null, "copy"), context).message();
   }
 }
