@@ -151,6 +151,19 @@ abstract class AccessApiCases extends OnRecordedHub {
   }
 
   @Test
+ void showsAViewerNoOutputOfActions() {
+  String status = "shop/grpccalls/" + RUNNING_CALL + "/status";
+  patch(status, "{'status':{'phase':'Failed','result':'Failed','message':'row of Ada','values':{'row':'row of Ada'},'log':['row of Ada']}}");
+
+  for (String route : List.of("/operations", "/events")) {
+   eventually(() -> assertThat(operator.get(ORDERS + route).text()).contains("row of Ada"));
+  }
+  for (String route : List.of("", "/operations", "/events", "/backups")) {
+   assertThat(viewer.get(ORDERS + route).text()).as(route).doesNotContain("row of Ada");
+  }
+ }
+
+ @Test
   void showsTheWarningOfAProjectWithoutPodSecurity() {
     String condition =
         "{'type':'%s','status':'%s','reason':'Any','message':'%s','lastTransitionTime':'2026-11-22T02:01:00Z'}";

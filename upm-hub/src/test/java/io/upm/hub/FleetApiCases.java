@@ -227,5 +227,6 @@ abstract class FleetApiCases extends OnRecordedHub {
     assertThat(exists("projects/analytics")).isFalse();
     eventually(() ->
         assertHas(named(admin.get("/projects"), "analytics"), "{'declared':false,'unitSets':3}"));
+assertThat(named(admin.get("/projects"), "analytics").path("message").asText()).contains("Pod Security level is unknown");
   }
 }

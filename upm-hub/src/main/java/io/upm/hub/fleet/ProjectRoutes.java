@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The projects. Each is a namespace that has a Project object or UnitSets. */
 public record ProjectRoutes(ClusterFleet fleet) {
-  private record ProjectItem(
+  /** The hub may not read namespaces. The runtime checks those of Projects. */
+ private static final String UNCHECKED_NAMESPACE = "Namespace %1$s has no Project, so its Pod Security level is unknown. Without a level, whoever may create a UnitSet there can mount the node's directories. Create project %1$s to have it checked. To set a level, run: kubectl label namespace %1$s pod-security.kubernetes.io/enforce=baseline";
+
+ private record ProjectItem(
       String cluster,
       String name,
       boolean declared,
@@ -62,7 +65,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
               ProjectLabels.limitsEmergencies(labels),
               ProjectLabels.ofUsers(labels),
               project == null || project.ready(),
-              project == null || project.message().isEmpty() ? null : project.message(),
+              project == null ? UNCHECKED_NAMESPACE.formatted(name) : project.message().isEmpty() ? null : project.message(),
               cluster.countSetsIn(name),
               cluster.reviews().permissions(caller, HubPermission.Scope.PROJECT, name));
         });

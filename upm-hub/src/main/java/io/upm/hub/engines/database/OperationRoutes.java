@@ -136,15 +136,15 @@ public record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses
         call.getSpec().action(),
         call.getSpec().targetUnit(),
         status.map(GrpcCallStatus::phase).orElse(GrpcCallStatus.Phase.PENDING),
-        status.map(GrpcCallStatus::message).orElse(""),
+        status.map(GrpcCallStatus::message).map(set::visibleOutput).orElse(""),
         call.getMetadata().getCreationTimestamp(),
         status.map(GrpcCallStatus::completionTime).orElse(null),
         progress.map(GrpcCallStatus.ProgressStatus::percent).orElse(null),
         progress.map(GrpcCallStatus.ProgressStatus::secondsLeft).orElse(null),
         isCancellable(set, call),
         status.map(GrpcCallStatus::waitingFor).orElse(null),
-        status.map(GrpcCallStatus::values).orElse(Map.of()),
-        status.map(GrpcCallStatus::log).orElse(List.of()));
+        status.map(GrpcCallStatus::values).filter(_ -> set.maySeeData()).orElse(Map.of()),
+        status.map(GrpcCallStatus::log).filter(_ -> set.maySeeData()).orElse(List.of()));
   }
 
   private static boolean isCancellable(RequestedSet set, GrpcCall call) {

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.set;
 
+import io.upm.view.plan.Redaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -110,8 +111,13 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
 
   /** Developers and operators can read the data anyway, through a password or a backup. */
   public boolean maySeeData() {
-    return may(HubPermission.DEVELOP) || may(HubPermission.OPERATE);
+    return maySeeData(cluster, project()); }
+
+static boolean maySeeData(UserCluster cluster, String project) { return cluster.may(HubPermission.DEVELOP, project) || cluster.may(HubPermission.OPERATE, project);
   }
+
+ /** Hides what an action has reported from a viewer, because it can quote rows in any form. */
+ public String visibleOutput(String output) { return output.isEmpty() || maySeeData() ? output : Redaction.MASK; }
 
   /**
    * Refuses a caller who doesn't own both this set's project and another one.

@@ -1,5 +1,7 @@
 package io.upm.hub.engines.set;
 
+import java.util.stream.Collectors;
+import io.upm.view.status.LogLine;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.Names;
@@ -99,7 +101,8 @@ public final class SetStatusReader {
                 .formatted(path, URLEncoder.encode(container, StandardCharsets.UTF_8), lines),
             "",
             "");
-    return Optional.of(cluster.text(log)).filter(_ -> log.succeeded());
+    boolean hasLiterals = RequestedSet.maySeeData(cluster, unit.getMetadata().getNamespace());
+return Optional.of(cluster.text(log)).filter(_ -> log.succeeded()).map(text -> hasLiterals ? text : text.lines().map(LogLine::of).map(LogLiterals::mask).collect(Collectors.joining("\n")));
   }
 
   /**

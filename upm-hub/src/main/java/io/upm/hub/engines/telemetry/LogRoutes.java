@@ -1,5 +1,6 @@
 package io.upm.hub.engines.telemetry;
 
+import io.upm.hub.engines.set.LogLiterals;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;

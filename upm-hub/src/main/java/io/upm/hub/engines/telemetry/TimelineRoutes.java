@@ -94,7 +94,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                     .map(TimelineRoutes::failover),
                 snapshot.related().calls().stream()
                     .filter(one -> !one.getMetadata().getLabels().containsKey(Names.LABEL_BACKUP))
-                    .map(TimelineRoutes::action),
+                    .map(one -> action(set, one)),
                 snapshot.related().backups().stream().flatMap(TimelineRoutes::backup),
                 audit
                     .changesOf(set.cluster().name(), set.project(), set.name(), MAX_PER_SOURCE)
@@ -186,7 +186,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
         record.phases());
   }
 
-  private static Entry action(GrpcCall call) {
+  private static Entry action(RequestedSet set, GrpcCall call) {
     Optional<GrpcCallStatus> status = Optional.ofNullable(call.getStatus());
     return Entry.of(
         status
@@ -196,7 +196,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
         status.filter(one -> one.phase() == GrpcCallStatus.Phase.FAILED).isPresent(),
         "Unit " + call.getSpec().targetUnit(),
         call.getSpec().action(),
-        status.map(GrpcCallStatus::message).orElse(""));
+        status.map(GrpcCallStatus::message).map(set::visibleOutput).orElse(""));
   }
 
   private static Stream<Entry> backup(Backup backup) {

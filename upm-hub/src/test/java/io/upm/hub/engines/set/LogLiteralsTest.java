@@ -1,4 +1,4 @@
-package io.upm.hub.engines.telemetry;
+package io.upm.hub.engines.set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,10 @@ class LogLiteralsTest {
         """
         TIME ERROR:  invalid input syntax for type integer: "a"4711"
         TIME ERROR:  customer 4711 has no credit
+        TIME LOG:  customer 4711 has paid
+        TIME DEBUG:  balance 4711
+        2026-11-22 20:15:04.120 UTC [9] LOG:  4711 from a background worker
+        2026-11-22T20:15:04.120Z WARN agent Operations: restore failed: customer 4711 has no credit
         TIME DETAIL:  Failing row contains (4711, null).
         TIME CONTEXT:  COPY t, line 1, column a: 4711
         TIME STATEMENT:  TABLE t LIMIT 4711
