@@ -3482,6 +3482,7 @@ components:
       properties:
         method: {type: string, enum: [standby, restore]}
         needsBackup: {type: boolean, description: False if a standby can start from an existing backup.}
+        safeguards: {type: object, additionalProperties: true, description: "The source's `deletionProtection` and `finalBackup`, if it sets any."}
         targetCluster: {type: string}
         targetProject: {type: string}
         targetStore: {type: string}
@@ -3522,6 +3523,7 @@ components:
         backup: {type: string}
         targetStore: {type: string, description: Defaults to the only store with the source's bucket.}
         storageClass: {type: string}
+        deferSafeguards: {type: boolean, description: 'Omits `deletionProtection` and `finalBackup`, so that an abandoned target can be deleted.'}
         testName: {type: string, description: 'Creates only a temporary UnitSet with this name, while the source serves.'}
       additionalProperties: false
     MoveArrival:
@@ -3591,6 +3593,8 @@ components:
         endpoint: {type: string}
         region: {type: string}
         encrypted: {type: boolean}
+        asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
+        protection: {type: string, description: The bucket's versioning and lock period. Absent if they are unknown.}
         problem: {type: string, description: Why the last test from a database's Pod has failed.}
     BackupStoreList:
       type: object
@@ -3612,6 +3616,7 @@ components:
         region: {type: string}
         accessKey: {type: string, format: password}
         secretKey: {type: string, format: password}
+        asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
         caCertificate: {type: string, description: A private CA in PEM format.}
         encryptionKey: {type: string, format: password, description: Turns encryption on.}
       additionalProperties: false

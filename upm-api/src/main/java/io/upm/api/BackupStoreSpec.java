@@ -68,6 +68,24 @@ import org.jspecify.annotations.Nullable;
     message =
         "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool",
     fieldPath = ".storageClass")
+@ValidationRule(
+    value =
+        "!has(self.requireAuthentication) || !self.requireAuthentication || (has(self.encryption) && self.encryption.lowerAscii() == 'aes256')",
+    message = "set encryption to AES256, because the encryption key authenticates the records",
+    fieldPath = ".requireAuthentication")
+@ValidationRule(
+    value =
+        "!has(self.asOf) || (self.asOf.matches('^[0-9-]{10}T[0-9:]{8}([.][0-9]{1,9})?(Z|[+-][0-9:]{5})$') && timestamp(self.asOf).getFullYear() > 0)",
+    message = "use a time with its zone, such as 2026-11-22T14:00:00Z or 2026-11-22T15:00:00+01:00",
+    fieldPath = ".asOf")
+@ValidationRule(
+    value = "!has(self.asOf) || !has(self.provider) || self.provider.trim().lowerAscii() != 'azure'",
+    message = "this needs an S3 object store; for Azure, bring the blobs back with its own tools",
+    fieldPath = ".asOf")
+@ValidationRule(
+    value = "has(self.asOf) == has(oldSelf.asOf)",
+    message = "it can't be added or removed, so create a second BackupStore for the same bucket",
+    fieldPath = ".asOf")
 public record BackupStoreSpec(
     @Required
         @Size(min = 1, max = 255)
@@ -116,7 +134,14 @@ public record BackupStoreSpec(
         @Nullable String serviceAccountName,
     @Size(min = 1, max = 253)
         @JsonPropertyDescription("For GKE Workload Identity: metadata.google.internal.")
-        @Nullable String metadataServer) {
+        @Nullable String metadataServer,
+    @JsonPropertyDescription(
+            "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to false.")
+        @Nullable Boolean requireAuthentication,
+    @Size(min = 1, max = 40)
+        @JsonPropertyDescription(
+            "A time such as 2026-11-22T14:00:00Z. Makes this store a read-only view of a versioned S3 bucket as it was then, to restore backups that were deleted or overwritten later.")
+        @Nullable String asOf) {
   /** The action parameter with the URL of the folder that backups are stored below. */
   public static final String DESTINATION = "destination";
 
@@ -158,6 +183,8 @@ public record BackupStoreSpec(
         null,
         null,
         null,
+        null,
+        null,
         null);
   }
 
@@ -180,6 +207,7 @@ public record BackupStoreSpec(
             .put("kmsKey", text(kmsKey))
             .put("storageClass", normalClass)
             .put("proxy", text(proxy))
+            .put("asOf", text(asOf))
             .put("metadataServer", text(metadataServer));
     options.properties().removeIf(entry -> entry.getValue().asText().isEmpty());
     return options.isEmpty() ? Optional.empty() : Optional.of(options.toString());
@@ -187,6 +215,10 @@ public record BackupStoreSpec(
 
   public boolean encrypts() {
     return text(encryption).equalsIgnoreCase("AES256");
+  }
+
+  public boolean requiresAuthentication() {
+    return Boolean.TRUE.equals(requireAuthentication);
   }
 
   public Optional<String> secretName() {

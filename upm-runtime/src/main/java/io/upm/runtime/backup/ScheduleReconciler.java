@@ -27,6 +27,7 @@ import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
@@ -34,12 +35,14 @@ import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.view.RecoveryWindow;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.Retention;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -142,17 +145,15 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
             .toList();
   }
 
-  /** Returns the names of the sets with scheduled backups in a store. */
-  Set<String> setsUsing(BackupStore store) {
+  /** Returns the schedules whose backups go to a store. */
+  List<BackupSchedule> using(BackupStore store) {
     IndexerResourceCache<BackupSchedule> cache = schedules;
     return cache == null
-        ? Set.of()
+        ? List.of()
         : cache
             .list(store.getMetadata().getNamespace(), one -> one.getSpec() != null)
-            .map(one -> one.getSpec().backup())
-            .filter(backup -> store.getMetadata().getName().equals(backup.store()))
-            .flatMap(backup -> Stream.ofNullable(backup.unitSet()))
-            .collect(Collectors.toSet());
+            .filter(one -> store.getMetadata().getName().equals(one.getSpec().backup().store()))
+            .toList();
   }
 
   /** Returns the recovery windows of the sets with {@code spec.backup}, from the caches. */
@@ -173,14 +174,17 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
                     one.getMetadata().getLabels().getOrDefault(Names.LABEL_SET, ""))))
         .forEach((set, own) ->
             RecoveryWindow.of(
-                    set.name(),
-                    units
-                        .in(set.namespace())
-                        .filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name())))
-                        .toList(),
-                    own.stream()
-                        .flatMap(one -> backups.getSecondaryResources(one).stream())
-                        .toList())
+                    CatalogCodec.fromObjects(
+                        set.namespace(),
+                        set.name(),
+                        own.stream()
+                            .flatMap(one -> backups.getSecondaryResources(one).stream())
+                            .toList(),
+                        units
+                            .in(set.namespace())
+                            .filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name())))
+                            .toList()))
+                .filter(window -> !window.lacksReport())
                 .ifPresent(window ->
                     windows.add(
                         new RuntimeMetrics.Recovery(
@@ -207,6 +211,11 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
       return UpdateControl.noUpdate();
     }
     ScheduleDecision decision = DecideSchedule.decide(view);
+    for (Backup backup : new AdoptedBackups(view).needingRecord()) {
+      String period = AdoptedBackups.periodOf(schedule).orElseThrow();
+      MetadataPatch.merge(
+          client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_KEEP_FOR, period)));
+    }
     act(schedule, decision);
     return statuses.write(schedule, ScheduleReport.status(view, decision), decision.recheck());
   }

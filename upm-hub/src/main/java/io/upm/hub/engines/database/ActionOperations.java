@@ -8,7 +8,6 @@ import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.backup.BackupStoreRoutes;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.spi.action.ActionDescriptor;
@@ -16,6 +15,7 @@ import io.upm.spi.activity.EngineActivity;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Target;
+import io.upm.view.planner.LifecyclePlanner;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,9 +84,8 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
 
   private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
     Optional<String> named = fields.choice("unit", SetOperation.unitNames(snapshot));
-    Unit unit =
-        Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty())
-            .preferredUnit();
+    Target target = Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty());
+    Unit unit = target.preferredUnit();
     String unitName = unit.getMetadata().getName();
     var request =
         new ActionCall.Request(
@@ -111,25 +110,21 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
     Optional<String> session =
         Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0])
             .filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
-    PlannedChange change =
-        set.change("operation." + action.name())
-            .write(ClusterWrite.create(call))
-            .takingTime()
-            .blame("spec.parameters", "parameters.parameters")
-            .blame("spec.parameters.", "parameters.parameters.")
-            .blame("spec.secretRef", "parameters.secret")
-            .describe(
-                "Run %s%s on %s."
-                    .formatted(
-                        action.name(),
-                        session.map(" for session %s"::formatted).orElse(""),
-                        unitName),
-                store.isPresent()
-                    ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
-                    : command
-                        .option("--secret", request.secret())
-                        .flag("--stop-engine", request.stopEngine())
-                        .in(set.project()));
-    return action.destructive() ? change.losesData(unitName) : change;
+    return set.change("operation." + action.name())
+        .following(LifecyclePlanner.runAction(target, call, action.destructive()))
+        .takingTime()
+        .blame("spec.parameters", "parameters.parameters")
+        .blame("spec.parameters.", "parameters.parameters.")
+        .blame("spec.secretRef", "parameters.secret")
+        .describe(
+            "Run %s%s on %s."
+                .formatted(
+                    action.name(), session.map(" for session %s"::formatted).orElse(""), unitName),
+            store.isPresent()
+                ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
+                : command
+                    .option("--secret", request.secret())
+                    .flag("--stop-engine", request.stopEngine())
+                    .in(set.project()));
   }
 }

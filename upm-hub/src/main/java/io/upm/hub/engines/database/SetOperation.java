@@ -7,10 +7,12 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
+import io.upm.view.planner.OperationPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * An operation that a UnitSet's engine supports.
@@ -46,6 +48,14 @@ record SetOperation(
     try {
       guard.run();
       return Optional.empty();
+    } catch (ViewException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
+  }
+
+  static Optional<String> obstacleOf(Supplier<OperationPlan> planner) {
+    try {
+      return planner.get().obstacle();
     } catch (ViewException e) {
       return Optional.ofNullable(e.getMessage());
     }

@@ -10,12 +10,11 @@ import io.upm.api.Owners;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiProblem;
-import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.Snapshot;
+import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetEdit;
@@ -23,6 +22,7 @@ import io.upm.view.operation.SetRollout;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
+import io.upm.view.plan.GitOpsTools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +122,7 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
     if (!obstacles.isEmpty()) {
       throw ApiProblem.conflict(String.join(" ", obstacles));
     }
-    ManifestText.gitOpsTool(UserCluster.toJson(set.set()))
+    GitOpsTools.managing(UserCluster.toJson(set.set()))
         .ifPresent(tool -> {
           throw new ApiProblem(
               ApiProblem.Reason.MANAGED_EXTERNALLY,
@@ -233,8 +233,8 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
   /** Returns the URL of a finished full backup of the set. */
   String backupLocation(String name) {
     Backup backup = set.cluster().require(Backup.class, set.project(), name);
-    return SetBackups.stored(backup)
-        .filter(stored -> stored.startsSet() && SetBackups.setOf(backup).equals(set.name()))
+    return CatalogCodec.fromObject(backup)
+        .filter(stored -> stored.startsSet() && CatalogCodec.setOf(backup).equals(set.name()))
         .map(StoredBackup::location)
         .orElseThrow(() ->
             ApiProblem.invalid(
