@@ -170,7 +170,7 @@ class PostgresUpgradeIT {
   move(old, upgraded);
   leadToCopy(old, upgraded);
 
-  assertThatThrownBy(upgraded::launch).hasMessageContainingAll("public.folded", "trustOwners", "Revert spec.version");
+  assertThatThrownBy(upgraded::launch).hasMessageContainingAll("column computed", "trustOwners", "Revert spec.version");
 
   move(upgraded, old);
   old.start().run(PrepareUpgrade.NAME, new PrepareUpgrade.Parameters(upgraded.instance().version().toString(), null, true));
