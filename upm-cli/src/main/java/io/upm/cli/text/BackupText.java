@@ -44,7 +44,7 @@ public final class BackupText {
           set.path()
               + ": "
               + RecoveryWindow.of(set)
-                  .map(RecoveryWindow::describe)
+                  .map(window -> "it has logs for point-in-time recovery. " + window.describe())
                   .orElse("no logs are archived, so only these backups can be restored."));
       set.bases().reversed().stream()
           .findFirst()

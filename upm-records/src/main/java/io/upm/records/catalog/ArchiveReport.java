@@ -1,6 +1,5 @@
-package io.upm.view.backup;
+package io.upm.records.catalog;
 
-import io.upm.view.RecoveryWindow.Gap;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ArchiveReport(
     State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
+  /** A period that can't be restored. */
+  public record Gap(Instant from, Instant until) {}
+
   /** The states of an archive, from the worst to the best. */
   public enum State {
     /** The primary couldn't check it, so it may have gaps anywhere. */
