@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Only the codecs know how the backup catalog and the recovery window are stored. */
+/** Only the codecs know how the backup catalog, the recovery window and the standby exchange are stored. */
 class CatalogKeysTest {
   @Test
   void eachStoredKeyIsSpelledOnce() throws IOException {
@@ -44,7 +44,9 @@ class CatalogKeysTest {
             "Health", "ConditionTypes", "ArchiveReportCodec", "ArchiveConditions");
   }
 
-  private static List<Path> filesWith(String regex) throws IOException {
+  @Test void onlyItsCodecKnowsTheKeysOfTheStandbyProtocol() throws IOException { assertThat(filesWith("StandbyProtocol\\.(?!\\w+_ACTION)[A-Z]|\"(standbyEpoch|claimEpoch)\"")).map(CatalogKeysTest::name).containsExactly("StandbyCodec"); }
+
+private static List<Path> filesWith(String regex) throws IOException {
     Pattern pattern = Pattern.compile(regex);
     var found = new ArrayList<Path>();
     for (Path file : SourceFilesTest.sources("src/main/java")) {

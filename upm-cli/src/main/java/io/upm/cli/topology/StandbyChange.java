@@ -1,5 +1,7 @@
 package io.upm.cli.topology;
 
+import java.util.List;
+import io.upm.records.standby.FollowedSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -113,20 +115,19 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
               .getKubernetesSerialization()
               .convertValue(topology.object(), JsonNode.class)
               .at("/status/topology");
-      long epoch =
-          highest(units, "standbyEpoch")
+      List<FollowedSource> followed = StandbySwitchover.followedSources(units); long epoch = followed.stream().map(FollowedSource::epoch).max(Comparator.naturalOrder())
               .orElseThrow(() ->
                   new CliException(
                       ExitCodes.FAILURE,
                       "No unit of %1$s is running. See: upm status %1$s -n %2$s"
                           .formatted(name, standby.namespace())));
-      highest(units, "dataUntil")
+      followed.stream().flatMap(unit -> unit.dataUntil().stream()).max(Comparator.naturalOrder())
           .ifPresent(time ->
               standby
                   .runner()
                   .print(
                       "%s has its source's commits up to at least %s. A promotion first applies what else the bucket has."
-                          .formatted(name, Instant.ofEpochSecond(time))));
+                          .formatted(name, time)));
       if (!acceptsDataLoss) {
         throw new CliException(
             ExitCodes.FAILURE,
@@ -147,9 +148,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
     return "standby".equals(Fields.at(topology.object(), "status", "facts", "standby.role"));
   }
 
-  private static Optional<Long> highest(JsonNode units, String field) {
-    return units.findValues(field).stream().map(JsonNode::asLong).max(Comparator.naturalOrder());
-  }
+  
 
   /** After a disaster other units may stay down, so this waits only for the primary. */
   private Optional<String> awaitedPromotion(Side standby) {

@@ -1,5 +1,10 @@
 package io.upm.view.operation;
 
+import java.util.Map;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.stream.Collectors;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.FollowedSource;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -19,9 +24,12 @@ import java.util.Optional;
  */
 public record StandbySwitchover(
     UnitSet source, String sourceFolder, UnitSet standby, String standbyFolder) {
-  /** Returns a set's condition {@code Standby}. */
+  /** Returns a set's condition {@code Standby}, if it has or had anything to do with another set. */
   public static Optional<Condition> conditionOf(UnitSet set) {
-    return Conditions.find(conditions(set), ConditionTypes.STANDBY);
+    return Conditions.find(conditions(set), ConditionTypes.STANDBY).filter(condition -> !StandbyReasons.RECORD_REFUSED.equals(condition.getReason())); }
+
+/** Returns what each unit that has answered follows, from a topology's {@code status.topology}. */
+public static List<FollowedSource> followedSources(JsonNode units) { return units.valueStream().map(unit -> unit.propertyStream().filter(field -> !field.getValue().isNull()).collect(Collectors.toMap(Map.Entry::getKey, field -> field.getValue().asText()))).flatMap(fields -> StandbyCodec.decodeStatus(fields).stream()).toList();
   }
 
   /** Whether a set was observed to be a standby, or to be fenced. */

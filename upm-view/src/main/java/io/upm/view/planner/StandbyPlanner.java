@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
@@ -142,9 +143,7 @@ public record StandbyPlanner(Side source, Side standby) {
             .read(standby.cluster().namespace(), standby.set().getMetadata().getName())
             .topologies()
             .stream()
-            .flatMap(topology ->
-                Fields.entries(Fields.at(topology, "status", "topology")).values().stream())
-            .anyMatch(unit -> source.folder().equals(unit.get("standbyOf")));
+            .map(topology -> standby.cluster().client().getKubernetesSerialization().convertValue(topology, JsonNode.class).at("/status/topology")).flatMap(units -> StandbySwitchover.followedSources(units).stream()).anyMatch(followed -> source.folder().equals(followed.folder()));
   }
 
   private void requireNoObstacle() {

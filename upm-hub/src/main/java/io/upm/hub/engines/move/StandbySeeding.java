@@ -1,5 +1,6 @@
 package io.upm.hub.engines.move;
 
+import io.upm.records.standby.AllowedStandbys;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
@@ -31,8 +32,9 @@ record StandbySeeding(RequestedSet set, Snapshot snapshot) {
     EngineSpec engine = set.requireEngine();
     return pluginObstacle(engine, set.cluster())
         .or(() -> modeObstacle(engine))
-        .or(this::archiveObstacle);
-  }
+        .or(this::archiveObstacle).or(this::policyObstacle); }
+
+private Optional<String> policyObstacle() { return Optional.ofNullable(set.spec().backup()).map(SetBackupSpec::allowStandbys).flatMap(AllowedStandbys::parse).filter(AllowedStandbys.NONE::equals).map(_ -> "The set allows no standbys. Remove its spec.backup.allowStandbys."); }
 
   static Optional<String> pluginObstacle(EngineSpec engine, UserCluster cluster) {
     return engine.actions().stream()

@@ -1,5 +1,7 @@
 package io.upm.hub.engines.standby;
 
+import io.upm.view.operation.StandbySwitchover;
+import io.upm.records.standby.FollowedSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.upm.api.EngineSpec;
@@ -40,7 +42,7 @@ record StandbyStatus(RequestedSet set, JsonNode units) {
    */
   Optional<String> followedFolder() {
     return set.desiredSource()
-        .or(() -> reported("standbyOf").map(JsonNode::asText).findFirst())
+        .or(() -> followed().map(FollowedSource::folder).findFirst())
         .filter(_ -> set.isStandby());
   }
 
@@ -51,15 +53,13 @@ record StandbyStatus(RequestedSet set, JsonNode units) {
 
   /** Returns the time up to which a promotion would have every commit. */
   Optional<Instant> dataUntil() {
-    return reported("dataUntil")
-        .map(JsonNode::asLong)
-        .max(Long::compare)
-        .map(Instant::ofEpochSecond);
+    return followed().flatMap(unit -> unit.dataUntil().stream()).max(Instant::compareTo);
   }
 
   boolean isStreaming() {
-    return reported("streaming").anyMatch(JsonNode::asBoolean);
-  }
+    return followed().anyMatch(FollowedSource::isStreaming); }
+
+private Stream<FollowedSource> followed() { return StandbySwitchover.followedSources(units).stream().filter(_ -> set.isStandby()); }
 
   private Stream<JsonNode> reported(String field) {
     return units

@@ -33,10 +33,14 @@ public final class AuthenticatedStore implements ObjectStore {
   private final String bucket;
   private final ActionContext context;
   private final boolean required;
+
+/** It is present if data that is not encrypted is refused. */
+private final Optional<String> adviceForPlainData;
+
   private final Set<String> warnedAbout = ConcurrentHashMap.newKeySet();
 
   private AuthenticatedStore(
-      ObjectStore store, String bucket, ActionContext context, boolean required) {
+      ObjectStore store, String bucket, ActionContext context, boolean required, Optional<String> adviceForPlainData) { this.adviceForPlainData = adviceForPlainData;
     this.store = store;
     this.bucket = bucket;
     this.context = context;
@@ -46,7 +50,7 @@ public final class AuthenticatedStore implements ObjectStore {
   /** Wraps an agent's store for a bucket, with the keys of a context's Secret. */
   public static ObjectStore of(ObjectStore store, String bucket, ActionContext context) {
     return new AuthenticatedStore(
-        store, bucket, context, ManifestAuthentication.isRequired(context));
+        store, bucket, context, ManifestAuthentication.isRequired(context), Optional.empty());
   }
 
   /**
@@ -56,11 +60,14 @@ public final class AuthenticatedStore implements ObjectStore {
    */
   public static ObjectStore forHousekeeping(ObjectStore store) {
     return store instanceof AuthenticatedStore strict
-        ? new AuthenticatedStore(strict.store, strict.bucket, strict.context, /* required= */ false)
+        ? new AuthenticatedStore(strict.store, strict.bucket, strict.context, /* required= */ false, Optional.empty())
         : store;
   }
 
-  private ObjectStore storeForUpload(Encoding encoding) {
+  /** Returns a store from which {@link FoundBackup} opens only encrypted data. */
+public static ObjectStore refusingPlainData(ObjectStore store, String advice) { return store instanceof AuthenticatedStore lenient ? new AuthenticatedStore(lenient.store, lenient.bucket, lenient.context, lenient.required, Optional.of(advice)) : store; }
+
+private ObjectStore storeForUpload(Encoding encoding) {
     try {
       return encoding.key().isPresent() ? store.forSignedManifests() : store;
     } catch (NoSuchMethodError olderAgent) {
@@ -111,8 +118,8 @@ public final class AuthenticatedStore implements ObjectStore {
     return check.isAuthentic() ? manifest : SignedManifests.without(BackupManifest.MAC, manifest);
   }
 
-  /** Logs that unauthenticated data is read, once for each kind, as a recovery has many files. */
-  void warnUnauthenticated(Place place, BackupManifest manifest) {
+  /** Refuses unauthenticated data, or logs it once for each kind, as a recovery has many files. */
+  void admitUnauthenticated(Place place, BackupManifest manifest) { if (manifest.keyId().isEmpty() && adviceForPlainData.isPresent()) { throw PluginException.user("%s is refused, because it is not encrypted. %s".formatted(place, adviceForPlainData.get())); }
     String state =
         manifest.keyId().isEmpty() ? "neither encrypted nor authenticated" : "not authenticated";
     if (context.secret(Place.ENCRYPTION_KEY).isPresent()
@@ -125,12 +132,12 @@ public final class AuthenticatedStore implements ObjectStore {
 
   @Override
   public ObjectStore withFastChecksums() {
-    return new AuthenticatedStore(store.withFastChecksums(), bucket, context, required);
+    return new AuthenticatedStore(store.withFastChecksums(), bucket, context, required, adviceForPlainData);
   }
 
   @Override
   public ObjectStore forUnsignedManifests() {
-    return new AuthenticatedStore(store.forUnsignedManifests(), bucket, context, required);
+    return new AuthenticatedStore(store.forUnsignedManifests(), bucket, context, required, adviceForPlainData);
   }
 
   @Override

@@ -88,7 +88,7 @@ public record FoundBackup(
       throw refusal(place, Outcome.UNSIGNED);
     }
     if (found.lacksMac() && store instanceof AuthenticatedStore authenticated) {
-      authenticated.warnUnauthenticated(place, manifest);
+      authenticated.admitUnauthenticated(place, manifest);
     }
     return found;
   }

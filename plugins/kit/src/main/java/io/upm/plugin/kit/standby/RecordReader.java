@@ -70,7 +70,7 @@ if (needsMessage.test(value)) { throw PluginException.user(unauthenticated(folde
   }
 
   private String unauthenticated(Place folder) {
-    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. If the other set has another key, add it as %s. If it runs UPM 0.3.0, %s. Otherwise delete the record, and replace the bucket's access key."
-      .formatted(folder, Place.PREVIOUS_KEYS, ManifestAuthentication.isRequired(unit.context()) ? "upgrade it" : "upgrade it, or set spec.backup.allowStandbys to Any");
+    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. If the other set has another key, add it as %s. If it has none or runs UPM 0.3.0, %s. Otherwise delete the record, and replace the bucket's access key."
+      .formatted(folder, Place.PREVIOUS_KEYS, ManifestAuthentication.isRequired(unit.context()) ? "remove the BackupStore's spec.requireAuthentication" : "set spec.backup.allowStandbys to Any");
   }
 }
