@@ -45,6 +45,7 @@ func (b *bucket) probe(ctx context.Context, key string) map[string]string {
 		defer cancel()
 		p.readVersioning(ctx, ofS3)
 		p.readLock(ctx, ofS3)
+		p.readExpiry(ctx, ofS3)
 	}
 	p.try(ctx, "delete", func(ctx context.Context) error {
 		if p.key != key {
@@ -90,22 +91,7 @@ func (p *prober) deleteOldestDated(ctx context.Context, key string) {
 }
 
 func (p *prober) put(ctx context.Context) error {
-	ofS3, ok := p.backend.(*s3Backend)
-	if !ok {
-		return explain(p.backend.putObject(ctx, p.key, []byte(probeContent), p.storageClass), p.where(p.key))
-	}
-	stored, err := ofS3.putWithResponse(ctx, p.key, []byte(probeContent), p.storageClass)
-	if err != nil {
-		return explain(err, p.where(p.key))
-	}
-	// This header needs no permission, and the object store has already applied the rules' filters. Its time is
-	// rounded up to midnight.
-	if match := expiryDate.FindStringSubmatch(aws.ToString(stored.Expiration)); match != nil {
-		if expiry, err := time.Parse("Mon, 2 Jan 2006 15:04:05 MST", match[1]); err == nil {
-			p.outcomes["expiryDays"] = strconv.Itoa(max(0, int(time.Until(expiry).Hours()/24)))
-		}
-	}
-	return nil
+	return explain(p.backend.putObject(ctx, p.key, []byte(probeContent), p.storageClass), p.where(p.key))
 }
 
 func (p *prober) readBack(ctx context.Context) error {
@@ -136,5 +122,19 @@ func (p *prober) readLock(ctx context.Context, b *s3Backend) {
 	if period := got.ObjectLockConfiguration.Rule.DefaultRetention; period != nil {
 		p.outcomes["lockDays"] = strconv.Itoa(int(aws.ToInt32(period.Days) + 365*aws.ToInt32(period.Years)))
 		p.outcomes["lockMode"] = string(period.Mode)
+	}
+}
+
+// readExpiry uses the object's header instead of the lifecycle configuration. That needs no further permission, and
+// the object store has applied the rules' filters. The time is rounded up to midnight.
+func (p *prober) readExpiry(ctx context.Context, b *s3Backend) {
+	got, err := b.client.HeadObject(ctx, &s3.HeadObjectInput{Bucket: b.bucket, Key: &p.key})
+	if err != nil || got.LastModified == nil {
+		return
+	}
+	if match := expiryDate.FindStringSubmatch(aws.ToString(got.Expiration)); match != nil {
+		if expiry, err := time.Parse("Mon, 2 Jan 2006 15:04:05 MST", match[1]); err == nil {
+			p.outcomes["expiryDays"] = strconv.Itoa(max(0, int(expiry.Sub(*got.LastModified).Hours()/24)))
+		}
 	}
 }

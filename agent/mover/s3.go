@@ -74,15 +74,11 @@ func (s *store) openS3(ctx context.Context, transport *http.Transport) (backend,
 }
 
 func (b *s3Backend) putObject(ctx context.Context, key string, content []byte, storageClass string) error {
-	_, err := b.putWithResponse(ctx, key, content, storageClass)
-	return err
-}
-
-func (b *s3Backend) putWithResponse(ctx context.Context, key string, content []byte, storageClass string) (*s3.PutObjectOutput, error) {
-	return b.client.PutObject(ctx, &s3.PutObjectInput{
+	_, err := b.client.PutObject(ctx, &s3.PutObjectInput{
 		Bucket: b.bucket, Key: &key, Body: bytes.NewReader(content), ContentMD5: digest(content),
 		ServerSideEncryption: b.encryption, SSEKMSKeyId: b.kmsKey, StorageClass: types.StorageClass(storageClass),
 	}, withoutContinue)
+	return err
 }
 
 // withoutContinue saves the round trip of "Expect: 100-continue".

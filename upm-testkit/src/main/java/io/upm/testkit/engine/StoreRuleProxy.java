@@ -84,7 +84,7 @@ public final class StoreRuleProxy implements AutoCloseable {
     hasDirectories = true;
   }
 
-  /** Announces a lifecycle rule in the response to each upload, as Amazon S3 does. */
+  /** Announces a lifecycle rule in each response about an object, as Amazon S3 does. */
   public void announceExpiry(int days) {
     expiryDays = days;
   }
@@ -201,8 +201,8 @@ public final class StoreRuleProxy implements AutoCloseable {
 
   /** Amazon S3 rounds the time up to midnight. */
   private String expiryHeader(ProxiedRequest request) {
-    Instant expiry = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(expiryDays + 1L, ChronoUnit.DAYS);
-    return expiryDays == 0 || !request.createsObject()
+    Instant expiry = written.getOrDefault(request.key(), Instant.now()).truncatedTo(ChronoUnit.DAYS).plus(expiryDays + 1L, ChronoUnit.DAYS);
+    return expiryDays == 0 || request.key().isEmpty()
         ? ""
         : "x-amz-expiration: expiry-date=\"%s\", rule-id=\"expire\"\r\n"
             .formatted(DateTimeFormatter.RFC_1123_DATE_TIME.format(expiry.atZone(ZoneOffset.UTC)));

@@ -88,6 +88,9 @@ record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, Strin
         }
       }
     }
+    if (from.version().isEmpty() && versions.containsKey(from.key())) {
+      throw new ViewException(ViewException.Kind.REFUSED, "the object store repeats keys when it lists versions, so asOf can't be used with it. Bring the objects back with its own tools.");
+    }
     // MinIO appends the id of its cache to the key, and also continues without it.
     String lastKey = text(root, "NextKeyMarker").replaceFirst("\\[minio_cache:.*", "");
     return new Page(

@@ -54,10 +54,10 @@ class BucketRulesIT {
     mover = new Mover(program);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"versitygw", "MinIO"})
-  void aBucketIsReadAsItWasBeforeEveryKeyWasDeleted(String product) throws Exception {
-    try (HostStore server = startVersioned(product)) {
+  @Test
+  void aBucketIsReadAsItWasBeforeEveryKeyWasDeleted() throws Exception {
+    try (HostStore server = HostStore.startPackaged(HOST, directory)) {
+      server.withVersioning();
       ObjectStore present = open(server, DEFAULTS);
       for (int index = 0; index < MORE_THAN_A_PAGE / 2; index++) {
         put(present, "set/a-logs/" + index, "log");
@@ -74,7 +74,9 @@ class BucketRulesIT {
         put(present, "set/head+1/data", "evil");
       }
       put(present, "set/later/data", "evil");
-      present.remove("");
+      try (BucketReader thief = server.reader(Map.of())) {
+ thief.deleteFolder("set/");
+}
       assertThat(present.list("")).isEmpty();
 
       ObjectStore past = open(server, "{\"asOf\":\"%s\"}".formatted(before));
@@ -108,10 +110,7 @@ class BucketRulesIT {
           "object-lock",
           "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
               + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
-      server.configure(
-          "lifecycle",
-          "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
-              + "<Expiration><Days>7</Days></Expiration></Rule></LifecycleConfiguration>");
+      server.expireAfterDays(7);
       assertThat(store.probe("check"))
           .containsAllEntriesOf(Map.of("overwrite", "", "versioning", "Enabled", "lockDays", "30", "lockMode", "COMPLIANCE", "expiryDays", "7"));
     }
@@ -124,7 +123,7 @@ class BucketRulesIT {
       MoverStore store = open(server, DEFAULTS);
       store.probe("check");
       assertThat(proxy.takeCounts())
-          .isEqualTo(Map.of(RequestKind.LIST, 1L, RequestKind.PUT, 2L, RequestKind.GET, 3L, RequestKind.HEAD, 0L, RequestKind.DELETE, 1L));
+          .isEqualTo(Map.of(RequestKind.LIST, 1L, RequestKind.PUT, 2L, RequestKind.GET, 3L, RequestKind.HEAD, 1L, RequestKind.DELETE, 1L));
 
       proxy.makeWriteOnce();
       proxy.announceExpiry(3);
@@ -172,10 +171,6 @@ class BucketRulesIT {
 
       assertThat(server.proxy().keys()).containsExactly("data", "data.continued-0002");
     }
-  }
-
-  private HostStore startVersioned(String product) throws IOException {
-    return product.equals("MinIO") ? HostStore.startPackaged(HOST, directory).withVersioning() : HostStore.startVersioned(HOST, directory);
   }
 
   private static MoverStore open(HostStore server, String options) {

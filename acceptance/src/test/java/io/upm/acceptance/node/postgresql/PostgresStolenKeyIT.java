@@ -21,8 +21,8 @@ class PostgresStolenKeyIT {
   @Test
   void aStoreAsOfAnEarlierTimeRestoresToAPointInTime(@TempDir Path directory) throws Exception {
     try (Cluster cluster = Cluster.inNamespace("acceptance-stolen-key");
-        HostStore store = HostStore.startVersioned(cluster.client.getMasterUrl().getHost(), directory)) {
-      store.proxy().announceExpiry(3);
+        HostStore store = HostStore.startPackaged(cluster.client.getMasterUrl().getHost(), directory)) {
+      store.withVersioning().expireAfterDays(3);
       store.declareIn(cluster);
       Instant target = archiveTwoRows(cluster);
       var upm = new Tool(cluster.namespace);

@@ -58,52 +58,6 @@ public final class HostStore implements AutoCloseable {
    * @param directory the directory for its objects and its log
    */
   public static HostStore start(String host, Path directory) throws IOException {
-    return startGateway(host, directory, Map.of());
-  }
-
-  /** Starts a server whose bucket keeps versions. */
-  public static HostStore startVersioned(String host, Path directory) throws IOException {
-    Path versions = Files.createDirectories(directory.resolve("versions"));
-    return startGateway(host, directory, Map.of("VGW_VERSIONING_DIR", versions.toString())).withVersioning();
-  }
-
-  /** Recreates the empty bucket with Object Lock, which includes versioning. */
-  public HostStore withVersioning() {
-    request("DELETE", /* path= */ "");
-    request("PUT", /* path= */ "", "--header", "x-amz-bucket-object-lock-enabled: true");
-    return this;
-  }
-
-  /** Sets one of the bucket's configurations, such as {@code lifecycle}. */
-  public void configure(String subject, String xml) throws NoSuchAlgorithmException {
-    byte[] digest = MessageDigest.getInstance("MD5").digest(xml.getBytes(StandardCharsets.UTF_8));
-    request("PUT", "?" + subject + "=", "--header", "Content-MD5: " + Base64.getEncoder().encodeToString(digest), "--header", "Content-Type: application/xml", "--data-binary", xml);
-  }
-
-  private void request(String method, String path, String... options) {
-    var command = new ArrayList<>(List.of("curl", "-sS", "--fail-with-body", "--noproxy", "*"));
-    command.addAll(List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + secretKey));
-    command.addAll(List.of("--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--retry", "5"));
-    command.addAll(List.of(options));
-    command.addAll(List.of("--request", method, "http://" + address + "/" + BUCKET + path));
-    Programs.run(folder, Duration.ofMinutes(1), command).orFail(command);
-  }
-
-  /** Returns the tool's reader for a BackupStore with these further fields. */
-  public BucketReader reader(Map<String, String> fields) {
-    var spec = new HashMap<>(fields);
-    spec.put("bucket", BUCKET);
-    return new BucketReader(new JsonMapper().convertValue(spec, BackupStoreSpec.class), endpoint(), Map.of("accessKey", ACCESS_KEY, "secretKey", secretKey));
-  }
-
-  /** Returns a time between all earlier and all later writes, even if their times have whole seconds. */
-  public static Instant timeBetweenWrites() {
-    Instant time = Instant.now();
-    await().until(() -> Instant.now().minusMillis(100).getEpochSecond() > time.getEpochSecond());
-    return time;
-  }
-
-  private static HostStore startGateway(String host, Path directory, Map<String, String> settings) throws IOException {
     String program = program("UPM_S3_SERVER");
     return start(
         host,
@@ -114,7 +68,6 @@ public final class HostStore implements AutoCloseable {
           builder
               .environment()
               .putAll(Map.of("ROOT_ACCESS_KEY", ACCESS_KEY, "ROOT_SECRET_KEY", secretKey));
-          builder.environment().putAll(settings);
           return builder;
         });
   }
@@ -232,6 +185,48 @@ public final class HostStore implements AutoCloseable {
       proxy = Optional.of(new StoreRuleProxy(server.getHost(), server.getPort()));
     }
     return proxy.orElseThrow();
+  }
+
+  /** Recreates MinIO's empty bucket with Object Lock, which includes versioning. */
+  public HostStore withVersioning() {
+    request("DELETE", /* path= */ "");
+    request("PUT", /* path= */ "", "--header", "x-amz-bucket-object-lock-enabled: true");
+    return this;
+  }
+
+  /** Sets one of the bucket's configurations, such as {@code lifecycle}. */
+  public void configure(String subject, String xml) throws NoSuchAlgorithmException {
+    byte[] digest = MessageDigest.getInstance("MD5").digest(xml.getBytes(StandardCharsets.UTF_8));
+    request("PUT", "?" + subject + "=", "--header", "Content-MD5: " + Base64.getEncoder().encodeToString(digest), "--header", "Content-Type: application/xml", "--data-binary", xml);
+  }
+
+  private void request(String method, String path, String... options) {
+    var command = new ArrayList<>(List.of("curl", "-sS", "--fail-with-body", "--noproxy", "*"));
+    command.addAll(List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + secretKey));
+    command.addAll(List.of("--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--retry", "5"));
+    command.addAll(List.of(options));
+    command.addAll(List.of("--request", method, "http://" + address + "/" + BUCKET + path));
+    Programs.run(folder, Duration.ofMinutes(1), command).orFail(command);
+  }
+
+  /** Returns the tool's reader for a BackupStore with these further fields. */
+  public BucketReader reader(Map<String, String> fields) {
+    var spec = new HashMap<>(fields);
+    spec.put("bucket", BUCKET);
+    return new BucketReader(new JsonMapper().convertValue(spec, BackupStoreSpec.class), endpoint(), Map.of("accessKey", ACCESS_KEY, "secretKey", secretKey));
+  }
+
+  /** Returns a time between all earlier and all later writes, even if their times have whole seconds. */
+  public static Instant timeBetweenWrites() {
+    Instant time = Instant.now();
+    await().until(() -> Instant.now().minusMillis(100).getEpochSecond() > time.getEpochSecond());
+    return time;
+  }
+
+  /** Gives MinIO's bucket a lifecycle rule for all objects. */
+  public void expireAfterDays(int days) throws NoSuchAlgorithmException {
+    configure("lifecycle", "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
+              + "<Expiration><Days>%d</Days></Expiration></Rule></LifecycleConfiguration>".formatted(days));
   }
 
   /** Creates the BackupStore {@code s3}, which encrypts. */
