@@ -79,7 +79,8 @@ import org.jspecify.annotations.Nullable;
     message = "use a time with its zone, such as 2026-11-22T14:00:00Z or 2026-11-22T15:00:00+01:00",
     fieldPath = ".asOf")
 @ValidationRule(
-    value = "!has(self.asOf) || !has(self.provider) || self.provider.trim().lowerAscii() != 'azure'",
+    value =
+        "!has(self.asOf) || !has(self.provider) || self.provider.trim().lowerAscii() != 'azure'",
     message = "this needs an S3 object store; for Azure, bring the blobs back with its own tools",
     fieldPath = ".asOf")
 @ValidationRule(

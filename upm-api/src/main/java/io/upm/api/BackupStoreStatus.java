@@ -1,10 +1,10 @@
 package io.upm.api;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The observed state of a BackupStore. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

@@ -295,7 +295,10 @@ abstract class DataApiCases extends OnRecordedHub {
   void createsAStoreAsOfATime() {
     String stores = SHOP + "/backup-stores";
 
-    owner.post(stores, json("{'name':'before','bucket':'vault','asOf':' 2026-11-22 15:00:00+01:00'}")).ok();
+    owner
+        .post(
+            stores, json("{'name':'before','bucket':'vault','asOf':' 2026-11-22 15:00:00+01:00'}"))
+        .ok();
 
     assertHas(named(viewer.get(stores), "before"), "{'asOf':'2026-11-22T14:00:00Z'}");
     owner.delete(stores + "/before").ok();

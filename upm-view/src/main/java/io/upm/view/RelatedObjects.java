@@ -1,8 +1,8 @@
 package io.upm.view;
 
-import io.upm.api.BackupStore;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStore;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;

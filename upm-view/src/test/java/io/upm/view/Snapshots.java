@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.BackupStore;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
@@ -75,6 +76,10 @@ public final class Snapshots {
 
   /** Returns the healthy set, with a waiting DatabaseUser and calls in all phases. */
   public static Snapshot attached() {
+    return attachedWith(List.of());
+  }
+
+  public static Snapshot attachedWith(List<BackupStore> stores) {
     Snapshot healthy = healthy();
     return new Snapshot(
         healthy.set(),
@@ -89,7 +94,8 @@ public final class Snapshots {
             List.of(),
             List.of(),
             List.of(read("database-user.yaml", DatabaseUser.class)),
-            readAll("calls.yaml", GrpcCall.class), List.of()));
+            readAll("calls.yaml", GrpcCall.class),
+            stores));
   }
 
   public static Snapshot external() {

@@ -171,10 +171,19 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
                     one.getMetadata().getNamespace(),
                     one.getMetadata().getLabels().getOrDefault(Names.LABEL_SET, ""))))
         .forEach((set, own) ->
-            RecoveryWindow.of(CatalogCodec.fromObjects(set.namespace(), set.name(),
-own.stream().flatMap(one -> backups.getSecondaryResources(one).stream()).toList(),
-units.in(set.namespace()).filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name()))).toList()))
-.filter(window -> !window.lacksReport()).ifPresent(window ->
+            RecoveryWindow.of(
+                    CatalogCodec.fromObjects(
+                        set.namespace(),
+                        set.name(),
+                        own.stream()
+                            .flatMap(one -> backups.getSecondaryResources(one).stream())
+                            .toList(),
+                        units
+                            .in(set.namespace())
+                            .filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name())))
+                            .toList()))
+                .filter(window -> !window.lacksReport())
+                .ifPresent(window ->
                     windows.add(
                         new RuntimeMetrics.Recovery(
                             set.namespace(),

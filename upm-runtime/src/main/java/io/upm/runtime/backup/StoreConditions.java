@@ -16,7 +16,6 @@ import io.upm.api.Conditions.DesiredCondition;
 import io.upm.spi.action.BackupProfile;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,13 +59,18 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
 
   /** A bucket's rules rarely change, unlike failures. */
   static boolean needsRetry(List<DesiredCondition> conditions) {
-    return conditions.stream().map(DesiredCondition::reason).anyMatch(List.of(FAILED, NOT_CHECKED, NOT_IN_USE)::contains);
+    return conditions.stream()
+        .map(DesiredCondition::reason)
+        .anyMatch(List.of(FAILED, NOT_CHECKED, NOT_IN_USE)::contains);
   }
 
   private DesiredCondition access(String type, String step, String reasonOfFailure) {
     return error(step).isEmpty()
         ? DesiredCondition.is(type, "Checked", "A unit can %s objects.".formatted(step))
-        : DesiredCondition.not(type, reasonOfFailure, "Unit %s can't %s objects: %s".formatted(unit, step, error(step)));
+        : DesiredCondition.not(
+            type,
+            reasonOfFailure,
+            "Unit %s can't %s objects: %s".formatted(unit, step, error(step)));
   }
 
   private DesiredCondition overwritable() {
@@ -86,9 +90,12 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
   private DesiredCondition lifecycle(List<BackupSchedule> schedules) {
     Optional<Long> expiry = days("expiryDays");
     if (expiry.isEmpty()) {
-      return notReported(LIFECYCLE_SAFE, "No lifecycle rule that expires backups was reported. Not every object store reports its rules.");
+      return notReported(
+          LIFECYCLE_SAFE,
+          "No lifecycle rule that expires backups was reported. Not every object store reports its rules.");
     }
-    String rule = "A lifecycle rule of the bucket deletes objects after %d days".formatted(expiry.get());
+    String rule =
+        "A lifecycle rule of the bucket deletes objects after %d days".formatted(expiry.get());
     return schedules.stream()
         .map(one -> Map.entry(one.getMetadata().getName(), neededDays(one.getSpec())))
         .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
@@ -103,12 +110,14 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
             DesiredCondition.is(
                 LIFECYCLE_SAFE,
                 "ExpiresAfterRetention",
-                rule + ", which is after their retention. It must not cover snapshot repositories or a standby's records."));
+                rule
+                    + ", which is after their retention. It must not cover snapshot repositories or a standby's records."));
   }
 
   /** Retention also keeps the newest backup before its period, and the full backup of that one. */
   private static long neededDays(BackupScheduleSpec spec) {
-    RetentionSpec retention = Objects.requireNonNullElse(spec.retention(), new RetentionSpec(null, null));
+    RetentionSpec retention =
+        Objects.requireNonNullElse(spec.retention(), new RetentionSpec(null, null));
     long pause = longestPauseInMinutes(spec);
     long kept =
         Math.max(
@@ -128,7 +137,11 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
     List<Instant> runs =
         ScheduleRules.times(spec, Instant.EPOCH).stream()
             .flatMap(times ->
-                Stream.iterate(times.next(Instant.EPOCH), Optional::isPresent, last -> last.flatMap(times::next)).limit(SAMPLED_RUNS))
+                Stream.iterate(
+                        times.next(Instant.EPOCH),
+                        Optional::isPresent,
+                        last -> last.flatMap(times::next))
+                    .limit(SAMPLED_RUNS))
             .flatMap(Optional::stream)
             .toList();
     return IntStream.range(1, runs.size())
@@ -140,26 +153,45 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
   private DesiredCondition versioned() {
     String state = outcomes.getOrDefault("versioning", "");
     return switch (state) {
-      case "Enabled" -> DesiredCondition.is(VERSIONED, state, "The bucket keeps deleted and overwritten objects as versions.");
+      case "Enabled" ->
+          DesiredCondition.is(
+              VERSIONED, state, "The bucket keeps deleted and overwritten objects as versions.");
       case "Disabled", "Suspended" ->
-          DesiredCondition.not(VERSIONED, state, "The bucket's versioning is off, so deleted backups can't be recovered.");
-      default -> notReported(VERSIONED, "Reading this needs an S3 object store, and s3:GetBucketVersioning.");
+          DesiredCondition.not(
+              VERSIONED,
+              state,
+              "The bucket's versioning is off, so deleted backups can't be recovered.");
+      default ->
+          notReported(
+              VERSIONED, "Reading this needs an S3 object store, and s3:GetBucketVersioning.");
     };
   }
 
   private DesiredCondition locked() {
-    String mode = outcomes.getOrDefault("lockMode", "").equals("COMPLIANCE") ? "Compliance" : "Governance";
+    String mode =
+        outcomes.getOrDefault("lockMode", "").equals("COMPLIANCE") ? "Compliance" : "Governance";
     return days("lockDays")
         .map(days ->
             days == 0
-                ? DesiredCondition.not(LOCKED, "NoDefaultRetention", "The bucket has no Object Lock with a default retention period.")
+                ? DesiredCondition.not(
+                    LOCKED,
+                    "NoDefaultRetention",
+                    "The bucket has no Object Lock with a default retention period.")
                 : DesiredCondition.is(
-                    LOCKED, mode, "Object Lock keeps each new version for %d days, in %s mode.".formatted(days, mode.toLowerCase(Locale.ROOT))))
-        .orElse(notReported(LOCKED, "Reading this needs an S3 object store, and s3:GetBucketObjectLockConfiguration."));
+                    LOCKED,
+                    mode,
+                    "Object Lock keeps each new version for %d days, in %s mode."
+                        .formatted(days, mode.toLowerCase(Locale.ROOT))))
+        .orElse(
+            notReported(
+                LOCKED,
+                "Reading this needs an S3 object store, and s3:GetBucketObjectLockConfiguration."));
   }
 
   private Optional<Long> days(String name) {
-    return Optional.ofNullable(outcomes.get(name)).filter(text -> text.matches("\\d{1,9}")).map(Long::valueOf);
+    return Optional.ofNullable(outcomes.get(name))
+        .filter(text -> text.matches("\\d{1,9}"))
+        .map(Long::valueOf);
   }
 
   private String error(String step) {

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import java.util.stream.Stream;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -25,15 +24,15 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Reports whether a BackupStore can be written, read and cleaned up, and its bucket's rules. An agent tests that, because
- * only a database's Pod has the identity and the network that backups use. The test runs in the
- * background, so an unreachable object store delays no other reconciliation.
+ * Reports whether a BackupStore can be written, read and cleaned up, and its bucket's rules. An
+ * agent tests that, because only a database's Pod has the identity and the network that backups
+ * use. The test runs in the background, so an unreachable object store delays no other
+ * reconciliation.
  */
 @ControllerConfiguration(name = "backupstore", fieldManager = "upm-backupstore")
 public final class StoreReconciler implements Reconciler<BackupStore> {
@@ -66,7 +65,10 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
             environment.clock(),
             BackupStore::new,
             BackupStoreStatus::conditions,
-            Set.of(BackupStoreStatus.WRITABLE, BackupStoreStatus.READABLE, BackupStoreStatus.DELETABLE),
+            Set.of(
+                BackupStoreStatus.WRITABLE,
+                BackupStoreStatus.READABLE,
+                BackupStoreStatus.DELETABLE),
             _ -> true);
   }
 
@@ -92,8 +94,7 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
     return statuses.write(
         store,
         status,
-        Optional.of(
-            StoreConditions.needsRetry(found) ? RETRY_INTERVAL : CHECK_INTERVAL));
+        Optional.of(StoreConditions.needsRetry(found) ? RETRY_INTERVAL : CHECK_INTERVAL));
   }
 
   /**
@@ -103,9 +104,13 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
   private List<DesiredCondition> probe(BackupStore store) {
     String namespace = store.getMetadata().getNamespace();
     if (store.getSpec().asOf() != null) {
-      return StoreConditions.allUnknown("ReadOnly", "A store with asOf is only read by restores, and is not checked.");
+      return StoreConditions.allUnknown(
+          "ReadOnly", "A store with asOf is only read by restores, and is not checked.");
     }
-    List<String> sets = schedules.using(store).stream().flatMap(one -> Stream.ofNullable(one.getSpec().backup().unitSet())).toList();
+    List<String> sets =
+        schedules.using(store).stream()
+            .flatMap(one -> Stream.ofNullable(one.getSpec().backup().unitSet()))
+            .toList();
     List<Unit> users =
         units
             .in(namespace)
@@ -115,7 +120,9 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
             .sorted(Comparator.comparing(unit -> unit.getMetadata().getName()))
             .toList();
     if (users.isEmpty()) {
-      return StoreConditions.allUnknown(StoreConditions.NOT_IN_USE, "The store is checked once a running set has it in spec.backup.");
+      return StoreConditions.allUnknown(
+          StoreConditions.NOT_IN_USE,
+          "The store is checked once a running set has it in spec.backup.");
     }
     for (Unit unit : users) {
       var key = new UnitKey(namespace, unit.getMetadata().getName());
@@ -128,10 +135,12 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
 
   private List<DesiredCondition> probe(BackupStore store, UnitKey unit, String set) {
     try {
-      return new StoreConditions(unit.name(), agents.probeStore(unit, request(store, set))).of(schedules.using(store));
+      return new StoreConditions(unit.name(), agents.probeStore(unit, request(store, set)))
+          .of(schedules.using(store));
     } catch (PluginException e) {
       return StoreConditions.allUnknown(
-          StoreConditions.NOT_CHECKED, "Unit %s can't check the store: %s".formatted(unit.name(), e.getMessage()));
+          StoreConditions.NOT_CHECKED,
+          "Unit %s can't check the store: %s".formatted(unit.name(), e.getMessage()));
     }
   }
 

@@ -1,7 +1,5 @@
 package io.upm.runtime.call;
 
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -15,6 +13,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -237,11 +237,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     return store(call)
         .flatMap(store ->
             StoreCalls.checkEncryption(
-                "spec.store",
-                String.valueOf(spec.store()),
-                store,
-                engine.get().actionParameters(spec.action()))
-            .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
+                    "spec.store",
+                    String.valueOf(spec.store()),
+                    store,
+                    engine.get().actionParameters(spec.action()))
+                .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
         .map(List::of)
         .orElseGet(() -> ActionRules.check(engine.get(), spec));
   }
@@ -283,7 +283,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     }
     if (hasOutdatedAgent(unit.get()) && store(call).map(BackupStoreSpec::asOf).isPresent()) {
       return blockedBy(
-          "Unit %s has the current agent, because an older one may ignore the store's asOf".formatted(spec.targetUnit()),
+          "Unit %s has the current agent, because an older one may ignore the store's asOf"
+              .formatted(spec.targetUnit()),
           "kubectl describe unit %s".formatted(spec.targetUnit()));
     }
     if (lacksCurrentData(call)) {
@@ -297,7 +298,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   }
 
   private static boolean hasOutdatedAgent(Unit unit) {
-    return unit.getStatus() != null && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
+    return unit.getStatus() != null
+        && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
   }
 
   private boolean lacksCurrentData(GrpcCall call) {

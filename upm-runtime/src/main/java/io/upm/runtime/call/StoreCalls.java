@@ -1,10 +1,10 @@
 package io.upm.runtime.call;
 
-import io.upm.runtime.engine.Engine;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
+import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import java.util.Optional;
 import java.util.Set;
@@ -43,18 +43,18 @@ public final class StoreCalls {
   public static Optional<Problem> checkEncryption(
       String field, String name, BackupStoreSpec store, Set<String> accepted) {
     if (store.asOf() != null && accepted.contains(BackupStoreSpec.DESTINATION)) {
-      return Optional.of(new Problem(field, name, "use a BackupStore without asOf, because this one is read-only"));
+      return Optional.of(
+          new Problem(
+              field, name, "use a BackupStore without asOf, because this one is read-only"));
     }
-    if (store.agentOptions().isPresent()
-        && bypassesAgent(accepted)) {
+    if (store.agentOptions().isPresent() && bypassesAgent(accepted)) {
       return Optional.of(
           new Problem(
               field,
               name,
               "use an S3 store without kmsKey, storageClass, proxy and metadataServer, because this engine's servers write to the bucket themselves"));
     }
-    return store.encrypts()
-            && bypassesAgent(accepted)
+    return store.encrypts() && bypassesAgent(accepted)
         ? Optional.of(
             new Problem(
                 field,
@@ -63,16 +63,23 @@ public final class StoreCalls {
         : Optional.empty();
   }
 
-  /** Refuses a store with {@code asOf} for an engine whose servers would read the present objects. */
+  /**
+   * Refuses a store with {@code asOf} for an engine whose servers would read the present objects.
+   */
   static Optional<Problem> checkAsOf(String name, BackupStoreSpec store, Engine engine) {
     return engine.backups().keySet().stream()
         .map(engine::actionParameters)
         .filter(accepted -> store.asOf() != null && bypassesAgent(accepted))
         .findAny()
-        .map(_ -> new Problem("spec.store", name, "use a BackupStore without asOf, because this engine's servers read the bucket themselves"));
+        .map(_ ->
+            new Problem(
+                "spec.store",
+                name,
+                "use a BackupStore without asOf, because this engine's servers read the bucket themselves"));
   }
 
   private static boolean bypassesAgent(Set<String> accepted) {
-    return accepted.contains(BackupStoreSpec.DESTINATION) && !accepted.contains(BackupStoreSpec.ENCRYPTION);
+    return accepted.contains(BackupStoreSpec.DESTINATION)
+        && !accepted.contains(BackupStoreSpec.ENCRYPTION);
   }
 }

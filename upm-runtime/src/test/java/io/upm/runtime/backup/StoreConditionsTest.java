@@ -27,17 +27,22 @@ class StoreConditionsTest {
   void aWriteOnceBucketIsARuleAndNotAFailureToRetry() {
     var found = conditions(Map.of("overwrite", "RetentionPolicyNotMet", "delete", "refused"));
 
-    assertThat(describe(found, "Overwritable")).startsWith("False").contains("write-once", "Standbys need overwrites");
+    assertThat(describe(found, "Overwritable"))
+        .startsWith("False")
+        .contains("write-once", "Standbys need overwrites");
     assertThat(StoreConditions.needsRetry(found)).isFalse();
     assertThat(StoreConditions.needsRetry(conditions(Map.of("delete", "refused")))).isTrue();
   }
 
   @Test
   void showsVersioningAndTheLockPeriod() {
-    var found = conditions(Map.of("versioning", "Enabled", "lockDays", "30", "lockMode", "COMPLIANCE"));
+    var found =
+        conditions(Map.of("versioning", "Enabled", "lockDays", "30", "lockMode", "COMPLIANCE"));
 
     assertThat(describe(found, "Versioned")).startsWith("True");
-    assertThat(describe(found, "Locked")).startsWith("True").contains("30 days, in compliance mode");
+    assertThat(describe(found, "Locked"))
+        .startsWith("True")
+        .contains("30 days, in compliance mode");
   }
 
   @ParameterizedTest
@@ -47,7 +52,8 @@ class StoreConditionsTest {
     "0 2 * * 1-5, keepFor: 36h, '', 5",
     "@weekly, keepLast: 4, '', 28"
   })
-  void aLifecycleRuleMustOutlastTheOldestBackup(String cron, String retention, String parameters, int days) {
+  void aLifecycleRuleMustOutlastTheOldestBackup(
+      String cron, String retention, String parameters, int days) {
     BackupSchedule schedule =
         Serialization.unmarshal(
             """
@@ -57,17 +63,28 @@ class StoreConditionsTest {
                 .formatted(cron, retention, parameters),
             BackupSchedule.class);
 
-    assertThat(describe(conditions(Map.of("expiryDays", String.valueOf(days - 1)), schedule), "LifecycleSafe"))
+    assertThat(
+            describe(
+                conditions(Map.of("expiryDays", String.valueOf(days - 1)), schedule),
+                "LifecycleSafe"))
         .startsWith("False")
         .contains("nightly needs them for %d days".formatted(days));
-    assertThat(describe(conditions(Map.of("expiryDays", String.valueOf(days)), schedule), "LifecycleSafe")).startsWith("True");
+    assertThat(
+            describe(
+                conditions(Map.of("expiryDays", String.valueOf(days)), schedule), "LifecycleSafe"))
+        .startsWith("True");
   }
 
-  private static List<DesiredCondition> conditions(Map<String, String> outcomes, BackupSchedule... schedules) {
+  private static List<DesiredCondition> conditions(
+      Map<String, String> outcomes, BackupSchedule... schedules) {
     return new StoreConditions("orders-0", outcomes).of(List.of(schedules));
   }
 
   private static String describe(List<DesiredCondition> conditions, String type) {
-    return conditions.stream().filter(one -> one.type().equals(type)).map(one -> one.status() + " " + one.message()).findFirst().orElseThrow();
+    return conditions.stream()
+        .filter(one -> one.type().equals(type))
+        .map(one -> one.status() + " " + one.message())
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -1,8 +1,8 @@
 package io.upm.runtime.call;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallSpec.SecretReference;
@@ -55,9 +55,15 @@ class StoreCallsTest {
 
   @Test
   void aStoreAsOfATimeIsOnlyRead() {
-    BackupStoreSpec view = new JsonMapper().convertValue(TestManifests.tree("{bucket: b-1, asOf: '2026-11-22T14:00:00Z'}"), BackupStoreSpec.class);
+    BackupStoreSpec view =
+        new JsonMapper()
+            .convertValue(
+                TestManifests.tree("{bucket: b-1, asOf: '2026-11-22T14:00:00Z'}"),
+                BackupStoreSpec.class);
 
-    assertThat(StoreCalls.checkEncryption("spec.store", "s3", view, Set.of("destination", "encryption")))
+    assertThat(
+            StoreCalls.checkEncryption(
+                "spec.store", "s3", view, Set.of("destination", "encryption")))
         .hasValueSatisfying(problem -> assertThat(problem.allowed()).contains("read-only"));
     assertThat(StoreCalls.checkEncryption("spec.store", "s3", view, Set.of("source"))).isEmpty();
     assertThat(view.agentOptions()).contains("{\"asOf\":\"2026-11-22T14:00:00Z\"}");

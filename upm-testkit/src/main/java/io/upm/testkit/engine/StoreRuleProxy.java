@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * requests. It starts without rules. They apply to the objects that were written through it.
  */
 public final class StoreRuleProxy implements AutoCloseable {
-  private static final Pattern LISTED = Pattern.compile("<Contents>.*?<Key>(.*?)</Key>.*?</Contents>");
+  private static final Pattern LISTED =
+      Pattern.compile("<Contents>.*?<Key>(.*?)</Key>.*?</Contents>");
 
   /** The kinds of requests in a price list. A POST counts as a PUT. */
   public enum RequestKind {
@@ -79,7 +80,9 @@ public final class StoreRuleProxy implements AutoCloseable {
     maxParts = max;
   }
 
-  /** Lists directories as blobs and deletes only empty ones, like Azure's hierarchical namespace. */
+  /**
+   * Lists directories as blobs and deletes only empty ones, like Azure's hierarchical namespace.
+   */
   public void keepDirectories() {
     hasDirectories = true;
   }
@@ -127,7 +130,9 @@ public final class StoreRuleProxy implements AutoCloseable {
     try (client) {
       var request = new ProxiedRequest(new BufferedInputStream(client.getInputStream()));
       counts.merge(
-          request.isListing() ? RequestKind.LIST : RequestKind.valueOf(request.method().replace("POST", "PUT")),
+          request.isListing()
+              ? RequestKind.LIST
+              : RequestKind.valueOf(request.method().replace("POST", "PUT")),
           1L,
           Long::sum);
       Optional<String> own = answerByRule(request);
@@ -143,7 +148,9 @@ public final class StoreRuleProxy implements AutoCloseable {
 
   private Optional<String> answerByRule(ProxiedRequest request) {
     String key = request.key();
-    if (isWriteOnce && written.containsKey(key) && (request.createsObject() || request.deletesObject())) {
+    if (isWriteOnce
+        && written.containsKey(key)
+        && (request.createsObject() || request.deletesObject())) {
       return refusal(403, "RetentionPolicyNotMet", "The object is under the retention policy.");
     }
     if (request.parameter("partNumber").map(Integer::parseInt).orElse(0) > maxParts) {
@@ -178,7 +185,9 @@ public final class StoreRuleProxy implements AutoCloseable {
       }
       if (request.isListing()) {
         String listing = applyRules(request, new String(response.readAllBytes(), UTF_8));
-        client.write((head.replaceAll("(?im)^content-length:.*\r\n", "") + "\r\n" + listing).getBytes(UTF_8));
+        client.write(
+            (head.replaceAll("(?im)^content-length:.*\r\n", "") + "\r\n" + listing)
+                .getBytes(UTF_8));
       } else {
         client.write((head + expiryHeader(request) + "\r\n").getBytes(ISO_8859_1));
         response.transferTo(client);
@@ -201,7 +210,11 @@ public final class StoreRuleProxy implements AutoCloseable {
 
   /** Amazon S3 rounds the time up to midnight. */
   private String expiryHeader(ProxiedRequest request) {
-    Instant expiry = written.getOrDefault(request.key(), Instant.now()).truncatedTo(ChronoUnit.DAYS).plus(expiryDays + 1L, ChronoUnit.DAYS);
+    Instant expiry =
+        written
+            .getOrDefault(request.key(), Instant.now())
+            .truncatedTo(ChronoUnit.DAYS)
+            .plus(expiryDays + 1L, ChronoUnit.DAYS);
     return expiryDays == 0 || request.key().isEmpty()
         ? ""
         : "x-amz-expiration: expiry-date=\"%s\", rule-id=\"expire\"\r\n"
@@ -209,19 +222,23 @@ public final class StoreRuleProxy implements AutoCloseable {
   }
 
   private String applyRules(ProxiedRequest request, String listing) {
-    boolean isFirstFlatPage = request.parameter("marker").or(() -> request.parameter("delimiter")).isEmpty();
+    boolean isFirstFlatPage =
+        request.parameter("marker").or(() -> request.parameter("delimiter")).isEmpty();
     String metadata =
         request.parameter("include").orElse("").contains("metadata")
             ? "<Metadata><hdi_isfolder>true</hdi_isfolder></Metadata>"
             : "";
     String blobs =
         directories.stream()
-            .filter(name -> isFirstFlatPage && name.startsWith(request.parameter("prefix").orElse("")))
+            .filter(
+                name -> isFirstFlatPage && name.startsWith(request.parameter("prefix").orElse("")))
             .map(name -> "<Blob><Name>%s</Name><Properties/>%s</Blob>".formatted(name, metadata))
             .collect(Collectors.joining());
     return LISTED
-        .matcher(listing.replace("<Blobs/>", "<Blobs></Blobs>").replace("<Blobs>", "<Blobs>" + blobs))
-        .replaceAll(entry -> expired.contains(entry.group(1)) ? "" : Matcher.quoteReplacement(entry.group()));
+        .matcher(
+            listing.replace("<Blobs/>", "<Blobs></Blobs>").replace("<Blobs>", "<Blobs>" + blobs))
+        .replaceAll(entry ->
+            expired.contains(entry.group(1)) ? "" : Matcher.quoteReplacement(entry.group()));
   }
 
   @Override

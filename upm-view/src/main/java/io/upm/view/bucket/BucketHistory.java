@@ -1,6 +1,5 @@
 package io.upm.view.bucket;
 
-import org.w3c.dom.Text;
 import io.upm.view.ViewException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -13,6 +12,7 @@ import java.util.function.BiFunction;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.w3c.dom.Text;
 
 /**
  * Finds what a versioned bucket had at a time. Each key has its newest version up to then, and
@@ -20,11 +20,14 @@ import org.w3c.dom.Node;
  *
  * @param pages returns a page of ListObjectVersions, given its prefix and its query
  */
-record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, String, Document> pages) {
+record BucketHistory(
+    Instant asOf, BucketLimits limits, BiFunction<String, String, Document> pages) {
   private record Version(String id, Instant written, boolean isDeleted) {
     /** Times may have whole seconds only. Of equal ones, the first with data wins. */
     Version orNewer(Version next) {
-      return next.written.isAfter(written) || (isDeleted && next.written.equals(written)) ? next : this;
+      return next.written.isAfter(written) || (isDeleted && next.written.equals(written))
+          ? next
+          : this;
     }
   }
 
@@ -38,15 +41,19 @@ record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, Strin
   /** Returns the id of an object's version, or empty if it didn't exist. */
   Optional<String> versionOf(String key) {
     Page page = read(key, Marker.START);
-    while (page.versions().isEmpty() && page.next().filter(next -> next.key().equals(key)).isPresent()) {
+    while (page.versions().isEmpty()
+        && page.next().filter(next -> next.key().equals(key)).isPresent()) {
       page = read(key, page.next().orElseThrow());
     }
-    return Optional.ofNullable(page.versions().get(key)).filter(one -> !one.isDeleted()).map(Version::id);
+    return Optional.ofNullable(page.versions().get(key))
+        .filter(one -> !one.isDeleted())
+        .map(Version::id);
   }
 
   /**
    * Returns the names of the folders directly below a prefix. A listing with a delimiter would also
-   * have those of other times. So this lists keys, and skips the rest of a folder that had an object.
+   * have those of other times. So this lists keys, and skips the rest of a folder that had an
+   * object.
    */
   List<String> folders(String prefix) {
     var names = new TreeSet<String>();
@@ -65,7 +72,10 @@ record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, Strin
                       .filter(names::contains)
                       // This character follows the slash.
                       .map(name -> new Marker(prefix + name + "0", /* version= */ ""))
-                      .orElse(page.versions().containsKey(next.key()) ? new Marker(next.key(), /* version= */ "") : next));
+                      .orElse(
+                          page.versions().containsKey(next.key())
+                              ? new Marker(next.key(), /* version= */ "")
+                              : next));
     }
     return List.copyOf(names);
   }
@@ -76,7 +86,11 @@ record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, Strin
   }
 
   private Page read(String prefix, Marker from) {
-    String query = parameter("key-marker", from.key()) + parameter("prefix", prefix) + parameter("version-id-marker", from.version()) + "versions=";
+    String query =
+        parameter("key-marker", from.key())
+            + parameter("prefix", prefix)
+            + parameter("version-id-marker", from.version())
+            + "versions=";
     Element root = pages.apply(prefix, query).getDocumentElement();
     var versions = new HashMap<String, Version>();
     for (Node entry = root.getFirstChild(); entry != null; entry = entry.getNextSibling()) {
@@ -84,12 +98,17 @@ record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, Strin
       if (isDeleted || entry.getNodeName().equals("Version")) {
         Instant written = parseTime("the object store's LastModified", text(entry, "LastModified"));
         if (!written.isAfter(asOf)) {
-          versions.merge(text(entry, "Key"), new Version(text(entry, "VersionId"), written, isDeleted), Version::orNewer);
+          versions.merge(
+              text(entry, "Key"),
+              new Version(text(entry, "VersionId"), written, isDeleted),
+              Version::orNewer);
         }
       }
     }
     if (from.version().isEmpty() && versions.containsKey(from.key())) {
-      throw new ViewException(ViewException.Kind.REFUSED, "the object store repeats keys when it lists versions, so asOf can't be used with it. Bring the objects back with its own tools.");
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "the object store repeats keys when it lists versions, so asOf can't be used with it. Bring the objects back with its own tools.");
     }
     // MinIO appends the id of its cache to the key, and also continues without it.
     String lastKey = text(root, "NextKeyMarker").replaceFirst("\\[minio_cache:.*", "");
@@ -116,7 +135,8 @@ record BucketHistory(Instant asOf, BucketLimits limits, BiFunction<String, Strin
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
-      throw new ViewException(ViewException.Kind.INVALID, field + " is not a time such as 2026-11-22T14:00:00Z");
+      throw new ViewException(
+          ViewException.Kind.INVALID, field + " is not a time such as 2026-11-22T14:00:00Z");
     }
   }
 }

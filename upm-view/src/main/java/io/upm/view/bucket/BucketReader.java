@@ -1,6 +1,5 @@
 package io.upm.view.bucket;
 
-import java.util.Comparator;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.http.CaBundle;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +156,9 @@ public final class BucketReader implements AutoCloseable {
     }
     if (store.usesAzure()) {
       // A hierarchical namespace lists directories too, and deletes only empty ones.
-      listBlobs(prefix, "").stream().sorted(Comparator.reverseOrder()).forEach(key -> delete(key, pathOf(key)));
+      listBlobs(prefix, "").stream()
+          .sorted(Comparator.reverseOrder())
+          .forEach(key -> delete(key, pathOf(key)));
       return;
     }
     for (String key : list(prefix, "list-type=2", "Key")) {

@@ -1,7 +1,5 @@
 package io.upm.view.status;
 
-import java.util.stream.Stream;
-import io.upm.api.BackupStore;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -11,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupSpec;
+import io.upm.api.BackupStore;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads everything from the API server that {@code upm status} needs. */
@@ -135,7 +135,9 @@ public final class ClusterReader {
       return schedules.stream()
           .flatMap(schedule -> Stream.ofNullable(schedule.getSpec().backup().store()))
           .distinct()
-          .flatMap(name -> Stream.ofNullable(client.resources(BackupStore.class).inNamespace(namespace).withName(name).get()))
+          .flatMap(name ->
+              Stream.ofNullable(
+                  client.resources(BackupStore.class).inNamespace(namespace).withName(name).get()))
           .toList();
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {

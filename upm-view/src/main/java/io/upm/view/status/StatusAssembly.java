@@ -1,9 +1,9 @@
 package io.upm.view.status;
 
-import io.upm.api.BackupStoreStatus;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStoreStatus;
 import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
@@ -246,9 +246,11 @@ public final class StatusAssembly {
     return snapshot.related().stores().stream()
         .filter(store -> store.getStatus() != null)
         .flatMap(store ->
-            store.getStatus()
+            store
+                .getStatus()
                 .failures(BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE)
-                .map(message -> "BackupStore %s: %s".formatted(store.getMetadata().getName(), message)))
+                .map(message ->
+                    "BackupStore %s: %s".formatted(store.getMetadata().getName(), message)))
         .reduce((first, next) -> first + " " + next);
   }
 

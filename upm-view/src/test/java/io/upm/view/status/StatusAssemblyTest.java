@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.BackupStore;
 import io.upm.api.Conditions;
 import io.upm.view.Fields;
 import io.upm.view.RelatedObjects;
@@ -269,5 +271,23 @@ class StatusAssemblyTest {
             RelatedObjects.NONE);
 
     assertThatIllegalArgumentException().isThrownBy(() -> StatusAssembly.assemble(empty));
+  }
+
+  @Test
+  void warnsOfABucketsHarmfulRulesOnly() {
+    BackupStore store =
+        Serialization.unmarshal(
+            """
+            metadata: {name: s3}
+            status:
+              conditions:
+                - {type: Overwritable, status: "False", message: It is write-once.}
+                - {type: LifecycleSafe, status: Unknown, message: No rule is known.}
+                - {type: Versioned, status: "False", message: Versioning is off.}
+            """,
+            BackupStore.class);
+
+    assertThat(StatusAssembly.assemble(Snapshots.attachedWith(List.of(store))).warnings())
+        .containsExactly("BackupStore s3: It is write-once.");
   }
 }

@@ -30,15 +30,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the agent's mover and the tool's reader with real object stores, and hosted ones' rules. */
+/**
+ * Tests the agent's mover and the tool's reader with real object stores, and hosted ones' rules.
+ */
 @Tag("side-by-side")
 class BucketRulesIT {
   private static final String HOST = "127.0.0.1";
   private static final String DEFAULTS = "{}";
-  private static final Encoding PLAIN = new Encoding(Encoding.Compression.NONE, Optional.empty(), "test");
+  private static final Encoding PLAIN =
+      new Encoding(Encoding.Compression.NONE, Optional.empty(), "test");
 
   /** A page of a listing has 1,000 entries. */
   private static final int MORE_THAN_A_PAGE = 1010;
@@ -56,8 +57,7 @@ class BucketRulesIT {
 
   @Test
   void aBucketIsReadAsItWasBeforeEveryKeyWasDeleted() throws Exception {
-    try (HostStore server = HostStore.startPackaged(HOST, directory)) {
-      server.withVersioning();
+    try (HostStore server = HostStore.startVersioned(HOST, directory)) {
       ObjectStore present = open(server, DEFAULTS);
       for (int index = 0; index < MORE_THAN_A_PAGE / 2; index++) {
         put(present, "set/a-logs/" + index, "log");
@@ -75,8 +75,8 @@ class BucketRulesIT {
       }
       put(present, "set/later/data", "evil");
       try (BucketReader thief = server.reader(Map.of())) {
- thief.deleteFolder("set/");
-}
+        thief.deleteFolder("set/");
+      }
       assertThat(present.list("")).isEmpty();
 
       ObjectStore past = open(server, "{\"asOf\":\"%s\"}".formatted(before));
@@ -99,20 +99,44 @@ class BucketRulesIT {
 
   @Test
   void aProbeReportsVersioningLockAndExpiry() throws Exception {
-    try (HostStore server = HostStore.startPackaged(HOST, directory)) {
+    try (HostStore server = HostStore.startVersioned(HOST, directory)) {
       MoverStore store = open(server, DEFAULTS);
-      // Unlike a probe, this waits until the server is ready.
-      store.list("");
       assertThat(store.probe("check"))
-          .isEqualTo(Map.of("write", "", "overwrite", "", "read", "", "delete", "", "versioning", "Disabled", "lockDays", "0"));
+          .isEqualTo(
+              Map.of(
+                  "write",
+                  "",
+                  "overwrite",
+                  "",
+                  "read",
+                  "",
+                  "delete",
+                  "",
+                  "versioning",
+                  "Enabled",
+                  "lockDays",
+                  "0"));
 
-      server.withVersioning().configure(
-          "object-lock",
-          "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
-              + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
+      server
+          
+          .configure(
+              "object-lock",
+              "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+                  + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
       server.expireAfterDays(7);
       assertThat(store.probe("check"))
-          .containsAllEntriesOf(Map.of("overwrite", "", "versioning", "Enabled", "lockDays", "30", "lockMode", "COMPLIANCE", "expiryDays", "7"));
+          .containsAllEntriesOf(
+              Map.of(
+                  "overwrite",
+                  "",
+                  "versioning",
+                  "Enabled",
+                  "lockDays",
+                  "30",
+                  "lockMode",
+                  "COMPLIANCE",
+                  "expiryDays",
+                  "7"));
     }
   }
 
@@ -121,15 +145,27 @@ class BucketRulesIT {
     try (HostStore server = HostStore.start(HOST, directory)) {
       StoreRuleProxy proxy = server.proxy();
       MoverStore store = open(server, DEFAULTS);
-      store.probe("check");
+      assertThat(store.probe("check")).containsEntry("versioning", "Disabled");
       assertThat(proxy.takeCounts())
-          .isEqualTo(Map.of(RequestKind.LIST, 1L, RequestKind.PUT, 2L, RequestKind.GET, 3L, RequestKind.HEAD, 1L, RequestKind.DELETE, 1L));
+          .isEqualTo(
+              Map.of(
+                  RequestKind.LIST,
+                  1L,
+                  RequestKind.PUT,
+                  2L,
+                  RequestKind.GET,
+                  3L,
+                  RequestKind.HEAD,
+                  1L,
+                  RequestKind.DELETE,
+                  1L));
 
       proxy.makeWriteOnce();
       proxy.announceExpiry(3);
       for (int round = 0; round < 5; round++) {
         Map<String, String> outcomes = store.probe("check");
-        assertThat(outcomes).containsAllEntriesOf(Map.of("write", "", "read", "", "expiryDays", "3"));
+        assertThat(outcomes)
+            .containsAllEntriesOf(Map.of("write", "", "read", "", "expiryDays", "3"));
         assertThat(outcomes.get("overwrite")).contains("RetentionPolicyNotMet");
       }
       // The test may run over midnight.
@@ -151,7 +187,8 @@ class BucketRulesIT {
       store.remove("wal/1/");
 
       assertThat(store.list("wal/")).containsExactly("wal/10/file/manifest");
-      assertThat(server.proxy().keys()).containsExactly("wal", "wal/10", "wal/10/file", "wal/10/file/manifest");
+      assertThat(server.proxy().keys())
+          .containsExactly("wal", "wal/10", "wal/10/file", "wal/10/file/manifest");
       try (BucketReader reader = server.reader(Map.of("provider", "azure"))) {
         reader.deleteFolder("wal/");
       }
@@ -175,16 +212,25 @@ class BucketRulesIT {
 
   private static MoverStore open(HostStore server, String options) {
     return mover.at(
-        new StoreLocation(server.endpoint(), "us-east-1", HostStore.BUCKET, "", server.bucket().accessKey(), Password.of(server.secretKey())),
+        new StoreLocation(
+            server.endpoint(),
+            "us-east-1",
+            HostStore.BUCKET,
+            "",
+            server.bucket().accessKey(),
+            Password.of(server.secretKey())),
         options);
   }
 
   private StoredObject put(ObjectStore store, String key, String content) throws IOException {
-    return store.putFile(key, PLAIN, Files.writeString(directory.resolve("file"), content), _ -> {});
+    return store.putFile(
+        key, PLAIN, Files.writeString(directory.resolve("file"), content), _ -> {});
   }
 
   private StoredObject putZeros(ObjectStore store, String key, long bytes) {
-    var zeros = new ProcessSpec(List.of("head", "-c", String.valueOf(bytes), "/dev/zero"), Map.of(), directory);
+    var zeros =
+        new ProcessSpec(
+            List.of("head", "-c", String.valueOf(bytes), "/dev/zero"), Map.of(), directory);
     return store.put(key, PLAIN, Feed.of(zeros), _ -> {}).object();
   }
 }

@@ -33,20 +33,34 @@ class MysqlWriteOnceIT {
       cluster.await(
           "the store's warning and the unit's advice",
           Duration.ofSeconds(2),
-          () -> Stream.of("Standbys need overwrites", "logSchedule").allMatch(status(cluster)::contains));
+          () ->
+              Stream.of("Standbys need overwrites", "logSchedule")
+                  .allMatch(status(cluster)::contains));
       assertThat(store.proxy().keys()).noneMatch(key -> key.contains("/binlog."));
 
-      cluster.edit("UnitSet", "orders", spec -> spec.put("backup", Map.of("store", "s3", "logSchedule", "* * * * *")));
+      cluster.edit(
+          "UnitSet",
+          "orders",
+          spec -> spec.put("backup", Map.of("store", "s3", "logSchedule", "* * * * *")));
 
       cluster.await(
           "a log backup",
-          () -> cluster.list("Backup").stream().anyMatch(backup ->
-              "binlog-backup".equals(Cluster.at(backup, "spec", "action")) && "Succeeded".equals(Cluster.at(backup, "status", "phase"))));
-      cluster.await("the end of the advice", Duration.ofSeconds(2), () -> !status(cluster).contains("refuses overwrites"));
+          () ->
+              cluster.list("Backup").stream()
+                  .anyMatch(backup ->
+                      "binlog-backup".equals(Cluster.at(backup, "spec", "action"))
+                          && "Succeeded".equals(Cluster.at(backup, "status", "phase"))));
+      cluster.await(
+          "the end of the advice",
+          Duration.ofSeconds(2),
+          () -> !status(cluster).contains("refuses overwrites"));
     }
   }
 
   private static String status(Cluster cluster) {
-    return new Tool(cluster.namespace).runInProcess("status", "orders").out().replaceAll("\\s+", " ");
+    return new Tool(cluster.namespace)
+        .runInProcess("status", "orders")
+        .out()
+        .replaceAll("\\s+", " ");
   }
 }

@@ -21,13 +21,15 @@ class PostgresStolenKeyIT {
   @Test
   void aStoreAsOfAnEarlierTimeRestoresToAPointInTime(@TempDir Path directory) throws Exception {
     try (Cluster cluster = Cluster.inNamespace("acceptance-stolen-key");
-        HostStore store = HostStore.startPackaged(cluster.client.getMasterUrl().getHost(), directory)) {
-      store.withVersioning().expireAfterDays(3);
+        HostStore store =
+            HostStore.startVersioned(cluster.client.getMasterUrl().getHost(), directory)) {
+      store.expireAfterDays(3);
       store.declareIn(cluster);
       Instant target = archiveTwoRows(cluster);
       var upm = new Tool(cluster.namespace);
       cluster.await("the store's status", () -> cluster.is("BackupStore", "s3", "Versioned"));
-      assertThat(upm.runInProcess("status", "orders").out()).containsIgnoringWhitespaces("deletes objects after 3 days");
+      assertThat(upm.runInProcess("status", "orders").out())
+          .containsIgnoringWhitespaces("deletes objects after 3 days");
 
       Instant before = HostStore.timeBetweenWrites();
       try (BucketReader bucket = store.reader(Map.of())) {
@@ -43,8 +45,18 @@ class PostgresStolenKeyIT {
           """
               .formatted(store.endpoint(), before));
 
-      assertThat(upm.runInProcess("backups", "--store", "s3-before").expect(0).out()).contains("Z-orders-0");
-      upm.runInProcess("restore", "copy", "--from", "orders", "--store", "s3-before", "--until", target.toString()).expect(0);
+      assertThat(upm.runInProcess("backups", "--store", "s3-before").expect(0).out())
+          .contains("Z-orders-0");
+      upm.runInProcess(
+              "restore",
+              "copy",
+              "--from",
+              "orders",
+              "--store",
+              "s3-before",
+              "--until",
+              target.toString())
+          .expect(0);
       assertThat(sql(cluster, "copy", "SELECT sum(n) FROM t")).isEqualTo("1");
     }
   }
@@ -59,12 +71,15 @@ class PostgresStolenKeyIT {
         spec: {type: postgresql, units: 1, storageSize: 4Gi, backup: {store: s3}}
         """);
     cluster.awaitReady("orders", 1);
-    cluster.await("the first backup", () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));
+    cluster.await(
+        "the first backup",
+        () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));
     assertThat(sql(cluster, "orders", "CREATE TABLE t AS SELECT 1 AS n")).isEmpty();
     Instant target = Instant.now();
     assertThat(sql(cluster, "orders", "INSERT INTO t VALUES (2)")).isEmpty();
     String file = sql(cluster, "orders", "SELECT pg_walfile_name(pg_switch_wal() - 1)");
-    String done = "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name = '%s.done'".formatted(file);
+    String done =
+        "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name = '%s.done'".formatted(file);
     cluster.await("the archived WAL", () -> sql(cluster, "orders", done).equals("1"));
     return target;
   }
@@ -72,8 +87,17 @@ class PostgresStolenKeyIT {
   private static String sql(Cluster cluster, String set, String statement) {
     String secret = set + "-admin-connection";
     return cluster
-        .exec(set + "-0", "postgresql", "env", "PGPASSWORD=" + GrowthScenario.secret(cluster, secret, "password"), "psql", "-XqAt", "--host=127.0.0.1", "--dbname=postgres",
-            "--username=" + GrowthScenario.secret(cluster, secret, "username"), "--command=" + statement)
+        .exec(
+            set + "-0",
+            "postgresql",
+            "env",
+            "PGPASSWORD=" + GrowthScenario.secret(cluster, secret, "password"),
+            "psql",
+            "-XqAt",
+            "--host=127.0.0.1",
+            "--dbname=postgres",
+            "--username=" + GrowthScenario.secret(cluster, secret, "username"),
+            "--command=" + statement)
         .strip();
   }
 }

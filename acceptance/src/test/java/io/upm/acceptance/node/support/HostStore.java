@@ -1,21 +1,14 @@
 package io.upm.acceptance.node.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.BackupStoreSpec;
-import io.upm.view.bucket.BucketReader;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.ArrayList;
-import java.security.NoSuchAlgorithmException;
-import java.security.MessageDigest;
 import io.upm.testkit.engine.StoreRuleProxy;
-import java.util.Optional;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.upm.testkit.scenario.BackupBucket;
 import io.upm.view.bucket.AzureSigner;
+import io.upm.view.bucket.BucketReader;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,9 +17,16 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
 
@@ -59,6 +59,7 @@ public final class HostStore implements AutoCloseable {
    */
   public static HostStore start(String host, Path directory) throws IOException {
     String program = program("UPM_S3_SERVER");
+    createBucketFolder(directory);
     return start(
         host,
         directory,
@@ -77,6 +78,30 @@ public final class HostStore implements AutoCloseable {
    * doesn't find them.
    */
   public static HostStore startPackaged(String host, Path directory) throws IOException {
+    createBucketFolder(directory);
+    return startMinio(host, directory);
+  }
+
+  /**
+   * Starts MinIO with Object Lock, which includes versioning. Versity's gateway won't do, because
+   * it gives a version the time at which it was replaced.
+   */
+  public static HostStore startVersioned(String host, Path directory) throws IOException {
+    HostStore store = startMinio(host, directory);
+    try {
+      store.request("PUT", /* path= */ "", "--header", "x-amz-bucket-object-lock-enabled: true");
+    } catch (AssertionError e) {
+      store.close();
+      throw e;
+    }
+    return store;
+  }
+
+  private static void createBucketFolder(Path directory) throws IOException {
+    Files.createDirectories(directory.resolve("store").resolve(BUCKET));
+  }
+
+  private static HostStore startMinio(String host, Path directory) throws IOException {
     String program = program("UPM_MINIO_SERVER");
     return start(
         host,
@@ -162,7 +187,6 @@ public final class HostStore implements AutoCloseable {
   private static HostStore start(String host, Path directory, ServerCommand command)
       throws IOException {
     Path folder = Files.createDirectories(directory.resolve("store"));
-    Files.createDirectories(folder.resolve(BUCKET));
     int port = HostProgram.freePort(host);
     String address = host + ":" + port;
     String secretKey = "store-" + UUID.randomUUID();
@@ -175,10 +199,13 @@ public final class HostStore implements AutoCloseable {
   }
 
   public String endpoint() {
-    return "http://" + proxy.map(one -> address.replaceFirst(":\\d+", ":" + one.port())).orElse(address);
+    return "http://"
+        + proxy.map(one -> address.replaceFirst(":\\d+", ":" + one.port())).orElse(address);
   }
 
-  /** Returns the proxy before this server. From the first call on, {@link #endpoint} is the proxy's. */
+  /**
+   * Returns the proxy before this server. From the first call on, {@link #endpoint} is the proxy's.
+   */
   public StoreRuleProxy proxy() {
     if (proxy.isEmpty()) {
       URI server = URI.create(endpoint());
@@ -187,22 +214,24 @@ public final class HostStore implements AutoCloseable {
     return proxy.orElseThrow();
   }
 
-  /** Recreates MinIO's empty bucket with Object Lock, which includes versioning. */
-  public HostStore withVersioning() {
-    request("DELETE", /* path= */ "");
-    request("PUT", /* path= */ "", "--header", "x-amz-bucket-object-lock-enabled: true");
-    return this;
-  }
-
   /** Sets one of the bucket's configurations, such as {@code lifecycle}. */
   public void configure(String subject, String xml) throws NoSuchAlgorithmException {
     byte[] digest = MessageDigest.getInstance("MD5").digest(xml.getBytes(StandardCharsets.UTF_8));
-    request("PUT", "?" + subject + "=", "--header", "Content-MD5: " + Base64.getEncoder().encodeToString(digest), "--header", "Content-Type: application/xml", "--data-binary", xml);
+    request(
+        "PUT",
+        "?" + subject + "=",
+        "--header",
+        "Content-MD5: " + Base64.getEncoder().encodeToString(digest),
+        "--header",
+        "Content-Type: application/xml",
+        "--data-binary",
+        xml);
   }
 
   private void request(String method, String path, String... options) {
     var command = new ArrayList<>(List.of("curl", "-sS", "--fail-with-body", "--noproxy", "*"));
-    command.addAll(List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + secretKey));
+    command.addAll(
+        List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + secretKey));
     command.addAll(List.of("--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--retry", "5"));
     command.addAll(List.of(options));
     command.addAll(List.of("--request", method, "http://" + address + "/" + BUCKET + path));
@@ -213,10 +242,16 @@ public final class HostStore implements AutoCloseable {
   public BucketReader reader(Map<String, String> fields) {
     var spec = new HashMap<>(fields);
     spec.put("bucket", BUCKET);
-    return new BucketReader(new JsonMapper().convertValue(spec, BackupStoreSpec.class), endpoint(), Map.of("accessKey", ACCESS_KEY, "secretKey", secretKey));
+    return new BucketReader(
+        new JsonMapper().convertValue(spec, BackupStoreSpec.class),
+        endpoint(),
+        Map.of("accessKey", ACCESS_KEY, "secretKey", secretKey));
   }
 
-  /** Returns a time between all earlier and all later writes, even if their times have whole seconds. */
+  /**
+   * Returns a time between all earlier and all later writes, even if their times have whole
+   * seconds.
+   */
   public static Instant timeBetweenWrites() {
     Instant time = Instant.now();
     await().until(() -> Instant.now().minusMillis(100).getEpochSecond() > time.getEpochSecond());
@@ -225,8 +260,11 @@ public final class HostStore implements AutoCloseable {
 
   /** Gives MinIO's bucket a lifecycle rule for all objects. */
   public void expireAfterDays(int days) throws NoSuchAlgorithmException {
-    configure("lifecycle", "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
-              + "<Expiration><Days>%d</Days></Expiration></Rule></LifecycleConfiguration>".formatted(days));
+    configure(
+        "lifecycle",
+        "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
+            + "<Expiration><Days>%d</Days></Expiration></Rule></LifecycleConfiguration>"
+                .formatted(days));
   }
 
   /** Creates the BackupStore {@code s3}, which encrypts. */

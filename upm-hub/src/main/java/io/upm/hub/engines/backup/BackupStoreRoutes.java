@@ -1,12 +1,11 @@
 package io.upm.hub.engines.backup;
 
-import java.util.Objects;
-import io.upm.api.BackupStoreStatus;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.BackupStoreStatus;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
@@ -28,6 +27,7 @@ import io.upm.view.backup.StoredSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,13 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
       @Nullable String problem) {}
 
   private record StoredItem(
-      String path, String engine, int backups, Instant newest, boolean pointInTime, @Nullable RecoveryWindow recoveryWindow, List<String> warnings) {}
+      String path,
+      String engine,
+      int backups,
+      Instant newest,
+      boolean pointInTime,
+      @Nullable RecoveryWindow recoveryWindow,
+      List<String> warnings) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(
@@ -72,7 +78,8 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
 
   private static StoreItem item(BackupStore store) {
     BackupStoreSpec spec = store.getSpec();
-    BackupStoreStatus status = Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
+    BackupStoreStatus status =
+        Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
     return new StoreItem(
         store.getMetadata().getName(),
         spec.bucket(),
@@ -87,7 +94,13 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             .map(Condition::getMessage)
             .reduce((first, next) -> first + " " + next)
             .orElse(null),
-        status.failures(BackupStoreStatus.WRITABLE, BackupStoreStatus.READABLE, BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE, BackupStoreStatus.DELETABLE)
+        status
+            .failures(
+                BackupStoreStatus.WRITABLE,
+                BackupStoreStatus.READABLE,
+                BackupStoreStatus.LIFECYCLE_SAFE,
+                BackupStoreStatus.OVERWRITABLE,
+                BackupStoreStatus.DELETABLE)
             .findFirst()
             .orElse(null));
   }
@@ -175,14 +188,17 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
         new StoreBucket(buckets, fleet.of(call), call.path("project"), call.path("id"))
             .read(/* selector= */ "")) {
       List<StoredBackup> bases = set.bases();
-      if (!bases.isEmpty()) { Optional<RecoveryWindow> window = RecoveryWindow.of(set);
+      if (!bases.isEmpty()) {
+        Optional<RecoveryWindow> window = RecoveryWindow.of(set);
         items.add(
             new StoredItem(
                 set.path(),
                 bases.getLast().type(),
                 bases.size(),
                 bases.getLast().time(),
-                window.isPresent(), window.orElse(null), set.skipped().stream().map(StoredSet.Skipped::message).toList()));
+                window.isPresent(),
+                window.orElse(null),
+                set.skipped().stream().map(StoredSet.Skipped::message).toList()));
       }
     }
     return ApiReply.items(items);

@@ -36,12 +36,22 @@ public final class RecentUploads<T> {
    *
    * @param position where the file belongs in the archive; compared with {@code equals}
    */
-  public T reuseOrUpload(ObjectStore store, Path file, WantedEncoding encoding, Object position, Supplier<T> upload) {
+  public T reuseOrUpload(
+      ObjectStore store, Path file, WantedEncoding encoding, Object position, Supplier<T> upload) {
     List<?> identity =
         FileWork.get(
             file.getFileName() + " can't be read",
-            () -> List.of(file, Files.readAttributes(file, "size,lastModifiedTime,fileKey"), encoding.compression(), encoding.keyId(), position));
-    T result = find(identity).filter(earlier -> !store.list(keyOf.apply(earlier)).isEmpty()).orElseGet(upload);
+            () ->
+                List.of(
+                    file,
+                    Files.readAttributes(file, "size,lastModifiedTime,fileKey"),
+                    encoding.compression(),
+                    encoding.keyId(),
+                    position));
+    T result =
+        find(identity)
+            .filter(earlier -> !store.list(keyOf.apply(earlier)).isEmpty())
+            .orElseGet(upload);
     remember(identity, result);
     return result;
   }

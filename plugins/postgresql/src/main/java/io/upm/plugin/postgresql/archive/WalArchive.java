@@ -1,8 +1,5 @@
 package io.upm.plugin.postgresql.archive;
 
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.Comparator;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
@@ -11,13 +8,16 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +156,10 @@ public final class WalArchive {
     return variants(name).size() == 1;
   }
 
-  /** Also counts the timelines of WAL files, because a lifecycle rule may expire an old history file. */
+  /**
+   * Also counts the timelines of WAL files, because a lifecycle rule may expire an old history
+   * file.
+   */
   public long highestTimeline() {
     return Math.max(highestTimeline(TIMELINES), highestTimeline(INDEX));
   }
@@ -210,14 +213,19 @@ public final class WalArchive {
     return published(place.below(INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
   }
 
-  /** Returns when a server last archived WAL here. A write-once bucket keeps a group's first index entry. */
+  /**
+   * Returns when a server last archived WAL here. A write-once bucket keeps a group's first index
+   * entry.
+   */
   public Optional<Instant> lastWrite() {
     return published(place.below(INDEX), "").reversed().stream()
         .limit(1)
         .flatMap(group ->
             Stream.concat(
                 Stream.of(place.below(INDEX).below(group)),
-                published(place.below(group), "").reversed().stream().limit(1).map(place.below(group)::below)))
+                published(place.below(group), "").reversed().stream()
+                    .limit(1)
+                    .map(place.below(group)::below)))
         .map(folder -> Instant.parse(manifest(folder).ended()))
         .max(Comparator.naturalOrder());
   }
@@ -257,19 +265,24 @@ public final class WalArchive {
       publishOrKeep(place.below(KEYS).below(manifest.keyId()), manifest, _ -> true);
     }
     String content = StoredFiles.checksum(manifest.objects().getFirst()).substring(0, 16);
-    publishOrKeep(group(name).below(name + "-" + content), manifest,
-        earlier -> !store.list(group(name).prefix() + earlier.objects().getFirst().key()).isEmpty());
+    publishOrKeep(
+        group(name).below(name + "-" + content),
+        manifest,
+        earlier ->
+            !store.list(group(name).prefix() + earlier.objects().getFirst().key()).isEmpty());
   }
 
   /**
-   * A write-once bucket refuses to replace a manifest, and the earlier one then serves. Elsewhere it
-   * is replaced, because 0.3.0 reads its time, and a lifecycle rule would expire an old one.
+   * A write-once bucket refuses to replace a manifest, and the earlier one then serves. Elsewhere
+   * it is replaced, because 0.3.0 reads its time, and a lifecycle rule would expire an old one.
    */
-  private void publishOrKeep(Place folder, BackupManifest manifest, Predicate<BackupManifest> isUsable) {
+  private void publishOrKeep(
+      Place folder, BackupManifest manifest, Predicate<BackupManifest> isUsable) {
     try {
       store.publish(folder.prefix(), manifest);
     } catch (PluginException e) {
-      if (e.kind() != PluginException.Kind.USER || store.manifest(folder.prefix()).filter(isUsable).isEmpty()) {
+      if (e.kind() != PluginException.Kind.USER
+          || store.manifest(folder.prefix()).filter(isUsable).isEmpty()) {
         throw e;
       }
     }

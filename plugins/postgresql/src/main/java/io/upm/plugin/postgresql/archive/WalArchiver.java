@@ -1,11 +1,10 @@
 package io.upm.plugin.postgresql.archive;
 
-import io.upm.spi.store.StoredObject;
-import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.Futures;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
@@ -13,6 +12,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.store.StoredObject;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;

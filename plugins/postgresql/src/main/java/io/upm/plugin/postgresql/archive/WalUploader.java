@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
-import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -43,7 +43,11 @@ final class WalUploader {
   private final RecentUploads<StoredObject> recent;
   private List<String> waiting = List.of();
 
-  WalUploader(LogArchiveSettings settings, ReadyWal ready, AgentContext agent, RecentUploads<StoredObject> recent) {
+  WalUploader(
+      LogArchiveSettings settings,
+      ReadyWal ready,
+      AgentContext agent,
+      RecentUploads<StoredObject> recent) {
     this.recent = recent;
     this.instance = settings.instance();
     this.ready = ready;
@@ -125,7 +129,12 @@ final class WalUploader {
     // Concurrent uploads of the same file use different objects, so either manifest is valid.
     String object = name + "." + UUID.randomUUID().toString().substring(0, 8);
     StoredObject stored =
-        recent.reuseOrUpload(store, file, encoding, folder, () -> StoredFiles.put(store, folder + object, encoding.of(object), file, _ -> {}));
+        recent.reuseOrUpload(
+            store,
+            file,
+            encoding,
+            folder,
+            () -> StoredFiles.put(store, folder + object, encoding.of(object), file, _ -> {}));
     if (!Files.getLastModifiedTime(file).equals(written)) {
       throw new IOException(name + " changed during its upload");
     }

@@ -1,10 +1,10 @@
 package io.upm.plugin.postgresql.archive;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.upm.spi.PluginException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.ObjectStore;
@@ -302,7 +302,8 @@ class WalArchiveTest {
     assertThat(from("0/3000028").files()).isOne();
 
     manifests.keySet().removeIf(key -> key.endsWith(".object"));
-    assertThatThrownBy(() -> ofNextBatch.publish(name, manifest)).hasMessage("RetentionPolicyNotMet");
+    assertThatThrownBy(() -> ofNextBatch.publish(name, manifest))
+        .hasMessage("RetentionPolicyNotMet");
   }
 
   @Test
@@ -319,6 +320,11 @@ class WalArchiveTest {
     archive("000000030000000000000003", "a");
 
     assertThat(shelf.highestTimeline()).isEqualTo(3);
-    assertThat(shelf.replayPath(new BasePoint("life", 3, BasePoint.lsn("0/3000028"), Instant.EPOCH, 16 << 20)).gap()).isEmpty();
+    assertThat(
+            shelf
+                .replayPath(
+                    new BasePoint("life", 3, BasePoint.lsn("0/3000028"), Instant.EPOCH, 16 << 20))
+                .gap())
+        .isEmpty();
   }
 }

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.testkit.engine.StoreRuleProxy;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +17,7 @@ import io.upm.spi.store.StoreLocation;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.S3Server;
 import io.upm.testkit.engine.S3Store;
+import io.upm.testkit.engine.StoreRuleProxy;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -87,7 +87,9 @@ final class ObjectStoreFixture implements AutoCloseable {
   }
 
   String endpoint(PostgresUnit unit) {
-    return proxy.map(one -> "http://%s:%d".formatted(unit.box().gateway(), one.port())).orElse(server.endpoint(unit.box()));
+    return proxy
+        .map(one -> "http://%s:%d".formatted(unit.box().gateway(), one.port()))
+        .orElse(server.endpoint(unit.box()));
   }
 
   /** Puts a proxy before the object store, for the units that are configured afterwards. */

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.testkit.engine.StoreRuleProxy;
 import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.awaitArchived;
 import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.rows;
 import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.switchWal;
@@ -25,6 +24,7 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.Health;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.S3Server;
+import io.upm.testkit.engine.StoreRuleProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
@@ -42,9 +42,12 @@ final class BinlogUploader {
 
   private record Upload(Place place, Instant began, StoredObject object, CommitTimeRange times) {}
 
-  /** What an archiver keeps from one round to the next, so that its retries don't fill the bucket. */
+  /**
+   * What an archiver keeps from one round to the next, so that its retries don't fill the bucket.
+   */
   static final class Attempts {
-    private final RecentUploads<Upload> uploads = new RecentUploads<>(upload -> upload.place().prefix() + upload.object().key());
+    private final RecentUploads<Upload> uploads =
+        new RecentUploads<>(upload -> upload.place().prefix() + upload.object().key());
     private boolean hasLastSucceeded;
   }
 
@@ -95,7 +98,9 @@ final class BinlogUploader {
     }
     ArchivedBackup head = start.get();
     if (!attempts.hasLastSucceeded) {
-      archive.requireOverwrites(manifest(BinlogArchive.METHOD, Map.of(), clock.instant(), List.of()), instance.identity());
+      archive.requireOverwrites(
+          manifest(BinlogArchive.METHOD, Map.of(), clock.instant(), List.of()),
+          instance.identity());
     }
     // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock.instant();
@@ -230,8 +235,10 @@ final class BinlogUploader {
 
   private Upload reuseOrUpload(BinlogFile file, ArchivedBackup start, long sequence) {
     Path path = MysqlDataLayout.of(instance).binaryLogs().resolve(file.name());
-    List<?> position = List.of(archive.set(), start.position(BinlogArchive.GENERATION), start.gtids(), sequence);
-    return attempts.uploads.reuseOrUpload(archive.store(), path, encoding, position, () -> upload(file, path, start, sequence));
+    List<?> position =
+        List.of(archive.set(), start.position(BinlogArchive.GENERATION), start.gtids(), sequence);
+    return attempts.uploads.reuseOrUpload(
+        archive.store(), path, encoding, position, () -> upload(file, path, start, sequence));
   }
 
   private Upload upload(BinlogFile file, Path path, ArchivedBackup start, long sequence) {

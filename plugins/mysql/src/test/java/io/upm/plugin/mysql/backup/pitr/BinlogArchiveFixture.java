@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.spi.PluginException;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Instance;
@@ -34,7 +34,8 @@ abstract class BinlogArchiveFixture {
               new Class<?>[] {ObjectStore.class},
               (_, method, given) ->
                   switch (method.getName()) {
-                    case "publish" -> write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
+                    case "publish" ->
+                        write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
                     case "manifest" ->
                         Optional.ofNullable(objects.get(given[0] + BackupManifest.NAME));
                     case "list" ->
