@@ -15,6 +15,8 @@ import io.upm.view.Fields;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
+import io.upm.view.planner.LifecyclePlanner;
+import io.upm.view.planner.OperationPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -87,13 +89,16 @@ public final class RunCommand extends BaseCommand {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
       String unit = planned.getSpec().targetUnit();
-      if (mayLoseData(client, planned.getSpec().type())) {
+      OperationPlan plan =
+          LifecyclePlanner.runAction(
+              target, planned, mayLoseData(client, planned.getSpec().type()));
+      if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();
-        change.print("The action %s may lose data on %s.".formatted(action, unit));
+        change.runner().present(plan);
         confirmation.require(unit);
       }
-      GrpcCall call = client.resource(planned).create();
+      GrpcCall call = change.runner().create(plan, GrpcCall.class);
       String callName = call.getMetadata().getName();
       change.print("running %s on %s with GrpcCall %s".formatted(action, unit, callName));
       if (!waiting.waits()) {

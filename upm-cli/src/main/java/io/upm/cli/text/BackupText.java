@@ -8,7 +8,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Formats the backups in a bucket. */
 public final class BackupText {
@@ -41,20 +40,18 @@ public final class BackupText {
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
     for (StoredSet set : sets) {
-      lines.add(set.path() + ": " + RecoveryWindow.of(set).map(RecoveryWindow::describe).orElse("no logs are archived, so only these backups can be restored."));
-      set.bases().reversed().stream().findFirst()
-          .flatMap(newest -> previousGeneration(set, newest))
+      lines.add(
+          set.path()
+              + ": "
+              + RecoveryWindow.of(set)
+                  .map(RecoveryWindow::describe)
+                  .orElse("no logs are archived, so only these backups can be restored."));
+      set.bases().reversed().stream()
+          .findFirst()
+          .flatMap(set::previousGenerationWarning)
           .ifPresent(lines::add);
     }
     return lines;
-  }
-
-  /** Returns a note if the set was recreated before this backup. */
-  public static Optional<String> previousGeneration(StoredSet set, StoredBackup backup) {
-    return set.lastOfPreviousGeneration(backup)
-        .map(earlier ->
-            "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
-                .formatted(set.path(), earlier.id()));
   }
 
   /** Formats a number of bytes. */

@@ -1,7 +1,6 @@
 package io.upm.cli.topology;
 
 import io.upm.cli.support.ExitCodes;
-import io.upm.view.operation.TopologyEdit;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +52,6 @@ public final class PromoteCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     return to == null
         ? takeOver.betweenSets().promote(acceptDataLoss)
-        : takeOver.run(
-            Optional.of(to),
-            (topology, unit) -> TopologyEdit.promotion(topology, unit, acceptDataLoss));
+        : takeOver.run(Optional.of(to), (planner, unit) -> planner.promote(unit, acceptDataLoss));
   }
 }

@@ -12,6 +12,7 @@ import io.upm.hub.api.HubPermission;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.link.ImpersonatedUser;
+import io.upm.view.planner.NamespaceReader;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -131,6 +132,10 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
    */
   public KubernetesClient client() {
     return GatewayHttpClient.clientFor(this);
+  }
+
+  public NamespaceReader reader(String project) {
+    return new NamespaceReader(client(), ResourcePath.requireName("Project", project));
   }
 
   public static <T> T convert(JsonNode json, Class<T> type) {

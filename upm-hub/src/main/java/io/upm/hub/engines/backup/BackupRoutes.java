@@ -35,6 +35,7 @@ import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.Patches;
 import io.upm.view.planner.BackupPlanner;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.OperationPlan;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -77,7 +78,9 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Instant restorableFrom,
       @Nullable Instant restorableUntil,
       boolean pointInTime,
-      boolean archivingFails, boolean endUnknown, @Nullable Instant lastObserved,
+      boolean archivingFails,
+      boolean endUnknown,
+      @Nullable Instant lastObserved,
       boolean verifiable,
       List<RecoveryWindow.Gap> gaps,
       List<EngineSpec.Action> actions) {}
@@ -115,7 +118,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     ListPage<BackupItem> page = ListPage.of(all, call);
     Optional<RecoveryWindow> window = backups.recoveryWindow();
     Optional<Instant> from = window.map(_ -> backups.storedSet().bases().getFirst().time());
-return ApiReply.ok(
+    return ApiReply.ok(
         new BackupList(
             page.items(),
             page.total(),
@@ -125,8 +128,13 @@ return ApiReply.ok(
                 .findFirst()
                 .map(BackupItem::ended)
                 .orElse(null),
-            from.orElse(null), window.map(RecoveryWindow::until).orElse(null), window.isPresent(),
-window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow::unknown).isPresent(), window.map(RecoveryWindow::observed).orElse(null),backups
+            from.orElse(null),
+            window.map(RecoveryWindow::until).orElse(null),
+            window.isPresent(),
+            window.filter(RecoveryWindow::failing).isPresent(),
+            window.filter(RecoveryWindow::unknown).isPresent(),
+            window.map(RecoveryWindow::observed).orElse(null),
+            backups
                 .engine()
                 .flatMap(engine ->
                     sets.engines()
@@ -150,7 +158,9 @@ window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow
             null,
             null,
             /* pointInTime= */ false,
-            /* archivingFails= */ false, /* endUnknown= */ false, /* lastObserved= */ null,
+            /* archivingFails= */ false,
+            /* endUnknown= */ false,
+            /* lastObserved= */ null,
             /* verifiable= */ true,
             /* gaps= */ List.of(),
             List.of()));
@@ -228,8 +238,8 @@ window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow
             parameters,
             keep,
             verify);
-    ObjectNode manifest = KubernetesErrors.forField("action", () -> planner.plan(request));
-    String action = manifest.at("/spec/action").asText();
+    OperationPlan plan = KubernetesErrors.forField("action", () -> planner.plan(request));
+    String action = plan.writes().getFirst().body().at("/spec/action").asText();
     ShellCommand command =
         ShellCommand.upm("backup", set.name(), "--store", store, "--action", action)
             .flag("--verify", verify)
@@ -238,7 +248,7 @@ window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow
         .properties()
         .forEach(entry -> command.add("-p", entry.getKey() + "=" + entry.getValue().asText()));
     return set.change("backup.create")
-        .write(ClusterWrite.create(Backup.class, manifest))
+        .following(plan)
         .takingTime()
         .blame("spec.", "")
         .describe("Back up %s to %s.".formatted(set.name(), store), command.in(set.project()));
@@ -275,7 +285,8 @@ window.filter(RecoveryWindow::failing).isPresent(), window.filter(RecoveryWindow
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
     String name = call.path("id");
-    if (!CatalogCodec.setOf(cluster.require(Backup.class, project, name)).equals(call.path("name"))) {
+    if (!CatalogCodec.setOf(cluster.require(Backup.class, project, name))
+        .equals(call.path("name"))) {
       throw ApiProblem.notFound("Backup", name);
     }
     ObjectNode patch = Patches.specField("discard", BooleanNode.TRUE);

@@ -20,6 +20,7 @@ import io.upm.hub.workflows.definition.StepRoutes;
 import io.upm.hub.workflows.definition.Template;
 import io.upm.hub.workflows.definition.Workflow;
 import io.upm.hub.workflows.definition.Workflow.Step;
+import io.upm.view.plan.GitOpsTools;
 import io.upm.view.plan.PlanView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -149,9 +150,7 @@ final class RunPlanner {
         .managedBy()
         .ifPresent(tool -> {
           throw new ApiProblem(
-              ApiProblem.Reason.MANAGED_EXTERNALLY,
-              "%s manages %s, and would revert this change. Commit the change to its repository instead."
-                  .formatted(tool, change.object()));
+              ApiProblem.Reason.MANAGED_EXTERNALLY, GitOpsTools.refusal(tool, change.object()));
         });
     ChangePreview.Forecast forecast = preview.forecast();
     String manifest = preview.manifest(secrets::json);
