@@ -221,7 +221,12 @@ public final class RestorePlanner {
   /** Returns why the restore's store can't take the new set's backups. */
   public Optional<String> backupObstacle() {
     return Optional.of("The backup was taken without a backup store.")
-        .filter(_ -> request.store().isEmpty());
+        .filter(_ -> request.store().isEmpty())
+        .or(() ->
+            source
+                .bucket()
+                .filter(store -> store.getSpec().asOf() != null)
+                .map(_ -> "BackupStore %s has asOf and is read-only.".formatted(request.store())));
   }
 
   /** The policy may come from a bucket, so it must not end the shell's quotes. */
