@@ -117,12 +117,10 @@ class BucketRulesIT {
                   "lockDays",
                   "0"));
 
-      server
-          
-          .configure(
-              "object-lock",
-              "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
-                  + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
+      server.configure(
+          "object-lock",
+          "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+              + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
       server.expireAfterDays(7);
       assertThat(store.probe("check"))
           .containsAllEntriesOf(
