@@ -1,8 +1,9 @@
 package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.upm.view.backup.ArchiveReport;
-import io.upm.view.backup.ArchiveReport.State;
+import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReport.State;
 import io.upm.view.backup.CatalogCodec;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
@@ -34,8 +35,6 @@ public record RecoveryWindow(
     List<Gap> gaps,
     boolean unknown,
     @Nullable Instant observed) {
-  /** A period that can't be restored. */
-  public record Gap(Instant from, Instant until) {}
 
   /** Returns empty without a full backup, and if the set archives no logs. */
   public static Optional<RecoveryWindow> of(StoredSet set) {

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -32,7 +33,6 @@ public record FlushBinlogs(Supplier<BinlogArchiver> archiver)
   public ActionResult run(Parameters parameters, ActionContext context) {
     Instant until = archiver.get().flush(context.instance());
     return new ActionResult(
-        "the binary logs are archived up to " + until,
-        Map.of(ArchivedBackup.UNTIL, until.toString()));
+        "the binary logs are archived up to " + until, Map.of(CatalogKeys.UNTIL, until.toString()));
   }
 }

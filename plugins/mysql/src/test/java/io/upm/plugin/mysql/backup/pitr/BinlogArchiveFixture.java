@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
@@ -17,8 +18,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A set's backups and binary logs in an in-memory object store. */
 abstract class BinlogArchiveFixture {
@@ -27,6 +30,7 @@ abstract class BinlogArchiveFixture {
   private static final String GENERATION = BinlogArchive.generationFrom(START);
 
   final SortedMap<String, BackupManifest> objects = new TreeMap<>();
+  final Set<String> damaged = new TreeSet<>();
   final ObjectStore store =
       (ObjectStore)
           Proxy.newProxyInstance(
@@ -36,8 +40,7 @@ abstract class BinlogArchiveFixture {
                   switch (method.getName()) {
                     case "publish" ->
                         write(given[0] + BackupManifest.NAME, (BackupManifest) given[1]);
-                    case "manifest" ->
-                        Optional.ofNullable(objects.get(given[0] + BackupManifest.NAME));
+                    case "manifest" -> read(given[0] + BackupManifest.NAME);
                     case "list" ->
                         objects.keySet().stream()
                             .filter(key -> key.startsWith((String) given[0]))
@@ -47,6 +50,13 @@ abstract class BinlogArchiveFixture {
                     default -> throw new UnsupportedOperationException(method.getName());
                   });
   final BinlogArchive archive = new BinlogArchive(SET, store);
+
+  private Optional<BackupManifest> read(String key) {
+    if (damaged.contains(key)) {
+      throw PluginException.user(key + " is damaged");
+    }
+    return Optional.ofNullable(objects.get(key));
+  }
 
   boolean isWriteOnce;
 
@@ -85,7 +95,7 @@ abstract class BinlogArchiveFixture {
         method,
         time,
         Map.of(
-            ArchivedBackup.UNTIL,
+            CatalogKeys.UNTIL,
             time,
             BinlogArchive.GENERATION,
             GENERATION,
