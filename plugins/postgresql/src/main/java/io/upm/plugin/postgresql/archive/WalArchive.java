@@ -306,10 +306,7 @@ public final class WalArchive {
       store.publish(folder.prefix(), manifest);
     } catch (PluginException e) {
       if (e.kind() != PluginException.Kind.USER
-          || AuthenticatedStore.forHousekeeping(store)
-              .manifest(folder.prefix())
-              .filter(isUsable)
-              .isEmpty()) {
+          || store.manifest(folder.prefix()).filter(isUsable).isEmpty()) {
         throw e;
       }
     }
