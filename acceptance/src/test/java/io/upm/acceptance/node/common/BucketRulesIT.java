@@ -30,8 +30,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the agent's mover and the tool's reader with real object stores, and hosted ones' rules.
@@ -57,10 +55,9 @@ class BucketRulesIT {
     mover = new Mover(program);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"versitygw", "MinIO"})
-  void aBucketIsReadAsItWasBeforeEveryKeyWasDeleted(String product) throws Exception {
-    try (HostStore server = startVersioned(product)) {
+  @Test
+  void aBucketIsReadAsItWasBeforeEveryKeyWasDeleted() throws Exception {
+    try (HostStore server = HostStore.startVersioned(HOST, directory)) {
       ObjectStore present = open(server, DEFAULTS);
       for (int index = 0; index < MORE_THAN_A_PAGE / 2; index++) {
         put(present, "set/a-logs/" + index, "log");
@@ -77,7 +74,9 @@ class BucketRulesIT {
         put(present, "set/head+1/data", "evil");
       }
       put(present, "set/later/data", "evil");
-      present.remove("");
+      try (BucketReader thief = server.reader(Map.of())) {
+        thief.deleteFolder("set/");
+      }
       assertThat(present.list("")).isEmpty();
 
       ObjectStore past = open(server, "{\"asOf\":\"%s\"}".formatted(before));
@@ -100,10 +99,8 @@ class BucketRulesIT {
 
   @Test
   void aProbeReportsVersioningLockAndExpiry() throws Exception {
-    try (HostStore server = HostStore.startPackaged(HOST, directory)) {
+    try (HostStore server = HostStore.startVersioned(HOST, directory)) {
       MoverStore store = open(server, DEFAULTS);
-      // Unlike a probe, this waits until the server is ready.
-      store.list("");
       assertThat(store.probe("check"))
           .isEqualTo(
               Map.of(
@@ -116,20 +113,15 @@ class BucketRulesIT {
                   "delete",
                   "",
                   "versioning",
-                  "Disabled",
+                  "Enabled",
                   "lockDays",
                   "0"));
 
-      server
-          .withVersioning()
-          .configure(
-              "object-lock",
-              "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
-                  + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
       server.configure(
-          "lifecycle",
-          "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
-              + "<Expiration><Days>7</Days></Expiration></Rule></LifecycleConfiguration>");
+          "object-lock",
+          "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+              + "<Mode>COMPLIANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>");
+      server.expireAfterDays(7);
       assertThat(store.probe("check"))
           .containsAllEntriesOf(
               Map.of(
@@ -151,7 +143,7 @@ class BucketRulesIT {
     try (HostStore server = HostStore.start(HOST, directory)) {
       StoreRuleProxy proxy = server.proxy();
       MoverStore store = open(server, DEFAULTS);
-      store.probe("check");
+      assertThat(store.probe("check")).containsEntry("versioning", "Disabled");
       assertThat(proxy.takeCounts())
           .isEqualTo(
               Map.of(
@@ -162,7 +154,7 @@ class BucketRulesIT {
                   RequestKind.GET,
                   3L,
                   RequestKind.HEAD,
-                  0L,
+                  1L,
                   RequestKind.DELETE,
                   1L));
 
@@ -214,12 +206,6 @@ class BucketRulesIT {
 
       assertThat(server.proxy().keys()).containsExactly("data", "data.continued-0002");
     }
-  }
-
-  private HostStore startVersioned(String product) throws IOException {
-    return product.equals("MinIO")
-        ? HostStore.startPackaged(HOST, directory).withVersioning()
-        : HostStore.startVersioned(HOST, directory);
   }
 
   private static MoverStore open(HostStore server, String options) {

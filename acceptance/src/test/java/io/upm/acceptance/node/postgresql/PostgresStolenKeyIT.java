@@ -23,7 +23,7 @@ class PostgresStolenKeyIT {
     try (Cluster cluster = Cluster.inNamespace("acceptance-stolen-key");
         HostStore store =
             HostStore.startVersioned(cluster.client.getMasterUrl().getHost(), directory)) {
-      store.proxy().announceExpiry(3);
+      store.expireAfterDays(3);
       store.declareIn(cluster);
       Instant target = archiveTwoRows(cluster);
       var upm = new Tool(cluster.namespace);
