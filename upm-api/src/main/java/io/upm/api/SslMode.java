@@ -10,8 +10,7 @@ public final class SslMode {
   private SslMode() {}
 
   /**
-   * Whether the variable requires TLS, in any of its usual spellings, and the parameter is
-   * omitted.
+   * Whether the variable requires TLS, in any of its usual spellings, and the parameter is omitted.
    */
   public static boolean requiresTls(UnitSetSpec spec) {
     return spec.variable(VARIABLE)

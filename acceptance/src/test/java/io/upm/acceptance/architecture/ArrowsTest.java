@@ -178,6 +178,8 @@ class ArrowsTest {
             "io.upm.view..",
             "io.upm.api..",
             "io.upm.records..",
+            "io.upm.spi",
+            "io.upm.spi.store..",
             "io.upm.spi.activity..",
             "io.upm.spi.engine..",
             "java..",

@@ -91,8 +91,11 @@ public final class ImportCommand extends BaseCommand {
       description = "Only lists what prevents the import, and what won't be imported.")
   private boolean check;
 
- @Option(names = "--trust-owners", description = "Starts even if code of the source's users would run with an administrator's privileges.")
- private boolean trustOwners;
+  @Option(
+      names = "--trust-owners",
+      description =
+          "Starts even if code of the source's users would run with an administrator's privileges.")
+  private boolean trustOwners;
 
   @Option(
       names = {"-y", "--yes"},
@@ -161,7 +164,7 @@ public final class ImportCommand extends BaseCommand {
         from != null || !(check || caFile != null || !tls.isEmpty() || !into.isEmpty()),
         "--check, --into, --tls and --ca-file need --from");
     require(from != null || !trustOwners, "--trust-owners needs --from");
-require(abort || !targetOnly, "--target-only needs --abort");
+    require(abort || !targetOnly, "--target-only needs --abort");
     require(
         tls.matches("|verify|require|disable"),
         "--tls: \"%s\" is not one of verify, require and disable".formatted(tls));
@@ -196,7 +199,9 @@ require(abort || !targetOnly, "--target-only needs --abort");
             into,
             "tls",
             tls,
-            ImportSecret.TRUST_OWNERS, trustOwners ? "true" : "", ImportSecret.CA,
+            ImportSecret.TRUST_OWNERS,
+            trustOwners ? "true" : "",
+            ImportSecret.CA,
             readCa(),
             ImportSecret.PASSWORD,
             readPassword());

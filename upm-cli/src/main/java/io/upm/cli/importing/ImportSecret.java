@@ -22,7 +22,7 @@ final class ImportSecret {
   static final String PASSWORD = "password";
   static final String CA = "ca.crt";
   static final String ID = "id";
-static final String TRUST_OWNERS = "trustOwners";
+  static final String TRUST_OWNERS = "trustOwners";
 
   /** These keys are parameters of the actions. */
   private static final List<String> PARAMETERS =
@@ -78,8 +78,9 @@ static final String TRUST_OWNERS = "trustOwners";
       String value = value(secret, key);
       if (key.equals("port") && value.matches("\\d{1,5}")) {
         parameters.put(key, Integer.parseInt(value));
-      } else if (key.equals(TRUST_OWNERS) && !value.isEmpty()) { parameters.put(key, Boolean.parseBoolean(value));
-} else if (!value.isEmpty()) {
+      } else if (key.equals(TRUST_OWNERS) && !value.isEmpty()) {
+        parameters.put(key, Boolean.parseBoolean(value));
+      } else if (!value.isEmpty()) {
         parameters.put(key, value);
       }
     }

@@ -1,7 +1,5 @@
 package io.upm.cli.topology;
 
-import java.util.List;
-import io.upm.records.standby.FollowedSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -15,6 +13,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
+import io.upm.records.standby.FollowedSource;
 import io.upm.view.Fields;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.StandbySwitchover;
@@ -25,8 +24,8 @@ import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.StandbyPlanner;
 import io.upm.view.planner.TopologyPlanner;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -115,13 +114,19 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
               .getKubernetesSerialization()
               .convertValue(topology.object(), JsonNode.class)
               .at("/status/topology");
-      List<FollowedSource> followed = StandbySwitchover.followedSources(units); long epoch = followed.stream().map(FollowedSource::epoch).max(Comparator.naturalOrder())
+      List<FollowedSource> followed = StandbySwitchover.followedSources(units);
+      long epoch =
+          followed.stream()
+              .map(FollowedSource::epoch)
+              .max(Comparator.naturalOrder())
               .orElseThrow(() ->
                   new CliException(
                       ExitCodes.FAILURE,
                       "No unit of %1$s is running. See: upm status %1$s -n %2$s"
                           .formatted(name, standby.namespace())));
-      followed.stream().flatMap(unit -> unit.dataUntil().stream()).max(Comparator.naturalOrder())
+      followed.stream()
+          .flatMap(unit -> unit.dataUntil().stream())
+          .max(Comparator.naturalOrder())
           .ifPresent(time ->
               standby
                   .runner()
@@ -147,8 +152,6 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
   static boolean isStandby(Found topology) {
     return "standby".equals(Fields.at(topology.object(), "status", "facts", "standby.role"));
   }
-
-  
 
   /** After a disaster other units may stay down, so this waits only for the primary. */
   private Optional<String> awaitedPromotion(Side standby) {

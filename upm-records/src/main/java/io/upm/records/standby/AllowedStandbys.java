@@ -1,7 +1,8 @@
 package io.upm.records.standby;
 
-import java.util.stream.Stream;
 import java.util.Optional;
+import java.util.stream.Stream;
+
 /** A set's {@code spec.backup.allowStandbys}: whose records in the bucket it acts on. */
 public enum AllowedStandbys {
   /** In an encrypted store, only those of sets that have its key, and of its peers from 0.3.0. */

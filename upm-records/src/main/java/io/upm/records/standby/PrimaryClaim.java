@@ -1,6 +1,7 @@
 package io.upm.records.standby;
 
 import java.util.Optional;
+
 /**
  * Says which set may accept writes from an epoch on.
  *
@@ -8,9 +9,15 @@ import java.util.Optional;
  * @param finalPosition the end of the old primary's log; empty unless that set has handed over
  */
 public record PrimaryClaim(long epoch, String primary, Optional<String> finalPosition) {
-  public static PrimaryClaim withoutHandover(long epoch, String primary) { return new PrimaryClaim(epoch, primary, Optional.empty()); }
+  public static PrimaryClaim withoutHandover(long epoch, String primary) {
+    return new PrimaryClaim(epoch, primary, Optional.empty());
+  }
 
-  public boolean names(String folder) { return primary.equals(folder); }
+  public boolean names(String folder) {
+    return primary.equals(folder);
+  }
 
-  public boolean isHandover() { return finalPosition.isPresent(); }
+  public boolean isHandover() {
+    return finalPosition.isPresent();
+  }
 }

@@ -1,11 +1,10 @@
 package io.upm.runtime.topology;
 
-import io.upm.records.standby.StandbyCodec;
-import io.upm.records.standby.RuntimePoll;
-import io.upm.spi.topology.Node;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.runtime.topology.standby.DecideSource;
 import io.upm.runtime.topology.standby.DecideStandby;
 import io.upm.runtime.topology.standby.LateUnits;
@@ -16,11 +15,11 @@ import io.upm.runtime.topology.standby.StandbyReport;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,17 +66,19 @@ final class StandbyObserver {
   ReconcileResult observe(ReconcileContext context, Record spec, ObservedNodes nodes) {
     TopologyResource object = context.object();
     var state = new StandbyMemory(context.memory());
-    
+
     boolean isActive = object.pauseAnnotation().isEmpty() && state.isStandby();
     Optional<Long> forcedEpoch =
-    Optional.ofNullable(object.raw().getMetadata().getAnnotations())
-        .map(all -> all.get(Names.ANNOTATION_PROMOTE_STANDBY))
-        .map(String::strip)
-        .filter(epoch -> isActive && epoch.matches("\\d{1,18}"))
-        .map(Long::valueOf); var request = new RuntimePoll(isActive && object.ready(), forcedEpoch, /* primaryEpoch= */ 0, state.handover());
+        Optional.ofNullable(object.raw().getMetadata().getAnnotations())
+            .map(all -> all.get(Names.ANNOTATION_PROMOTE_STANDBY))
+            .map(String::strip)
+            .filter(epoch -> isActive && epoch.matches("\\d{1,18}"))
+            .map(Long::valueOf);
+    var request =
+        new RuntimePoll(
+            isActive && object.ready(), forcedEpoch, /* primaryEpoch= */ 0, state.handover());
     Map<String, Reading<StandbyNode>> readings =
-        nodes.readAll(
-            POLL_TIMEOUT, node -> poll(nodes, node, request));
+        nodes.readAll(POLL_TIMEOUT, node -> poll(nodes, node, request));
     var standby =
         new DecideStandby(
             object.namespace(),
@@ -100,7 +101,12 @@ final class StandbyObserver {
           .meters()
           .recordStandby(object.key(), report.currentUntil(), dependencies.clock());
     }
-    dependencies.meters().recordRefusal(object.key(), standby.units().stream().anyMatch(unit -> unit.reply().refusal().isPresent())); isChanging = standby.isChanging();
+    dependencies
+        .meters()
+        .recordRefusal(
+            object.key(),
+            standby.units().stream().anyMatch(unit -> unit.reply().refusal().isPresent()));
+    isChanging = standby.isChanging();
     isRequesting = standby.isPromotionRequested();
     return new ReconcileResult(
         spec,
@@ -140,7 +146,8 @@ final class StandbyObserver {
     isChanging |= delay.isPresent();
     var source = new DecideSource(state, planned.nodes().all(), planned.report(), now);
     Decision decision = source.decide(delay.orElse(planned.decision()), demotion(context));
-    dependencies.meters().recordRefusal(context.object().key(), source.refusal().isPresent()); boolean isOverruled = !decision.equals(planned.decision());
+    dependencies.meters().recordRefusal(context.object().key(), source.refusal().isPresent());
+    boolean isOverruled = !decision.equals(planned.decision());
     return new ReconcileResult(
         planned.spec(),
         planned.nodes(),
@@ -156,7 +163,11 @@ final class StandbyObserver {
    */
   private static StandbyNode requestRelease(
       StandbyNode unit, StandbyMemory state, ObservedNodes nodes) {
-    try { return nodes.on(unit.name(), POLL_TIMEOUT, node -> poll(nodes, node, RuntimePoll.promotedAt(state.epoch())));
+    try {
+      return nodes.on(
+          unit.name(),
+          POLL_TIMEOUT,
+          node -> poll(nodes, node, RuntimePoll.promotedAt(state.epoch())));
     } catch (PluginException e) {
       LOG.debug("The next reconciliation notifies {} again: {}", unit.name(), e.getMessage());
       return unit;
@@ -178,5 +189,9 @@ final class StandbyObserver {
         .map(GrpcCall::getStatus);
   }
 
-private static StandbyNode poll(ObservedNodes nodes, Node node, RuntimePoll request) { return new StandbyNode(node.name(), StandbyCodec.decodeReply(nodes.control(node, StandbyCodec.encodePoll(request)))); }
+  private static StandbyNode poll(ObservedNodes nodes, Node node, RuntimePoll request) {
+    return new StandbyNode(
+        node.name(),
+        StandbyCodec.decodeReply(nodes.control(node, StandbyCodec.encodePoll(request))));
+  }
 }

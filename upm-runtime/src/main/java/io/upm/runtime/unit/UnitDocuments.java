@@ -1,7 +1,5 @@
 package io.upm.runtime.unit;
 
-import io.upm.records.standby.StandbyCodec;
-import io.upm.records.standby.AllowedStandbys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -15,6 +13,8 @@ import io.upm.api.UnitLabels;
 import io.upm.api.VolumeNames;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
+import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.validation.EngineRules;
@@ -24,7 +24,6 @@ import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.SetGroup;
-import io.upm.spi.topology.StandbyProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,12 @@ public final class UnitDocuments {
     var settings = new TreeMap<>(container.settings());
     JsonAnnotations.read(unit, Names.ANNOTATION_STANDBY_OF, StandbyOfSpec.class)
         .map(StandbyValues::settings)
-        .ifPresent(settings::putAll); Optional.ofNullable(unit.getMetadata().getAnnotations()).map(all -> all.get(Names.ANNOTATION_ALLOW_STANDBYS)).flatMap(AllowedStandbys::parse).map(StandbyCodec::encodeAllowed).ifPresent(settings::putAll);
+        .ifPresent(settings::putAll);
+    Optional.ofNullable(unit.getMetadata().getAnnotations())
+        .map(all -> all.get(Names.ANNOTATION_ALLOW_STANDBYS))
+        .flatMap(AllowedStandbys::parse)
+        .map(StandbyCodec::encodeAllowed)
+        .ifPresent(settings::putAll);
     return new InstanceDocument(
         0,
         container.type(),

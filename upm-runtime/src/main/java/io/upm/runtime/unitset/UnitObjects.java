@@ -1,6 +1,5 @@
 package io.upm.runtime.unitset;
 
-import io.upm.api.SetBackupSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -14,6 +13,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.PodTemplate;
 import io.upm.api.RestoreFromSpec;
+import io.upm.api.SetBackupSpec;
 import io.upm.api.SetTopologySpec;
 import io.upm.api.StorageSpec;
 import io.upm.api.Unit;
@@ -189,7 +189,10 @@ public final class UnitObjects {
             annotations.put(Names.ANNOTATION_STORAGE_POLICY, JsonAnnotations.write(policy)));
     Optional.ofNullable(plan.spec().standbyOf())
         .ifPresent(
-            field -> annotations.put(Names.ANNOTATION_STANDBY_OF, JsonAnnotations.write(field))); Optional.ofNullable(plan.spec().backup()).map(SetBackupSpec::allowStandbys).ifPresent(allowed -> annotations.put(Names.ANNOTATION_ALLOW_STANDBYS, allowed));
+            field -> annotations.put(Names.ANNOTATION_STANDBY_OF, JsonAnnotations.write(field)));
+    Optional.ofNullable(plan.spec().backup())
+        .map(SetBackupSpec::allowStandbys)
+        .ifPresent(allowed -> annotations.put(Names.ANNOTATION_ALLOW_STANDBYS, allowed));
     if (!plan.podOptions().shared().pods().isEmpty()) {
       annotations.put(
           Names.ANNOTATION_SHARED_TEMPLATES, JsonAnnotations.write(plan.podOptions().shared()));

@@ -1,10 +1,9 @@
 package io.upm.runtime.validation;
 
+import io.upm.api.StandbyOfSpec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
-import io.upm.api.StandbyOfSpec;
 import io.upm.runtime.kube.DurationParser;
-import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +15,9 @@ public record StandbyValues(StandbyOfSpec field) {
   /** Returns the agents' settings for a valid field. */
   public static Map<String, String> settings(StandbyOfSpec field) {
     var values = new StandbyValues(field);
-    return StandbyCodec.encodeSettings(new StandbySettings(field.sourceFolder(), values.address(), values.delay().orElse(Duration.ZERO)));
+    return StandbyCodec.encodeSettings(
+        new StandbySettings(
+            field.sourceFolder(), values.address(), values.delay().orElse(Duration.ZERO)));
   }
 
   public String address() {

@@ -9,7 +9,6 @@ import io.upm.api.DatabaseUserSpec.PasswordReference;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
-import io.upm.view.Fields;
 import io.upm.view.ViewException;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
@@ -143,7 +142,15 @@ public record StandbyPlanner(Side source, Side standby) {
             .read(standby.cluster().namespace(), standby.set().getMetadata().getName())
             .topologies()
             .stream()
-            .map(topology -> standby.cluster().client().getKubernetesSerialization().convertValue(topology, JsonNode.class).at("/status/topology")).flatMap(units -> StandbySwitchover.followedSources(units).stream()).anyMatch(followed -> source.folder().equals(followed.folder()));
+            .map(topology ->
+                standby
+                    .cluster()
+                    .client()
+                    .getKubernetesSerialization()
+                    .convertValue(topology, JsonNode.class)
+                    .at("/status/topology"))
+            .flatMap(units -> StandbySwitchover.followedSources(units).stream())
+            .anyMatch(followed -> source.folder().equals(followed.folder()));
   }
 
   private void requireNoObstacle() {

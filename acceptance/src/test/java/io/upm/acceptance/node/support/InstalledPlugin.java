@@ -80,9 +80,12 @@ public record InstalledPlugin(Cluster cluster, String id) {
   }
 
   /** Ends the probation first, during which the old version may be loaded for comparisons. */
-void awaitReclaimed(String old, String current) { wantForGood(current); awaitPhase(old, "Reclaimed"); }
+  void awaitReclaimed(String old, String current) {
+    wantForGood(current);
+    awaitPhase(old, "Reclaimed");
+  }
 
-private void awaitPhase(String version, String phase) {
+  private void awaitPhase(String version, String phase) {
     cluster.await("version %s is %s".formatted(version, phase), () -> phase.equals(phase(version)));
   }
 

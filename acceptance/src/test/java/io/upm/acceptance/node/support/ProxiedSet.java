@@ -94,7 +94,8 @@ public final class ProxiedSet implements AutoCloseable {
     }
   }
 
-  private void start(String manifest) throws SQLException { requiresTls = manifest.contains("SSL_MODE, value: REQUIRED");
+  private void start(String manifest) throws SQLException {
+    requiresTls = manifest.contains("SSL_MODE, value: REQUIRED");
     cluster.apply(manifest);
     cluster.apply(
 """
@@ -239,7 +240,8 @@ spec:
             .connect(
                 "jdbc:postgresql:"
                     + target
-                    + (requiresTls ? "sslmode=require" : "sslmode=disable") + "&connectTimeout=3&socketTimeout=60"
+                    + (requiresTls ? "sslmode=require" : "sslmode=disable")
+                    + "&connectTimeout=3&socketTimeout=60"
                     + options,
                 login);
   }

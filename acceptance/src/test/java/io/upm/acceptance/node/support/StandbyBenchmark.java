@@ -106,7 +106,15 @@ class StandbyBenchmark {
     }
   }
 
-  static void report(String what, Duration time) throws IOException { report(what, String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0)); }
+  static void report(String what, Duration time) throws IOException {
+    report(what, String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0));
+  }
 
-static void report(String what, String value) throws IOException { Files.writeString(Path.of(System.getProperty("upm.standby.results")), "| %s | %s | %s |%n".formatted(System.getProperty("upm.standby.engine"), what, value), StandardOpenOption.CREATE, StandardOpenOption.APPEND); }
+  static void report(String what, String value) throws IOException {
+    Files.writeString(
+        Path.of(System.getProperty("upm.standby.results")),
+        "| %s | %s | %s |%n".formatted(System.getProperty("upm.standby.engine"), what, value),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
 }

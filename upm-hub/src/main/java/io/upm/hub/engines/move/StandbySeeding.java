@@ -1,6 +1,5 @@
 package io.upm.hub.engines.move;
 
-import io.upm.records.standby.AllowedStandbys;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
@@ -8,6 +7,7 @@ import io.upm.api.SetBackupSpec;
 import io.upm.api.SetTopologySpec;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.records.standby.AllowedStandbys;
 import io.upm.spi.topology.StandbyProtocol;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
@@ -32,9 +32,17 @@ record StandbySeeding(RequestedSet set, Snapshot snapshot) {
     EngineSpec engine = set.requireEngine();
     return pluginObstacle(engine, set.cluster())
         .or(() -> modeObstacle(engine))
-        .or(this::archiveObstacle).or(this::policyObstacle); }
+        .or(this::archiveObstacle)
+        .or(this::policyObstacle);
+  }
 
-private Optional<String> policyObstacle() { return Optional.ofNullable(set.spec().backup()).map(SetBackupSpec::allowStandbys).flatMap(AllowedStandbys::parse).filter(AllowedStandbys.NONE::equals).map(_ -> "The set allows no standbys. Remove its spec.backup.allowStandbys."); }
+  private Optional<String> policyObstacle() {
+    return Optional.ofNullable(set.spec().backup())
+        .map(SetBackupSpec::allowStandbys)
+        .flatMap(AllowedStandbys::parse)
+        .filter(AllowedStandbys.NONE::equals)
+        .map(_ -> "The set allows no standbys. Remove its spec.backup.allowStandbys.");
+  }
 
   static Optional<String> pluginObstacle(EngineSpec engine, UserCluster cluster) {
     return engine.actions().stream()

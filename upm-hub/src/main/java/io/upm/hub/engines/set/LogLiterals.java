@@ -45,12 +45,14 @@ public final class LogLiterals {
           | (?=["`{$«»„“\\t]|=\\() | (?=')(?!(?<=[a-z]{2})'[st]\\s)
           # Brackets within a message. Those of an entry's header follow no word.
           | (?<=[a-z]:?\\s?)(?=\\[)
-          """.formatted(SERVER_MESSAGES.strip().replace("\n", "|").replace(" ", "\\s")), Pattern.COMMENTS);
+          """
+              .formatted(SERVER_MESSAGES.strip().replace("\n", "|").replace(" ", "\\s")),
+          Pattern.COMMENTS);
 
   private LogLiterals() {}
 
   /** Returns the part of a line that a viewer may see. */
-public static String mask(LogLine line) {
+  public static String mask(LogLine line) {
     // The log files that an agent forwards are query logs.
     boolean isFromFile =
         !line.source().equals(LogLine.AGENT) && !line.source().equals(LogLine.ENGINE);

@@ -1,6 +1,5 @@
 package io.upm.hub.engines.set;
 
-import io.upm.view.plan.Redaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -21,6 +20,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.StandbySwitchover;
+import io.upm.view.plan.Redaction;
 import io.upm.view.planner.KnownEngine;
 import io.upm.view.planner.SetPlanner;
 import java.util.Optional;
@@ -92,13 +92,18 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
 
   /** Developers and operators can read the data anyway, through a password or a backup. */
   public boolean maySeeData() {
-    return maySeeData(cluster, project()); }
-
-static boolean maySeeData(UserCluster cluster, String project) { return cluster.may(HubPermission.DEVELOP, project) || cluster.may(HubPermission.OPERATE, project);
+    return maySeeData(cluster, project());
   }
 
- /** Hides what an action has reported from a viewer, because it can quote rows in any form. */
- public String visibleOutput(String output) { return output.isEmpty() || maySeeData() ? output : Redaction.MASK; }
+  static boolean maySeeData(UserCluster cluster, String project) {
+    return cluster.may(HubPermission.DEVELOP, project)
+        || cluster.may(HubPermission.OPERATE, project);
+  }
+
+  /** Hides what an action has reported from a viewer, because it can quote rows in any form. */
+  public String visibleOutput(String output) {
+    return output.isEmpty() || maySeeData() ? output : Redaction.MASK;
+  }
 
   /**
    * Refuses a caller who doesn't own both this set's project and another one.

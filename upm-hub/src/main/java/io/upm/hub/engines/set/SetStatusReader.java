@@ -1,7 +1,5 @@
 package io.upm.hub.engines.set;
 
-import java.util.stream.Collectors;
-import io.upm.view.status.LogLine;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.Names;
@@ -15,6 +13,7 @@ import io.upm.view.StatusView;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.CrashLog;
+import io.upm.view.status.LogLine;
 import io.upm.view.status.StatusAssembly;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 
 /** Reads a UnitSet's status as {@code upm status} does. */
 public final class SetStatusReader {
@@ -102,7 +102,15 @@ public final class SetStatusReader {
             "",
             "");
     boolean hasLiterals = RequestedSet.maySeeData(cluster, unit.getMetadata().getNamespace());
-return Optional.of(cluster.text(log)).filter(_ -> log.succeeded()).map(text -> hasLiterals ? text : text.lines().map(LogLine::of).map(LogLiterals::mask).collect(Collectors.joining("\n")));
+    return Optional.of(cluster.text(log))
+        .filter(_ -> log.succeeded())
+        .map(text ->
+            hasLiterals
+                ? text
+                : text.lines()
+                    .map(LogLine::of)
+                    .map(LogLiterals::mask)
+                    .collect(Collectors.joining("\n")));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.upm.hub.engines.standby;
 
-import io.upm.view.operation.StandbySwitchover;
-import io.upm.records.standby.FollowedSource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.upm.api.EngineSpec;
 import io.upm.hub.engines.set.RequestedSet;
+import io.upm.records.standby.FollowedSource;
+import io.upm.view.operation.StandbySwitchover;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,9 +57,12 @@ record StandbyStatus(RequestedSet set, JsonNode units) {
   }
 
   boolean isStreaming() {
-    return followed().anyMatch(FollowedSource::isStreaming); }
+    return followed().anyMatch(FollowedSource::isStreaming);
+  }
 
-private Stream<FollowedSource> followed() { return StandbySwitchover.followedSources(units).stream().filter(_ -> set.isStandby()); }
+  private Stream<FollowedSource> followed() {
+    return StandbySwitchover.followedSources(units).stream().filter(_ -> set.isStandby());
+  }
 
   private Stream<JsonNode> reported(String field) {
     return units

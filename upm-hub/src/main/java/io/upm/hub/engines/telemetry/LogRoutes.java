@@ -1,12 +1,12 @@
 package io.upm.hub.engines.telemetry;
 
-import io.upm.hub.engines.set.LogLiterals;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
+import io.upm.hub.engines.set.LogLiterals;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;

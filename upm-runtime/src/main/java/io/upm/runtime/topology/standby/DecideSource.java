@@ -1,10 +1,10 @@
 package io.upm.runtime.topology.standby;
 
-import io.upm.records.standby.StandbyCodec;
-import io.upm.records.standby.StandbyReply.Role;
 import io.upm.api.ConditionTypes;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.StandbyReasons;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Node;
@@ -95,7 +95,9 @@ public record DecideSource(
         && !(planned instanceof Decision.WaitFor)) {
       return Decision.WaitFor.forUser(
           "an agent has checked that no standby in another cluster has taken over",
-          refusal().orElse("if that takes more than a minute, check that the runtime can reach the agents"));
+          refusal()
+              .orElse(
+                  "if that takes more than a minute, check that the runtime can reach the agents"));
     }
     if (!state.isPaired() && any(Role.SOURCE) && state.memory().intent().isEmpty()) {
       return new Decision.Remember(state.paired(), "the set has a standby");
@@ -120,7 +122,8 @@ public record DecideSource(
     return primary()
         .filter(unit -> unit.is(Role.LEAVING))
         .flatMap(unit ->
-            unit.reply().nextEpoch()
+            unit.reply()
+                .nextEpoch()
                 .map(epoch ->
                     new Decision.Remember(
                         state.demoting(unit.peer(), epoch, now),
@@ -156,8 +159,7 @@ public record DecideSource(
               .formatted(state.successor()));
     }
     Optional<String> notice = primary().flatMap(unit -> unit.reply().notice());
-    Optional<StandbyNode> leaving =
-        units().filter(unit -> unit.is(Role.LEAVING)).findFirst();
+    Optional<StandbyNode> leaving = units().filter(unit -> unit.is(Role.LEAVING)).findFirst();
     if (leaving.isPresent()) {
       return condition(
           StandbyReasons.SWITCHOVER_PENDING,
@@ -165,7 +167,9 @@ public record DecideSource(
               Optional.of(
                   "This set stays the primary until %s can take over."
                       .formatted(leaving.get().peer())),
-              notice, refusal(), Optional.of("This set must be ready first.").filter(_ -> !report.ready()),
+              notice,
+              refusal(),
+              Optional.of("This set must be ready first.").filter(_ -> !report.ready()),
               state
                   .lastFailure()
                   .map("The switchover is retried. In the last attempt, %s."::formatted)));
@@ -175,14 +179,24 @@ public record DecideSource(
             refusal().isPresent() ? StandbyReasons.STANDBY_REFUSED : StandbyReasons.SOURCE,
             joined(
                 primary()
-                    .map(StandbyNode::peer).filter(peer -> !peer.isEmpty())
+                    .map(StandbyNode::peer)
+                    .filter(peer -> !peer.isEmpty())
                     .map("This set is the source of %s."::formatted)
                     .or(() -> Optional.of("This set is the primary.")),
                 state.promotion(),
-                notice, refusal())) : refusal().flatMap(message -> condition(StandbyReasons.RECORD_REFUSED, message)); }
+                notice,
+                refusal()))
+        : refusal().flatMap(message -> condition(StandbyReasons.RECORD_REFUSED, message));
+  }
 
-/** Returns which record in the bucket the set ignores. The primary's knowledge is the newest. */
-public Optional<String> refusal() { return primary().map(Stream::of).orElseGet(this::units).flatMap(unit -> unit.reply().refusal().stream()).findFirst(); }
+  /** Returns which record in the bucket the set ignores. The primary's knowledge is the newest. */
+  public Optional<String> refusal() {
+    return primary()
+        .map(Stream::of)
+        .orElseGet(this::units)
+        .flatMap(unit -> unit.reply().refusal().stream())
+        .findFirst();
+  }
 
   private static Optional<TopologyCondition> condition(String reason, String message) {
     return Optional.of(new TopologyCondition(ConditionTypes.STANDBY, false, reason, message));

@@ -1,16 +1,16 @@
 package io.upm.runtime.topology.standby;
 
-import java.util.EnumSet;
-import io.upm.records.standby.StandbyReply.Role;
-import io.upm.records.standby.StandbyReply.Promotion;
 import io.upm.records.standby.StandbyReply.Divergence;
+import io.upm.records.standby.StandbyReply.Promotion;
 import io.upm.records.standby.StandbyReply.Release;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,14 +43,14 @@ public record DecideStandby(
         .anyMatch(unit ->
             isReleased(unit)
                 || (unit.isSuperseded()
-                    && EnumSet.of(Promotion.PLANNED, Promotion.FORCED).contains(unit.reply().promotion())));
+                    && EnumSet.of(Promotion.PLANNED, Promotion.FORCED)
+                        .contains(unit.reply().promotion())));
   }
 
   /** Whether the set may change its role at any moment. */
   public boolean isChanging() {
     return isPromoting()
-        || units.stream()
-            .anyMatch(unit -> unit.reply().promotion() == Promotion.AGREED)
+        || units.stream().anyMatch(unit -> unit.reply().promotion() == Promotion.AGREED)
         || (state.handover().isPresent()
             && !units.isEmpty()
             && units.stream().noneMatch(StandbyNode::isSuperseded));
@@ -77,7 +77,9 @@ public record DecideStandby(
   }
 
   private Decision promote(StandbyNode best) {
-    Release release = best.reply().release().orElseThrow(); boolean isPlanned = best.reply().promotion() == Promotion.PLANNED; boolean lacksLogs = !isPlanned && release.isIncomplete();
+    Release release = best.reply().release().orElseThrow();
+    boolean isPlanned = best.reply().promotion() == Promotion.PLANNED;
+    boolean lacksLogs = !isPlanned && release.isIncomplete();
     Optional<String> applying =
         units.stream()
             .filter(unit -> unit.isSuperseded() && unit.reply().position().isPresent())
@@ -90,9 +92,7 @@ public record DecideStandby(
           Instant.MAX,
           "to give up those logs, run: upm stop %s -n %s".formatted(applying.get(), namespace));
     }
-    Instant deadline =
-        release.time()
-            .plus(isPlanned ? WAIT_AFTER_HANDOVER : WAIT_AFTER_DISASTER);
+    Instant deadline = release.time().plus(isPlanned ? WAIT_AFTER_HANDOVER : WAIT_AFTER_DISASTER);
     if (now.isBefore(deadline) && units.stream().anyMatch(StandbyNode::isSuperseded)) {
       return new Decision.WaitFor(
           "all units have applied the source's last logs", deadline, "no action is needed");
@@ -104,10 +104,10 @@ public record DecideStandby(
             : "It was promoted at %s, with its source's commits up to %s."
                 .formatted(
                     time,
-                    best.reply().dataUntil().map(Instant::toString)
-                        .orElse(
-                            "the position "
-                                + best.reply().position().orElse("of its backup")));
+                    best.reply()
+                        .dataUntil()
+                        .map(Instant::toString)
+                        .orElse("the position " + best.reply().position().orElse("of its backup")));
     if (lacksLogs) {
       message += " The source's archive may have later ones, which could not be read or applied.";
     }
@@ -122,17 +122,15 @@ public record DecideStandby(
    */
   private Optional<Decision> reseed() {
     return units.stream()
-        .filter(unit ->
-            !isPromotionRequested()
-                && unit.reply().divergence() == Divergence.RESEEDABLE)
+        .filter(
+            unit -> !isPromotionRequested() && unit.reply().divergence() == Divergence.RESEEDABLE)
         .findFirst()
         .map(unit ->
             new Decision.Call(
                 unit.name(),
                 StandbyProtocol.RESEED_ACTION,
                 Map.of(),
-                "reseed-"
-                    + Integer.toUnsignedString(unit.reply().position().hashCode()),
+                "reseed-" + Integer.toUnsignedString(unit.reply().position().hashCode()),
                 "it has commits that %s lacks".formatted(unit.peer())));
   }
 }

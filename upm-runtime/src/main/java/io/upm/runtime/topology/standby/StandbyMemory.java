@@ -2,7 +2,6 @@ package io.upm.runtime.topology.standby;
 
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.topology.Memory;
-import io.upm.spi.topology.StandbyProtocol;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -56,9 +55,11 @@ public record StandbyMemory(Memory memory) {
     return memory.fact(PROMOTION);
   }
 
-  /**
-   * Returns the claim that the agents publish, if the set has handed over. */
-public Optional<PrimaryClaim> handover() { return memory.fact(FINAL_POSITION).map(position -> new PrimaryClaim(epoch(), successor(), Optional.of(position)));
+  /** Returns the claim that the agents publish, if the set has handed over. */
+  public Optional<PrimaryClaim> handover() {
+    return memory
+        .fact(FINAL_POSITION)
+        .map(position -> new PrimaryClaim(epoch(), successor(), Optional.of(position)));
   }
 
   Memory paired() {
@@ -74,7 +75,8 @@ public Optional<PrimaryClaim> handover() { return memory.fact(FINAL_POSITION).ma
                 DEMOTING,
                 SUCCESSOR,
                 successor,
-                NEXT_EPOCH, Long.toString(nextEpoch),
+                NEXT_EPOCH,
+                Long.toString(nextEpoch),
                 ATTEMPTED,
                 now.toString()));
   }

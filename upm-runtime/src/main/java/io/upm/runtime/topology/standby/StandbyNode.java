@@ -4,11 +4,7 @@ import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
 import io.upm.records.standby.StandbyReply.Role;
 import io.upm.spi.topology.Node;
-import io.upm.spi.topology.StandbyProtocol;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** What a unit's agent has reported about its part in a standby. */
 public record StandbyNode(String name, StandbyReply reply) {
@@ -16,11 +12,17 @@ public record StandbyNode(String name, StandbyReply reply) {
   public static List<StandbyNode> fromFacts(List<Node> nodes) {
     return nodes.stream()
         .flatMap(node ->
-            node.health().map(health -> new StandbyNode(node.name(), StandbyCodec.decodeFacts(health.facts()))).stream())
+            node
+                .health()
+                .map(health ->
+                    new StandbyNode(node.name(), StandbyCodec.decodeFacts(health.facts())))
+                .stream())
         .toList();
   }
 
-  boolean is(Role role) { return reply.role() == role; }
+  boolean is(Role role) {
+    return reply.role() == role;
+  }
 
   /** Whether it knows another set as the primary. */
   public boolean isSuperseded() {
@@ -37,5 +39,6 @@ public record StandbyNode(String name, StandbyReply reply) {
   }
 
   String peer() {
-    return reply.peer(); }
+    return reply.peer();
+  }
 }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.SecretData;
-import io.upm.spi.topology.StandbyProtocol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

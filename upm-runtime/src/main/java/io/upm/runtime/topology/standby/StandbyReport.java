@@ -1,22 +1,21 @@
 package io.upm.runtime.topology.standby;
 
-import io.upm.records.standby.PrimaryClaim;
-import java.time.Duration;
-import io.upm.records.standby.StandbyCodec;
-import io.upm.records.standby.FollowedSource;
-import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.StandbyReply.Role;
-import io.upm.records.standby.StandbyReply.Divergence;
 import io.upm.api.ConditionTypes;
 import io.upm.api.StandbyReasons;
+import io.upm.records.standby.FollowedSource;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbyReply.Divergence;
+import io.upm.records.standby.StandbyReply.Role;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.StandbyProtocol;
 import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +75,8 @@ public record StandbyReport(
         reply.lag().stream().mapToLong(Duration::toSeconds).findFirst(),
         reply.position().orElse(""),
         servesReads ? Optional.of(NodeReport.Route.READONLY) : Optional.empty(),
-        StandbyCodec.encodeStatus(new FollowedSource(source(), reply.epoch(), reply.isStreaming(), reply.dataUntil())));
+        StandbyCodec.encodeStatus(
+            new FollowedSource(source(), reply.epoch(), reply.isStreaming(), reply.dataUntil())));
   }
 
   private String problemOf(StandbyNode unit) {
@@ -90,11 +90,9 @@ public record StandbyReport(
       return "It doesn't follow the source. If that lasts, run: upm run %s %s --stop-engine -n %s"
           .formatted(unit.name(), StandbyProtocol.RESEED_ACTION, standby.namespace());
     }
-    return unit.reply().problem()
-        .orElse(
-            unit.reply().position().isPresent()
-                ? ""
-                : "It is starting to follow the source.");
+    return unit.reply()
+        .problem()
+        .orElse(unit.reply().position().isPresent() ? "" : "It is starting to follow the source.");
   }
 
   public TopologyCondition condition() {
@@ -122,12 +120,9 @@ public record StandbyReport(
   /** Returns up to when the most advanced unit has every commit, plus its intended delay. */
   public Optional<Instant> currentUntil() {
     return standby.units().stream()
-        .flatMap(unit ->
-            unit
-                .reply().dataUntil().map(time -> time.plus(unit.reply().delay()))
-                .stream())
-        .max(Comparator.naturalOrder())
-        ;
+        .flatMap(
+            unit -> unit.reply().dataUntil().map(time -> time.plus(unit.reply().delay())).stream())
+        .max(Comparator.naturalOrder());
   }
 
   private static TopologyCondition condition(String reason, String message) {
@@ -151,6 +146,6 @@ public record StandbyReport(
         .filter(StandbyNode::isSuperseded)
         .map(StandbyNode::peer)
         .findFirst()
-        .orElse(standby.state().handover().map(PrimaryClaim::primary).orElse( "another set"));
+        .orElse(standby.state().handover().map(PrimaryClaim::primary).orElse("another set"));
   }
 }

@@ -1,15 +1,15 @@
 package io.upm.runtime.topology.standby;
 
-import io.upm.records.standby.StandbyCodec;
-import io.upm.records.standby.StandbyReply;
-import io.upm.api.StandbyReasons;
-import io.upm.records.standby.PrimaryClaim;
 import static io.upm.spi.topology.StandbyProtocol.EPOCH;
 import static io.upm.spi.topology.StandbyProtocol.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.GrpcCallStatus;
+import io.upm.api.StandbyReasons;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -32,8 +32,7 @@ class StandbyDecisionsTest {
       new Decision.Perform(new Step("promote", "a", Map.of(), "it has restarted"));
   private static final StandbyMemory SOURCE =
       new StandbyMemory(new StandbyMemory(Memory.EMPTY.withSource("a")).paired());
-  private static final StandbyMemory DEMOTING =
-      new StandbyMemory(SOURCE.demoting("west", 1, NOW));
+  private static final StandbyMemory DEMOTING = new StandbyMemory(SOURCE.demoting("west", 1, NOW));
   private static final StandbyMemory STANDBY = new StandbyMemory(SOURCE.standby(1));
 
   @Test
@@ -107,7 +106,9 @@ class StandbyDecisionsTest {
     StandbyMemory promoted =
         after(new DecideStandby("shop", STANDBY, units, NOW.plusSeconds(60)).decide());
     assertThat(promoted.memory().source()).contains("b");
-    assertThat(source(promoted, NOW, StandbyCodec.encodeFacts(units.getLast().reply())).decide(PROMOTE, Optional.empty()))
+    assertThat(
+            source(promoted, NOW, StandbyCodec.encodeFacts(units.getLast().reply()))
+                .decide(PROMOTE, Optional.empty()))
         .isEqualTo(PROMOTE);
   }
 
@@ -170,8 +171,7 @@ class StandbyDecisionsTest {
     var values = new HashMap<>(StandbyCodec.encodeReply(released("a", 2, 5).reply()));
     values.put(StandbyProtocol.INCOMPLETE, "true");
     var incomplete = node("a", values);
-    var applying =
-        node("b", Map.of(ROLE, "following", EPOCH, "1", StandbyProtocol.POSITION, "4"));
+    var applying = node("b", Map.of(ROLE, "following", EPOCH, "1", StandbyProtocol.POSITION, "4"));
     Instant later = NOW.plusSeconds(3600);
 
     assertThat(new DecideStandby("shop", STANDBY, List.of(incomplete, applying), later).decide())
@@ -188,20 +188,28 @@ class StandbyDecisionsTest {
   @Test
   void aStoppedOldSourceAndAOneSidedRequestAreNotChanging() {
     var handedOver = new StandbyMemory(DEMOTING.handedOver("0/7"));
-    var requesting =
-        node("a", Map.of(ROLE, "following", StandbyProtocol.PROMOTION, "requested"));
+    var requesting = node("a", Map.of(ROLE, "following", StandbyProtocol.PROMOTION, "requested"));
 
     assertThat(new DecideStandby("shop", handedOver, List.of(), NOW).isChanging()).isFalse();
     assertThat(new DecideStandby("shop", STANDBY, List.of(requesting), NOW).isChanging()).isFalse();
   }
 
-@Test void aRefusedClaimStopsOnlyASetThatHasNeverServed() {
- var draft = new StandbyReply.Draft(); draft.role = StandbyReply.Role.CHECKING; draft.refusal = Optional.of("It is ignored.");
- Map<String, String> facts = StandbyCodec.encodeFacts(draft.build());
- DecideSource serving = source(new StandbyMemory(Memory.EMPTY.withSource("a")), NOW, facts);
- assertThat(serving.decide(PROMOTE, Optional.empty())).isEqualTo(PROMOTE);
- assertThat(serving.condition().orElseThrow().reason()).isEqualTo(StandbyReasons.RECORD_REFUSED);
- assertThat(source(new StandbyMemory(Memory.EMPTY), NOW, facts).decide(PROMOTE, Optional.empty())).isInstanceOfSatisfying(Decision.WaitFor.class, wait -> assertThat(wait.unblock()).isEqualTo("It is ignored.")); }
+  @Test
+  void aRefusedClaimStopsOnlyASetThatHasNeverServed() {
+    var draft = new StandbyReply.Draft();
+    draft.role = StandbyReply.Role.CHECKING;
+    draft.refusal = Optional.of("It is ignored.");
+    Map<String, String> facts = StandbyCodec.encodeFacts(draft.build());
+    DecideSource serving = source(new StandbyMemory(Memory.EMPTY.withSource("a")), NOW, facts);
+    assertThat(serving.decide(PROMOTE, Optional.empty())).isEqualTo(PROMOTE);
+    assertThat(serving.condition().orElseThrow().reason()).isEqualTo(StandbyReasons.RECORD_REFUSED);
+    assertThat(
+            source(new StandbyMemory(Memory.EMPTY), NOW, facts).decide(PROMOTE, Optional.empty()))
+        .isInstanceOfSatisfying(
+            Decision.WaitFor.class, wait -> assertThat(wait.unblock()).isEqualTo("It is ignored."));
+  }
 
-private static StandbyNode node(String name, Map<String, String> reply) { return new StandbyNode(name, StandbyCodec.decodeReply(reply)); }
+  private static StandbyNode node(String name, Map<String, String> reply) {
+    return new StandbyNode(name, StandbyCodec.decodeReply(reply));
+  }
 }

@@ -34,13 +34,18 @@ public final class AuthenticatedStore implements ObjectStore {
   private final ActionContext context;
   private final boolean required;
 
-/** It is present if data that is not encrypted is refused. */
-private final Optional<String> adviceForPlainData;
+  /** It is present if data that is not encrypted is refused. */
+  private final Optional<String> adviceForPlainData;
 
   private final Set<String> warnedAbout = ConcurrentHashMap.newKeySet();
 
   private AuthenticatedStore(
-      ObjectStore store, String bucket, ActionContext context, boolean required, Optional<String> adviceForPlainData) { this.adviceForPlainData = adviceForPlainData;
+      ObjectStore store,
+      String bucket,
+      ActionContext context,
+      boolean required,
+      Optional<String> adviceForPlainData) {
+    this.adviceForPlainData = adviceForPlainData;
     this.store = store;
     this.bucket = bucket;
     this.context = context;
@@ -60,14 +65,20 @@ private final Optional<String> adviceForPlainData;
    */
   public static ObjectStore forHousekeeping(ObjectStore store) {
     return store instanceof AuthenticatedStore strict
-        ? new AuthenticatedStore(strict.store, strict.bucket, strict.context, /* required= */ false, Optional.empty())
+        ? new AuthenticatedStore(
+            strict.store, strict.bucket, strict.context, /* required= */ false, Optional.empty())
         : store;
   }
 
   /** Returns a store from which {@link FoundBackup} opens only encrypted data. */
-public static ObjectStore refusingPlainData(ObjectStore store, String advice) { return store instanceof AuthenticatedStore lenient ? new AuthenticatedStore(lenient.store, lenient.bucket, lenient.context, lenient.required, Optional.of(advice)) : store; }
+  public static ObjectStore refusingPlainData(ObjectStore store, String advice) {
+    return store instanceof AuthenticatedStore lenient
+        ? new AuthenticatedStore(
+            lenient.store, lenient.bucket, lenient.context, lenient.required, Optional.of(advice))
+        : store;
+  }
 
-private ObjectStore storeForUpload(Encoding encoding) {
+  private ObjectStore storeForUpload(Encoding encoding) {
     try {
       return encoding.key().isPresent() ? store.forSignedManifests() : store;
     } catch (NoSuchMethodError olderAgent) {
@@ -119,7 +130,12 @@ private ObjectStore storeForUpload(Encoding encoding) {
   }
 
   /** Refuses unauthenticated data, or logs it once for each kind, as a recovery has many files. */
-  void admitUnauthenticated(Place place, BackupManifest manifest) { if (manifest.keyId().isEmpty() && adviceForPlainData.isPresent()) { throw PluginException.user("%s is refused, because it is not encrypted. %s".formatted(place, adviceForPlainData.get())); }
+  void admitUnauthenticated(Place place, BackupManifest manifest) {
+    if (manifest.keyId().isEmpty() && adviceForPlainData.isPresent()) {
+      throw PluginException.user(
+          "%s is refused, because it is not encrypted. %s"
+              .formatted(place, adviceForPlainData.get()));
+    }
     String state =
         manifest.keyId().isEmpty() ? "neither encrypted nor authenticated" : "not authenticated";
     if (context.secret(Place.ENCRYPTION_KEY).isPresent()
@@ -132,12 +148,14 @@ private ObjectStore storeForUpload(Encoding encoding) {
 
   @Override
   public ObjectStore withFastChecksums() {
-    return new AuthenticatedStore(store.withFastChecksums(), bucket, context, required, adviceForPlainData);
+    return new AuthenticatedStore(
+        store.withFastChecksums(), bucket, context, required, adviceForPlainData);
   }
 
   @Override
   public ObjectStore forUnsignedManifests() {
-    return new AuthenticatedStore(store.forUnsignedManifests(), bucket, context, required, adviceForPlainData);
+    return new AuthenticatedStore(
+        store.forUnsignedManifests(), bucket, context, required, adviceForPlainData);
   }
 
   @Override

@@ -1,8 +1,5 @@
 package io.upm.plugin.kit.backup;
 
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -15,6 +12,8 @@ import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -230,13 +229,23 @@ public record Place(String bucket, String prefix) {
     return key(ENCRYPTION_KEY, context);
   }
 
-  /** Returns the Secret's current key, and those of its {@link #PREVIOUS_KEYS} that are well-formed. */
-public static List<EncryptionKey> allKeys(ActionContext context) { var keys = new ArrayList<EncryptionKey>(); encryptionKey(context).ifPresent(keys::add);
-for (int number = 1; number <= MAX_PREVIOUS_KEYS; number++) { try { context.secret(ENCRYPTION_KEY + "." + number).map(EncryptionKey::of).ifPresent(keys::add); } catch (IllegalArgumentException malformed) {
-// The restore that needs this key reports it.
-} } return keys; }
+  /**
+   * Returns the Secret's current key, and those of its {@link #PREVIOUS_KEYS} that are well-formed.
+   */
+  public static List<EncryptionKey> allKeys(ActionContext context) {
+    var keys = new ArrayList<EncryptionKey>();
+    encryptionKey(context).ifPresent(keys::add);
+    for (int number = 1; number <= MAX_PREVIOUS_KEYS; number++) {
+      try {
+        context.secret(ENCRYPTION_KEY + "." + number).map(EncryptionKey::of).ifPresent(keys::add);
+      } catch (IllegalArgumentException malformed) {
+        // The restore that needs this key reports it.
+      }
+    }
+    return keys;
+  }
 
-/** Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}. */
+  /** Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}. */
   public static Optional<EncryptionKey> decryptionKey(String id, ActionContext context) {
     for (int number = 0; number <= MAX_PREVIOUS_KEYS; number++) {
       Optional<EncryptionKey> key =

@@ -8,7 +8,6 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * The action that ends a primary's log for a switchover to another cluster. It doesn't hand over:
@@ -58,6 +57,6 @@ public abstract class DemoteAction implements AgentAction<DemoteAction.Parameter
   @Override
   public final ActionResult run(Parameters parameters, ActionContext context) {
     return new ActionResult(
-        "every commit is archived", StandbyCodec.encodeFinalPosition( finishLog(context)));
+        "every commit is archived", StandbyCodec.encodeFinalPosition(finishLog(context)));
   }
 }

@@ -1,34 +1,41 @@
 package io.upm.plugin.kit.standby;
 
-import java.time.Duration;
-import java.util.function.Predicate;
+import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.List;
-import io.upm.plugin.kit.backup.ManifestAuthentication;
+import java.util.function.Predicate;
 
-import io.upm.records.standby.PrimaryClaim;
 /**
- * Reads the {@link StandbyRecords} that a unit may act on. It skips a damaged or unauthenticated record as if it didn't exist, and keeps a message about the first one. An instance serves one round.
+ * Reads the {@link StandbyRecords} that a unit may act on. It skips a damaged or unauthenticated
+ * record as if it didn't exist, and keeps a message about the first one. An instance serves one
+ * round.
  */
 final class RecordReader {
   /** Limits the requests that forged records cause. */
   private static final int MAX_RECORDS = 200;
 
   /** A standby that has been silent for longer is stopped or gone, and needs no alert. */
-private static final Duration MAX_SILENCE = Duration.ofHours(1);
+  private static final Duration MAX_SILENCE = Duration.ofHours(1);
 
-private final StandbyUnit unit;
+  private final StandbyUnit unit;
   private final StandbyRecords records;
   private final boolean acceptsUnauthenticated;
   private Optional<String> refusal = Optional.empty();
 
   /** A record, with its folder and what it shows about its writer. */
   record Accepted<T>(T value, Place folder, boolean isAuthentic, boolean announces) {
-    boolean has(OlderPeers.Trait trait) { return switch (trait) { case UNAUTHENTICATED -> !isAuthentic; case UNANNOUNCED -> !announces; }; }
+    boolean has(OlderPeers.Trait trait) {
+      return switch (trait) {
+        case UNAUTHENTICATED -> !isAuthentic;
+        case UNANNOUNCED -> !announces;
+      };
+    }
   }
 
   RecordReader(StandbyUnit unit, Place set) {
@@ -39,31 +46,69 @@ private final StandbyUnit unit;
 
   /** A set without a claim is the primary at epoch 0. */
   Accepted<PrimaryClaim> newestClaim(StandbyRecords.Listing listing) {
-    return listing.claims().reversed().stream().limit(MAX_RECORDS).flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream()).findFirst()
-      .orElseGet(() -> new Accepted<>(PrimaryClaim.withoutHandover(0, records.set().toString()), records.set(), /* isAuthentic= */ true, /* announces= */ true));
+    return listing.claims().reversed().stream()
+        .limit(MAX_RECORDS)
+        .flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream())
+        .findFirst()
+        .orElseGet(() ->
+            new Accepted<>(
+                PrimaryClaim.withoutHandover(0, records.set().toString()),
+                records.set(),
+                /* isAuthentic= */ true,
+                /* announces= */ true));
   }
 
-  PrimaryClaim newestClaim() { return newestClaim(records.list()).value(); }
+  PrimaryClaim newestClaim() {
+    return newestClaim(records.list()).value();
+  }
 
   List<Accepted<StandbyHeartbeat>> heartbeats(StandbyRecords.Listing listing) {
-    return listing.heartbeats().stream().limit(MAX_RECORDS).flatMap(folder -> read(folder, StandbyManifests::decodeHeartbeat, one -> !unit.hasElapsed(MAX_SILENCE, one.time())).stream()).toList();
+    return listing.heartbeats().stream()
+        .limit(MAX_RECORDS)
+        .flatMap(folder ->
+            read(
+                folder,
+                StandbyManifests::decodeHeartbeat,
+                one -> !unit.hasElapsed(MAX_SILENCE, one.time()))
+                .stream())
+        .toList();
   }
 
   /** Returns the set's last report, which may be from an earlier epoch. */
-  Optional<Accepted<SourceReport>> report() { return read(records.reportFolder(), StandbyManifests::decodeReport); }
+  Optional<Accepted<SourceReport>> report() {
+    return read(records.reportFolder(), StandbyManifests::decodeReport);
+  }
 
   /** Returns which record was skipped, and what the user can do. */
-  Optional<String> refusal() { return refusal; }
+  Optional<String> refusal() {
+    return refusal;
+  }
 
-  private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder) { return read(folder, decoder, _ -> true); }
+  private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder) {
+    return read(folder, decoder, _ -> true);
+  }
 
-private <T> Optional<Accepted<T>> read(Place folder, Function<BackupManifest, T> decoder, Predicate<T> needsMessage) { try { return records.read(folder).flatMap(manifest -> {
-T value = StandbyRecords.decode(folder, manifest, decoder); boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
-if (isAuthentic || acceptsUnauthenticated) { return Optional.of(new Accepted<>(value, folder, isAuthentic, StandbyManifests.announces(manifest))); }
-if (needsMessage.test(value)) { throw PluginException.user(unauthenticated(folder)); } return Optional.empty();
-      });
+  private <T> Optional<Accepted<T>> read(
+      Place folder, Function<BackupManifest, T> decoder, Predicate<T> needsMessage) {
+    try {
+      return records
+          .read(folder)
+          .flatMap(manifest -> {
+            T value = StandbyRecords.decode(folder, manifest, decoder);
+            boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
+            if (isAuthentic || acceptsUnauthenticated) {
+              return Optional.of(
+                  new Accepted<>(value, folder, isAuthentic, StandbyManifests.announces(manifest)));
+            }
+            if (needsMessage.test(value)) {
+              throw PluginException.user(unauthenticated(folder));
+            }
+            return Optional.empty();
+          });
     } catch (PluginException e) {
-      if (e.kind() != PluginException.Kind.USER) { throw e; }
+      if (e.kind() != PluginException.Kind.USER) {
+        throw e;
+      }
       refusal = refusal.or(() -> Optional.of(StandbyUnit.messageOf(e)));
       return Optional.empty();
     }
@@ -71,6 +116,11 @@ if (needsMessage.test(value)) { throw PluginException.user(unauthenticated(folde
 
   private String unauthenticated(Place folder) {
     return "The record %s is ignored, because no key of this set's BackupStore authenticates it. If the other set has another key, add it as %s. If it has none or runs UPM 0.3.0, %s. Otherwise delete the record, and replace the bucket's access key."
-      .formatted(folder, Place.PREVIOUS_KEYS, ManifestAuthentication.isRequired(unit.context()) ? "remove the BackupStore's spec.requireAuthentication" : "set spec.backup.allowStandbys to Any");
+        .formatted(
+            folder,
+            Place.PREVIOUS_KEYS,
+            ManifestAuthentication.isRequired(unit.context())
+                ? "remove the BackupStore's spec.requireAuthentication"
+                : "set spec.backup.allowStandbys to Any");
   }
 }

@@ -69,9 +69,11 @@ final class SharedPasswords {
   }
 
   /** Makes the next report upload them again. */
-void forgetUpload() { keyId = ""; }
+  void forgetUpload() {
+    keyId = "";
+  }
 
-/** Whether a source's passwords have changed since its last report. */
+  /** Whether a source's passwords have changed since its last report. */
   boolean areOutdated(StandbyUnit unit) {
     return !inUse(unit).equals(passwords);
   }
@@ -89,7 +91,11 @@ void forgetUpload() { keyId = ""; }
               unit,
               file ->
                   source.bounded(() -> {
-                    new FoundBackup(source.reportFolder(), manifest, source.store(), Place.decryptionKey(manifest.keyId(), unit.context()))
+                    new FoundBackup(
+                            source.reportFolder(),
+                            manifest,
+                            source.store(),
+                            Place.decryptionKey(manifest.keyId(), unit.context()))
                         .getFile(OBJECT, file, _ -> {});
                     return PropertyFiles.read(file);
                   }));

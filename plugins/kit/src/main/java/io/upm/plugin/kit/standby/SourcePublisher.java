@@ -1,12 +1,10 @@
 package io.upm.plugin.kit.standby;
 
-import java.util.Optional;
-import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.StandbySettings;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbySettings;
 import io.upm.spi.instance.Health;
-import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -38,7 +37,7 @@ final class SourcePublisher {
   private Instant lastReport = Instant.EPOCH;
   private Instant lastFlush = Instant.EPOCH;
   private String reportedSuccessor = "";
-  private boolean hasRequests; 
+  private boolean hasRequests;
   private final Map<String, String> description;
 
   SourcePublisher(Map<String, String> inherited) {
@@ -51,9 +50,16 @@ final class SourcePublisher {
   }
 
   /** Runs one round, and adds its findings to the status. */
-void run(StandbyUnit unit, long epoch, OwnFolderWatch.View folder, Health health, StandbyReply.Draft status) {
+  void run(
+      StandbyUnit unit,
+      long epoch,
+      OwnFolderWatch.View folder,
+      Health health,
+      StandbyReply.Draft status) {
     String successor = unit.desired().map(StandbySettings::source).orElse("");
-    if (!folder.time().equals(lastRead)) { onListing(unit, folder); }
+    if (!folder.time().equals(lastRead)) {
+      onListing(unit, folder);
+    }
     List<StandbyHeartbeat> requests =
         heartbeats.stream()
             .filter(one ->
@@ -73,40 +79,67 @@ void run(StandbyUnit unit, long epoch, OwnFolderWatch.View folder, Health health
       unit.engine().flush(unit.instance());
       lastFlush = unit.now();
     }
-    if (!successor.isEmpty()) { checkSuccessor(epoch, successor, requests, status); return; } status.peer =
-            heartbeats.stream()
-                .filter(one -> !unit.hasElapsed(MAX_HEARTBEAT_AGE, one.time()))
-                .map(StandbyHeartbeat::set)
-                .distinct()
-                .collect(Collectors.joining(", "));
- }
+    if (!successor.isEmpty()) {
+      checkSuccessor(epoch, successor, requests, status);
+      return;
+    }
+    status.peer =
+        heartbeats.stream()
+            .filter(one -> !unit.hasElapsed(MAX_HEARTBEAT_AGE, one.time()))
+            .map(StandbyHeartbeat::set)
+            .distinct()
+            .collect(Collectors.joining(", "));
+  }
 
-private void checkSuccessor(long epoch, String successor, List<StandbyHeartbeat> requests, StandbyReply.Draft status) { if (requests.isEmpty()) { status.notice = Optional.of(
-          heartbeats.stream().anyMatch(one -> one.set().equals(successor))
-              ? "That set has not asked to take over. It does once it is ready, and its spec.standbyOf is removed."
-              : "That set is not a standby of this one. Correct or remove spec.standbyOf."); return;
+  private void checkSuccessor(
+      long epoch, String successor, List<StandbyHeartbeat> requests, StandbyReply.Draft status) {
+    if (requests.isEmpty()) {
+      status.notice =
+          Optional.of(
+              heartbeats.stream().anyMatch(one -> one.set().equals(successor))
+                  ? "That set has not asked to take over. It does once it is ready, and its spec.standbyOf is removed."
+                  : "That set is not a standby of this one. Correct or remove spec.standbyOf.");
+      return;
     }
     long highest = requests.stream().mapToLong(StandbyHeartbeat::epoch).reduce(epoch, Math::max);
-    status.notice = requests.stream()
-        .map(StandbyHeartbeat::obstacle)
-        .filter(obstacle -> !obstacle.isEmpty())
-        .findFirst()
-        ; if (status.notice.isEmpty()) { status.peer = successor; status.nextEpoch = Optional.of(highest + 1); } }
+    status.notice =
+        requests.stream()
+            .map(StandbyHeartbeat::obstacle)
+            .filter(obstacle -> !obstacle.isEmpty())
+            .findFirst();
+    if (status.notice.isEmpty()) {
+      status.peer = successor;
+      status.nextEpoch = Optional.of(highest + 1);
+    }
+  }
 
-private void onListing(StandbyUnit unit, OwnFolderWatch.View folder) { var found = new ArrayList<StandbyHeartbeat>();
-for (RecordReader.Accepted<StandbyHeartbeat> heartbeat : folder.heartbeats()) { if (unit.hasElapsed(StandbyRecords.MAX_LAG, heartbeat.value().time())) { unit.ownRecords().store().remove(heartbeat.folder().prefix()); } else { found.add(heartbeat.value()); } }
-if (!folder.hasPasswords()) {
-// A lifecycle rule expires them, because they are written only after a change.
-passwords.forgetUpload(); }
-heartbeats = found;  lastRead = folder.time();
+  private void onListing(StandbyUnit unit, OwnFolderWatch.View folder) {
+    var found = new ArrayList<StandbyHeartbeat>();
+    for (RecordReader.Accepted<StandbyHeartbeat> heartbeat : folder.heartbeats()) {
+      if (unit.hasElapsed(StandbyRecords.MAX_LAG, heartbeat.value().time())) {
+        unit.ownRecords().store().remove(heartbeat.folder().prefix());
+      } else {
+        found.add(heartbeat.value());
+      }
+    }
+    if (!folder.hasPasswords()) {
+      // A lifecycle rule expires them, because they are written only after a change.
+      passwords.forgetUpload();
+    }
+    heartbeats = found;
+    lastRead = folder.time();
   }
 
   private void publishReport(StandbyUnit unit, long epoch, String successor, Health health) {
     Instant time = unit.now();
     description.putAll(unit.engine().describePrimary(unit.instance(), health));
     var values = new HashMap<>(description);
-    Optional<String> ca = CertificateFiles.of(unit.instance()).flatMap(CertificateFiles::authority).map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
-values.putAll(SourceReport.values(epoch, successor, ca, unit)); unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
+    Optional<String> ca =
+        CertificateFiles.of(unit.instance())
+            .flatMap(CertificateFiles::authority)
+            .map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
+    values.putAll(SourceReport.values(epoch, successor, ca, unit));
+    unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
     lastReport = time;
     reportedSuccessor = successor;
   }

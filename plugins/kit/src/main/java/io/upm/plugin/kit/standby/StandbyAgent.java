@@ -1,8 +1,8 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
 import io.upm.records.standby.StandbyReply.Role;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -13,8 +13,6 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,12 +35,12 @@ public final class StandbyAgent implements AutoCloseable {
   private static final Duration MAX_INPUT_AGE = Duration.ofSeconds(12);
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
-  
 
   private final AgentContext agent;
   private final StandbyEngine engine;
   private final StandbyStateFile file = new StandbyStateFile();
-  private final OlderPeers olderPeers = new OlderPeers(); private final StandbyRounds rounds = new StandbyRounds(file);
+  private final OlderPeers olderPeers = new OlderPeers();
+  private final StandbyRounds rounds = new StandbyRounds(file);
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("standby").unstarted(this::run);
   private volatile @Nullable Probe probe;
@@ -119,17 +117,21 @@ public final class StandbyAgent implements AutoCloseable {
       thread.start();
     } else if (!last.health().role().equals(health.role())
         || last.health().alive() != health.alive()
-        || last.unit().allowedStandbys() != unit.allowedStandbys() || !last.unit().desired().equals(unit.desired())) {
+        || last.unit().allowedStandbys() != unit.allowedStandbys()
+        || !last.unit().desired().equals(unit.desired())) {
       wakeUps.release();
     }
     Health reported = health;
-    for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) { reported = reported.withFact(value.getKey(), value.getValue()); }
+    for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) {
+      reported = reported.withFact(value.getKey(), value.getValue());
+    }
     return reported;
   }
 
   /** Answers the runtime's poll without waiting; returns empty for any other request. */
   public Optional<Map<String, String>> control(Instance instance, Map<String, String> request) {
-    Optional<RuntimePoll> decoded = StandbyCodec.decodePoll(request); if (decoded.isEmpty()) {
+    Optional<RuntimePoll> decoded = StandbyCodec.decodePoll(request);
+    if (decoded.isEmpty()) {
       return Optional.empty();
     }
     boolean hasChanged = !poll.equals(decoded.get());
@@ -138,7 +140,8 @@ public final class StandbyAgent implements AutoCloseable {
     if (hasChanged) {
       wakeUps.release();
     }
-    return Optional.of(StandbyCodec.encodeReply(status(new StandbyUnit(instance, agent, engine, olderPeers))));
+    return Optional.of(
+        StandbyCodec.encodeReply(status(new StandbyUnit(instance, agent, engine, olderPeers))));
   }
 
   private StandbyReply status(StandbyUnit unit) {
@@ -147,21 +150,38 @@ public final class StandbyAgent implements AutoCloseable {
     Optional<StandbyState> stored = file.read(unit.instance());
     StandbyState state = stored.orElse(StandbyState.source(0));
     StandbyReply round = roundStatus;
-StandbyReply.Draft status = (state.release().release().isPresent() ? state.release() : round).toDraft();
-status.role = state.role(); status.epoch = state.epoch(); status.peer = round.peer(); status.notice = round.notice(); status.refusal = round.refusal(); status.problem = round.problem();
-status.nextEpoch = Optional.empty();
-// A new set with a broken store waits only for the first attempt.
-boolean awaitsCheck = !isChecked && (stored.isPresent() || round.problem().isEmpty());
-if (!state.isSource()) { status.peer = state.peer().orElseThrow().source(); }
-else if (awaitsCheck || rounds.doubtsRole()) { status.role = Role.CHECKING; }
-else if (unit.desired().isPresent()) { status.role = Role.LEAVING; status.peer = unit.desired().get().source();
-// A round's finding is about the successor that it has checked.
-status.nextEpoch = round.nextEpoch().filter(_ -> round.peer().equals(status.peer)); }
-else if (!rounds.hasStandbys() && state.epoch() == 0) { var alone = new StandbyReply.Draft(); alone.refusal = round.refusal(); return alone.build(); }
-if (state.unpublished().isPresent()) { status.notice = Optional.of(
-          "The change of the primary is not in the bucket yet, so the other set doesn't know of it. If that lasts, check the BackupStore's status.");
+    StandbyReply.Draft status =
+        (state.release().release().isPresent() ? state.release() : round).toDraft();
+    status.role = state.role();
+    status.epoch = state.epoch();
+    status.peer = round.peer();
+    status.notice = round.notice();
+    status.refusal = round.refusal();
+    status.problem = round.problem();
+    status.nextEpoch = Optional.empty();
+    // A new set with a broken store waits only for the first attempt.
+    boolean awaitsCheck = !isChecked && (stored.isPresent() || round.problem().isEmpty());
+    if (!state.isSource()) {
+      status.peer = state.peer().orElseThrow().source();
+    } else if (awaitsCheck || rounds.doubtsRole()) {
+      status.role = Role.CHECKING;
+    } else if (unit.desired().isPresent()) {
+      status.role = Role.LEAVING;
+      status.peer = unit.desired().get().source();
+      // A round's finding is about the successor that it has checked.
+      status.nextEpoch = round.nextEpoch().filter(_ -> round.peer().equals(status.peer));
+    } else if (!rounds.hasStandbys() && state.epoch() == 0) {
+      var alone = new StandbyReply.Draft();
+      alone.refusal = round.refusal();
+      return alone.build();
     }
-    return status.build(); }
+    if (state.unpublished().isPresent()) {
+      status.notice =
+          Optional.of(
+              "The change of the primary is not in the bucket yet, so the other set doesn't know of it. If that lasts, check the BackupStore's status.");
+    }
+    return status.build();
+  }
 
   private void run() {
     try {
@@ -192,7 +212,10 @@ if (state.unpublished().isPresent()) { status.notice = Optional.of(
         roundStatus = round.status();
         return round.pause();
       } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
-        var failed = new StandbyReply.Draft(); failed.problem = Optional.of(StandbyUnit.messageOf(e)); failed.notice = failed.problem; roundStatus = failed.build();
+        var failed = new StandbyReply.Draft();
+        failed.problem = Optional.of(StandbyUnit.messageOf(e));
+        failed.notice = failed.problem;
+        roundStatus = failed.build();
         return RETRY_INTERVAL;
       }
     }

@@ -1,29 +1,26 @@
 package io.upm.plugin.kit.standby;
 
-import java.util.List;
-import java.util.Collections;
-import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.PrimaryClaim;
-import io.upm.records.standby.RuntimePoll;
-import io.upm.records.standby.StandbySettings;
-import io.upm.records.standby.StandbyReply.Promotion;
-import io.upm.records.standby.StandbyReply.Divergence;
-import io.upm.records.standby.StandbyReply.Draft;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.kit.standby.PromotionTimeouts.Archive;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbyReply.Divergence;
+import io.upm.records.standby.StandbyReply.Draft;
+import io.upm.records.standby.StandbyReply.Promotion;
+import io.upm.records.standby.StandbySettings;
 import io.upm.spi.PluginException;
-import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
-import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -45,7 +42,8 @@ final class StandbyFollower {
 
   private final StandbyStateFile file;
   private final SourceWatch source;
-  private final FollowerMemory memory; private final IdleSource idle = new IdleSource();
+  private final FollowerMemory memory;
+  private final IdleSource idle = new IdleSource();
   private Optional<PrimaryClaim> promotion = Optional.empty();
   private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
@@ -55,7 +53,9 @@ final class StandbyFollower {
   StandbyFollower(StandbyStateFile file, StandbyUnit unit, Place source) {
     this.memory = new FollowerMemory(unit.instance(), source);
     this.file = file;
-    this.source = new SourceWatch(source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
+    this.source =
+        new SourceWatch(
+            source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
   }
 
   boolean follows(Place folder) {
@@ -76,18 +76,21 @@ final class StandbyFollower {
       return release(unit, before, primaryEpoch, nothing, unit.engine().follow(nothing));
     }
     if (promotion.isEmpty() && poll.forcesPromotionAt(before.epoch())) {
-// Another standby may have been promoted since the last listing.
-source.expireClaim(); } source.refreshIfOlder(
+      // Another standby may have been promoted since the last listing.
+      source.expireClaim();
+    }
+    source.refreshIfOlder(
         promotion.isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
     source.report().ifPresent(memory::record);
     StandbyState state = file.write(unit.instance(), advance(unit, before, poll));
-    var status = new Draft(); status.refusal = source.refusal();
+    var status = new Draft();
+    status.refusal = source.refusal();
     try {
       return promotion.isPresent()
           ? finish(unit, state, promotion.get(), status)
           : follow(unit, state, poll, status);
     } catch (PluginException e) {
-      status.problem = Optional.of( StandbyUnit.messageOf(e));
+      status.problem = Optional.of(StandbyUnit.messageOf(e));
       putDataUntil(unit, status);
       return new Round(status.build(), promotion.isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
     }
@@ -117,7 +120,8 @@ source.expireClaim(); } source.refreshIfOlder(
       return state;
     }
     // The claim would not fence a third set that the source has handed over to.
-    if (isForced && (source.claim().names(source.folder().toString()) || source.claim().names(own))) {
+    if (isForced
+        && (source.claim().names(source.folder().toString()) || source.claim().names(own))) {
       promotion =
           Optional.of(
               PrimaryClaim.withoutHandover(
@@ -135,8 +139,7 @@ source.expireClaim(); } source.refreshIfOlder(
             .isPresent();
   }
 
-  private Round follow(
-      StandbyUnit unit, StandbyState state, RuntimePoll poll, Draft status) {
+  private Round follow(StandbyUnit unit, StandbyState state, RuntimePoll poll, Draft status) {
     StandbySettings peer = state.peer().orElseThrow();
     Optional<String> obstacle = source.obstacle(unit);
     boolean isCompatible =
@@ -151,18 +154,28 @@ source.expireClaim(); } source.refreshIfOlder(
                 peer.source(),
                 isCompatible ? peer.address() : "",
                 isSuccessor(unit) ? Duration.ZERO : peer.delay()),
-            reachableStore(unit).filter(_ -> isCompatible && idle.needsArchive(source.report(), unit)));
+            reachableStore(unit)
+                .filter(_ -> isCompatible && idle.needsArchive(source.report(), unit)));
     status.delay = peer.delay();
     if (unit.desired().isEmpty()) {
       status.promotion = isSuccessor(unit) ? Promotion.AGREED : Promotion.REQUESTED;
     }
-    StandbyProgress progress = idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
-    obstacle.ifPresent(problem -> status.problem = Optional.of( problem));
+    StandbyProgress progress =
+        idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
+    obstacle.ifPresent(problem -> status.problem = Optional.of(problem));
     if (progress.phase() == Phase.DIVERGED && obstacle.isEmpty()) {
-      status.problem = Optional.of(
-          "It has commits that %s lacks. It is reseeded as soon as that set has a new backup, and its current data stays on its volume."
-              .formatted(source.folder()));
-      status.divergence = upstream.store().flatMap(store -> callEngine(upstream, () -> unit.engine().findSeed(upstream, store))).isPresent() ? Divergence.RESEEDABLE : Divergence.AWAITS_BACKUP;
+      status.problem =
+          Optional.of(
+              "It has commits that %s lacks. It is reseeded as soon as that set has a new backup, and its current data stays on its volume."
+                  .formatted(source.folder()));
+      status.divergence =
+          upstream
+                  .store()
+                  .flatMap(
+                      store -> callEngine(upstream, () -> unit.engine().findSeed(upstream, store)))
+                  .isPresent()
+              ? Divergence.RESEEDABLE
+              : Divergence.AWAITS_BACKUP;
     }
     if (status.problem.isEmpty()) {
       noteMissingStream(upstream, progress, status);
@@ -187,29 +200,40 @@ source.expireClaim(); } source.refreshIfOlder(
           unit);
     }
     boolean isBusy = progress.phase() == Phase.APPLYING && progress.problem().isEmpty();
-    return new Round(status.build(), isBusy ? BUSY_INTERVAL : isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+    return new Round(
+        status.build(),
+        isBusy ? BUSY_INTERVAL : isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
   }
 
   private void reportPasswords(StandbyUnit unit, Draft status) {
 
-    if (source.passwordsFailure().isPresent()) { status.notice = source.passwordsFailure(); return; }
-status.passwords = source.passwords().differingFrom(new DesiredPasswords(unit.agent().accounts()));
-if (!status.passwords.isEmpty()) { status.notice = Optional.of("The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own."); }
+    if (source.passwordsFailure().isPresent()) {
+      status.notice = source.passwordsFailure();
+      return;
+    }
+    status.passwords =
+        source.passwords().differingFrom(new DesiredPasswords(unit.agent().accounts()));
+    if (!status.passwords.isEmpty()) {
+      status.notice =
+          Optional.of(
+              "The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own.");
+    }
   }
 
-  private static void noteMissingStream(
-      Upstream upstream, StandbyProgress progress, Draft status) {
+  private static void noteMissingStream(Upstream upstream, StandbyProgress progress, Draft status) {
     upstream
         .address()
         .filter(_ -> progress.phase() != Phase.STREAMING)
         .ifPresent(address ->
-            status.notice = Optional.of(
-                "It is not streaming from %s. If that lasts, check spec.standbyOf.address and the network."
-                    .formatted(address.host())));
+            status.notice =
+                Optional.of(
+                    "It is not streaming from %s. If that lasts, check spec.standbyOf.address and the network."
+                        .formatted(address.host())));
   }
 
   private String handoverObstacle(StandbyUnit unit, Draft status) {
-    if (source.passwordsFailure().isPresent() || !source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
+    if (source.passwordsFailure().isPresent()
+        || !source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
       return "That set doesn't use this set's current passwords yet.";
     }
     boolean isCaughtUp =
@@ -218,11 +242,10 @@ if (!status.passwords.isEmpty()) { status.notice = Optional.of("The source has o
                 .report()
                 .filter(report -> memory.dataUntil().plus(MAX_HANDOVER_LAG).isAfter(report.time()))
                 .isPresent();
-    return status.problem.orElse( isCaughtUp ? "" : "That set is catching up.");
+    return status.problem.orElse(isCaughtUp ? "" : "That set is catching up.");
   }
 
-  private Round finish(
-      StandbyUnit unit, StandbyState state, PrimaryClaim claim, Draft status) {
+  private Round finish(StandbyUnit unit, StandbyState state, PrimaryClaim claim, Draft status) {
     status.promotion = claim.isHandover() ? Promotion.PLANNED : Promotion.FORCED;
     var throughBucket = StandbySettings.throughBucket(source.folder().toString());
     Upstream upstream = upstream(unit, throughBucket, reachableStore(unit));
@@ -240,12 +263,14 @@ if (!status.passwords.isEmpty()) { status.notice = Optional.of("The source has o
     }
     timeouts.observe(archive, state, unit.now());
     if (!archiveFailure.isEmpty()) {
-      status.problem = Optional.of(
-          claim.isHandover()
-              ? archiveFailure
-              : "The promotion gives up the remaining logs at %s, unless this is fixed: %s"
-                  .formatted(
-                      timeouts.archiveDeadline().truncatedTo(ChronoUnit.SECONDS), archiveFailure));
+      status.problem =
+          Optional.of(
+              claim.isHandover()
+                  ? archiveFailure
+                  : "The promotion gives up the remaining logs at %s, unless this is fixed: %s"
+                      .formatted(
+                          timeouts.archiveDeadline().truncatedTo(ChronoUnit.SECONDS),
+                          archiveFailure));
     }
     if (progress.problem().isEmpty()) {
       reportPasswords(unit, status);
@@ -256,7 +281,8 @@ if (!status.passwords.isEmpty()) { status.notice = Optional.of("The source has o
         : isDrained && timeouts.haveElapsed(unit, state)) {
       return release(unit, state, claim.epoch(), upstream, progress);
     }
-    return new Round(status.build(),
+    return new Round(
+        status.build(),
         claim.isHandover() && progress.problem().isEmpty() ? BUSY_INTERVAL : SWITCHOVER_INTERVAL);
   }
 
@@ -266,10 +292,21 @@ if (!status.passwords.isEmpty()) { status.notice = Optional.of("The source has o
       long epoch,
       Upstream upstream,
       StandbyProgress progress) {
-    var report = new Draft(); Map<String, String> facts = callEngine(upstream, () -> unit.engine().release(upstream)); boolean isDiverged = progress.phase() == Phase.DIVERGED;
-boolean isIncomplete = upstream.store().isEmpty() || !progress.problem().isEmpty() || isDiverged;
-report.release = Optional.of(new StandbyReply.Release(progress.rank() + (isDiverged ? 0 : NOT_DIVERGED), unit.now(), isIncomplete, facts));
-report.position = Optional.of(progress.position()); report.promotion = upstream.finalPosition().isPresent() ? Promotion.PLANNED : Promotion.FORCED; putDataUntil(unit, report);
+    var report = new Draft();
+    Map<String, String> facts = callEngine(upstream, () -> unit.engine().release(upstream));
+    boolean isDiverged = progress.phase() == Phase.DIVERGED;
+    boolean isIncomplete =
+        upstream.store().isEmpty() || !progress.problem().isEmpty() || isDiverged;
+    report.release =
+        Optional.of(
+            new StandbyReply.Release(
+                progress.rank() + (isDiverged ? 0 : NOT_DIVERGED),
+                unit.now(),
+                isIncomplete,
+                facts));
+    report.position = Optional.of(progress.position());
+    report.promotion = upstream.finalPosition().isPresent() ? Promotion.PLANNED : Promotion.FORCED;
+    putDataUntil(unit, report);
     file.write(unit.instance(), state.released(epoch, report.build()));
     FollowerMemory.delete(unit.instance());
     return new Round(StandbyReply.NONE, IDLE_INTERVAL);
@@ -278,11 +315,11 @@ report.position = Optional.of(progress.position()); report.promotion = upstream.
   private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Draft status) {
     StandbyProgress progress = callEngine(upstream, () -> unit.engine().follow(upstream));
     memory.advanceTo(progress.dataUntil(), unit);
-    status.position = Optional.of( progress.position());
+    status.position = Optional.of(progress.position());
     putDataUntil(unit, status);
     status.isStreaming = progress.phase() == Phase.STREAMING;
     if (!progress.problem().isEmpty()) {
-      status.problem = Optional.of( progress.problem());
+      status.problem = Optional.of(progress.problem());
     }
     return progress;
   }
@@ -297,7 +334,11 @@ report.position = Optional.of(progress.position()); report.promotion = upstream.
 
   private void putDataUntil(StandbyUnit unit, Draft status) {
     if (memory.dataUntil().isAfter(Instant.EPOCH)) {
-      status.dataUntil = Optional.of(memory.dataUntil()); status.lag = Optional.of(Collections.max(List.of(Duration.ZERO, Duration.between(memory.dataUntil(), unit.now()))));
+      status.dataUntil = Optional.of(memory.dataUntil());
+      status.lag =
+          Optional.of(
+              Collections.max(
+                  List.of(Duration.ZERO, Duration.between(memory.dataUntil(), unit.now()))));
     }
   }
 
@@ -315,7 +356,8 @@ report.position = Optional.of(progress.position()); report.promotion = upstream.
         memory.lastReport(unit),
         memory
             .lastReport(unit)
-            .filter(_ -> !how.address().isEmpty() && source.claim().names(source.folder().toString()))
+            .filter(
+                _ -> !how.address().isEmpty() && source.claim().names(source.folder().toString()))
             .map(report -> Upstream.Address.parse(how.address(), saveCa(unit, report))),
         how.delay(),
         source.passwords().candidates(unit),
@@ -324,7 +366,8 @@ report.position = Optional.of(progress.position()); report.promotion = upstream.
   }
 
   private static Optional<Path> saveCa(StandbyUnit unit, SourceReport report) {
-    return report.ca()
+    return report
+        .ca()
         .map(pem ->
             FileWork.get(
                 "the source's CA can't be saved",

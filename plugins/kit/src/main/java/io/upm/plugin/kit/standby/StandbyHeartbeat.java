@@ -1,8 +1,6 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.spi.store.BackupManifest;
 import java.time.Instant;
-import java.util.Map;
 
 /**
  * What a standby's unit publishes for its source.
@@ -23,6 +21,4 @@ public record StandbyHeartbeat(
     long requestedAt,
     String obstacle) {
   static final long NO_REQUEST = -1;
-
-  
 }

@@ -1,43 +1,54 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.records.manifest.SignedManifests;
-import io.upm.plugin.kit.backup.Place;
-import io.upm.spi.action.ActionContext;
-import io.upm.spi.store.BackupManifest;
-import io.upm.records.standby.StandbyCodec;
-import java.util.stream.Stream;
-import java.time.Instant;
-import java.util.Map;
-import io.upm.spi.engine.EngineVersion;
-import java.util.List;
-import java.util.Objects;
-import java.util.HashMap;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.records.manifest.SignedManifests;
 import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.store.BackupManifest;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
- * Converts the records in {@code <set>_standby/} to and from manifests, in a form that 0.3.0 reads too. A record has one MAC for each key of its writer,
- * because two clusters don't rotate their keys at the same time. The decoders throw a {@link RuntimeException} for a damaged record.
+ * Converts the records in {@code <set>_standby/} to and from manifests, in a form that 0.3.0 reads
+ * too. A record has one MAC for each key of its writer, because two clusters don't rotate their
+ * keys at the same time. The decoders throw a {@link RuntimeException} for a damaged record.
  */
 final class StandbyManifests {
   private static final String ANNOUNCES = "upm:announces";
 
   private StandbyManifests() {}
 
-  static BackupManifest seal(Place folder, BackupManifest manifest, ActionContext secret) { return ManifestAuthentication.sign(folder, manifest, Place.allKeys(secret)); }
+  static BackupManifest seal(Place folder, BackupManifest manifest, ActionContext secret) {
+    return ManifestAuthentication.sign(folder, manifest, Place.allKeys(secret));
+  }
 
-/** Adds what every record says about its writer. */
-static Map<String, String> withWriter(Map<String, String> values) { var all = new HashMap<>(values); all.put(ANNOUNCES, "true"); return all; }
+  /** Adds what every record says about its writer. */
+  static Map<String, String> withWriter(Map<String, String> values) {
+    var all = new HashMap<>(values);
+    all.put(ANNOUNCES, "true");
+    return all;
+  }
 
   /** Whether a holder of one of the Secret's keys has written this record to this folder. */
   static boolean isAuthentic(Place folder, BackupManifest manifest, ActionContext secret) {
-    return ManifestAuthentication.verify(folder, manifest, secret) == ManifestAuthentication.Verdict.AUTHENTIC;
+    return ManifestAuthentication.verify(folder, manifest, secret)
+        == ManifestAuthentication.Verdict.AUTHENTIC;
   }
 
   /** Whether the record's writer {@linkplain StandbyRecords#announce announces} its claims. */
-  static boolean announces(BackupManifest manifest) { return manifest.position().containsKey(ANNOUNCES); }
+  static boolean announces(BackupManifest manifest) {
+    return manifest.position().containsKey(ANNOUNCES);
+  }
 
   static PrimaryClaim decodeClaim(BackupManifest manifest) {
-    return StandbyCodec.decodeClaim(manifest.position()).filter(claim -> claim.epoch() >= 0 && claim.primary().matches(Place.FORM)).orElseThrow();
+    return StandbyCodec.decodeClaim(manifest.position())
+        .filter(claim -> claim.epoch() >= 0 && claim.primary().matches(Place.FORM))
+        .orElseThrow();
   }
 
   static SourceReport decodeReport(BackupManifest manifest) {
@@ -49,12 +60,29 @@ static Map<String, String> withWriter(Map<String, String> values) { var all = ne
 
   static StandbyHeartbeat decodeHeartbeat(BackupManifest manifest) {
     Map<String, String> values = manifest.position();
-    return new StandbyHeartbeat(values.getOrDefault("set", ""), Instant.parse(manifest.began()), values.getOrDefault("position", ""), Instant.parse(values.get("dataUntil")), Long.parseLong(values.get("epoch")), Long.parseLong(values.get("requestedAt")), values.getOrDefault("obstacle", ""));
+    return new StandbyHeartbeat(
+        values.getOrDefault("set", ""),
+        Instant.parse(manifest.began()),
+        values.getOrDefault("position", ""),
+        Instant.parse(values.get("dataUntil")),
+        Long.parseLong(values.get("epoch")),
+        Long.parseLong(values.get("requestedAt")),
+        values.getOrDefault("obstacle", ""));
   }
 
   static Map<String, String> encode(StandbyHeartbeat heartbeat) {
-    return Map.of("set", heartbeat.set(), "position", heartbeat.position(), "dataUntil", heartbeat.dataUntil().toString(), "epoch", Long.toString(heartbeat.epoch()), "requestedAt", Long.toString(heartbeat.requestedAt()), "obstacle", heartbeat.obstacle());
+    return Map.of(
+        "set",
+        heartbeat.set(),
+        "position",
+        heartbeat.position(),
+        "dataUntil",
+        heartbeat.dataUntil().toString(),
+        "epoch",
+        Long.toString(heartbeat.epoch()),
+        "requestedAt",
+        Long.toString(heartbeat.requestedAt()),
+        "obstacle",
+        heartbeat.obstacle());
   }
-
-  
 }

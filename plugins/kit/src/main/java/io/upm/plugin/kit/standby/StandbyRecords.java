@@ -1,12 +1,9 @@
 package io.upm.plugin.kit.standby;
 
-import java.util.UUID;
-import java.util.Map;
-import io.upm.records.standby.StandbyCodec;
-import java.util.function.Function;
-import io.upm.records.standby.PrimaryClaim;
 import io.upm.plugin.kit.Futures;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -14,11 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * The records in {@code <set>_standby/}, through which a set and its standbys communicate.
@@ -40,34 +40,62 @@ public record StandbyRecords(Place set, ObjectStore store) {
    * The result of one listing.
    *
    * @param claims their folders, the newest last
- */
-record Listing(List<Place> claims, List<Place> heartbeats, boolean hasPasswords) {}
+   */
+  record Listing(List<Place> claims, List<Place> heartbeats, boolean hasPasswords) {}
 
-/** Returns the standbys' units whose next logs must not be deleted. Keeping logs is safe, so unauthenticated heartbeats count too. */
-public List<StandbyHeartbeat> retainedStandbys(Instant now) {
-  return list().heartbeats().stream().flatMap(folder -> read(folder).map(manifest -> decode(folder, manifest, StandbyManifests::decodeHeartbeat)).stream())
-    .filter(one -> Duration.between(one.dataUntil(), now).abs().compareTo(MAX_LAG) < 0).toList();
-}
+  /**
+   * Returns the standbys' units whose next logs must not be deleted. Keeping logs is safe, so
+   * unauthenticated heartbeats count too.
+   */
+  public List<StandbyHeartbeat> retainedStandbys(Instant now) {
+    return list().heartbeats().stream()
+        .flatMap(folder ->
+            read(folder)
+                .map(manifest -> decode(folder, manifest, StandbyManifests::decodeHeartbeat))
+                .stream())
+        .filter(one -> Duration.between(one.dataUntil(), now).abs().compareTo(MAX_LAG) < 0)
+        .toList();
+  }
 
-Listing list() {
-  List<String> keys = bounded(() -> store.list(root().prefix()));
-  return new Listing(published(keys, CLAIMS), published(keys, STANDBYS), keys.contains(reportFolder().prefix() + SharedPasswords.OBJECT));
-}
+  Listing list() {
+    List<String> keys = bounded(() -> store.list(root().prefix()));
+    return new Listing(
+        published(keys, CLAIMS),
+        published(keys, STANDBYS),
+        keys.contains(reportFolder().prefix() + SharedPasswords.OBJECT));
+  }
 
-static <T> T decode(Place folder, BackupManifest manifest, Function<BackupManifest, T> decoder) {
-  try { return decoder.apply(manifest); } catch (RuntimeException e) {
-    throw PluginException.user("The record %s is damaged. Restore its previous version, or delete it.".formatted(folder), e); }
-}
+  static <T> T decode(Place folder, BackupManifest manifest, Function<BackupManifest, T> decoder) {
+    try {
+      return decoder.apply(manifest);
+    } catch (RuntimeException e) {
+      throw PluginException.user(
+          "The record %s is damaged. Restore its previous version, or delete it.".formatted(folder),
+          e);
+    }
+  }
 
-/** Changes the one object that the set's units poll, because a listing costs twelve times as much. It only makes them list, so they need not verify it. */
-void announce(StandbyUnit author) { write(announcementFolder(), author.manifest(Map.of("change", UUID.randomUUID().toString())), author); }
+  /**
+   * Changes the one object that the set's units poll, because a listing costs twelve times as much.
+   * It only makes them list, so they need not verify it.
+   */
+  void announce(StandbyUnit author) {
+    write(
+        announcementFolder(),
+        author.manifest(Map.of("change", UUID.randomUUID().toString())),
+        author);
+  }
 
-Optional<BackupManifest> lastAnnouncement() { return read(announcementFolder()); }
+  Optional<BackupManifest> lastAnnouncement() {
+    return read(announcementFolder());
+  }
 
-private Place announcementFolder() { return reportFolder().below("changed"); }
+  private Place announcementFolder() {
+    return reportFolder().below("changed");
+  }
 
-/**
- * Within an epoch, a forced claim sorts after the set's own, and a handover last, because it
+  /**
+   * Within an epoch, a forced claim sorts after the set's own, and a handover last, because it
    * loses no data.
    */
   void publish(PrimaryClaim claim, StandbyUnit author) {
@@ -79,7 +107,9 @@ private Place announcementFolder() { return reportFolder().below("changed"); }
             claim.epoch(),
             claim.isHandover() ? "planned" : kind,
             claim.primary().hashCode());
-    write(root().below(CLAIMS).below(name), author.manifest(StandbyCodec.encodeClaim(claim)), author); announce(author);
+    write(
+        root().below(CLAIMS).below(name), author.manifest(StandbyCodec.encodeClaim(claim)), author);
+    announce(author);
   }
 
   void publish(StandbyHeartbeat heartbeat, StandbyUnit author) {
@@ -89,10 +119,13 @@ private Place announcementFolder() { return reportFolder().below("changed"); }
             .below(
                 "%08x-%s"
                     .formatted(heartbeat.set().hashCode(), author.instance().identity().unit())),
-        author.manifest(StandbyManifests.encode(heartbeat)), author);
+        author.manifest(StandbyManifests.encode(heartbeat)),
+        author);
   }
 
-  void publish(SourceReport report, StandbyUnit author) { write(reportFolder(), report.manifest(), author); }
+  void publish(SourceReport report, StandbyUnit author) {
+    write(reportFolder(), report.manifest(), author);
+  }
 
   Place reportFolder() {
     return root().below("source");
@@ -107,7 +140,8 @@ private Place announcementFolder() { return reportFolder().below("changed"); }
         .toList();
   }
 
-  Optional<BackupManifest> read(Place folder) { return bounded(() -> store.manifest(folder.prefix()));
+  Optional<BackupManifest> read(Place folder) {
+    return bounded(() -> store.manifest(folder.prefix()));
   }
 
   private void write(Place folder, BackupManifest manifest, StandbyUnit author) {

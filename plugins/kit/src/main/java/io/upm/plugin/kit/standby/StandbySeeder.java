@@ -1,9 +1,8 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.plugin.kit.backup.ManifestAuthentication;
-import io.upm.records.standby.StandbySettings;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.standby.StandbySettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -21,14 +20,16 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
   private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-  
 
   /** A backup, and the state of a unit that has restored it. */
   record Prepared(StandbyEngine.Seed seed, StandbyState state) {}
 
   /** Whether this unit's own set accepts writes, as it does until a switchover begins. */
   boolean isSetServing() {
-    var own = new RecordReader(unit, unit.folder()); return own.report().map(RecordReader.Accepted::value).filter(report -> report.isFresh(unit) && report.confirms(own.newestClaim(), unit.folder()))
+    var own = new RecordReader(unit, unit.folder());
+    return own.report()
+        .map(RecordReader.Accepted::value)
+        .filter(report -> report.isFresh(unit) && report.confirms(own.newestClaim(), unit.folder()))
         .isPresent();
   }
 
@@ -50,7 +51,8 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
         unit);
     while (true) {
       source.refreshIfOlder(Duration.ZERO, unit);
-      ObjectStore store = unit.archiveOf(folder, source.report()); Optional<String> obstacle = source.obstacle(unit);
+      ObjectStore store = unit.archiveOf(folder, source.report());
+      Optional<String> obstacle = source.obstacle(unit);
       Optional<StandbyEngine.Seed> seed =
           obstacle.isPresent()
               ? Optional.empty()
@@ -100,7 +102,6 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
                 throw PluginException.user(problem);
               });
           var _ = FoundBackup.of(newest, manifest, store, unit.context());
-
         });
   }
 }

@@ -1,16 +1,12 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.PrimaryClaim;
-import io.upm.records.standby.StandbySettings;
-import io.upm.records.standby.StandbyReply.Role;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.spi.topology.StandbyProtocol;
-import java.util.HashMap;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StandbyReply.Role;
+import io.upm.records.standby.StandbySettings;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * What a unit keeps on its volume about its set's role. Has no side effects.
@@ -72,8 +68,6 @@ record StandbyState(
   StandbyState released(long primaryEpoch, StandbyReply report) {
     return new StandbyState(Role.SOURCE, primaryEpoch, peer, unpublished, report);
   }
-
-  
 
   /** Returns the result of the last {@link StandbyEngine#release}. */
   Map<String, String> initialFacts() {

@@ -1,12 +1,12 @@
 package io.upm.plugin.kit.standby;
 
-import java.util.Map;
 import io.upm.records.standby.StandbyCodec;
-import java.util.HashMap;
 import io.upm.records.standby.StandbyReply;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class StandbyStateFile {
   private static final String RELEASE = "release.";
 
-private Optional<StandbyState> current = Optional.empty();
+  private Optional<StandbyState> current = Optional.empty();
   private boolean isUnsaved;
 
   /** Returns empty for a volume whose agent has never read the bucket. */
@@ -41,16 +41,33 @@ private Optional<StandbyState> current = Optional.empty();
     return next;
   }
 
-  static boolean exists(Instance instance) { return Files.exists(file(instance)); }
+  static boolean exists(Instance instance) {
+    return Files.exists(file(instance));
+  }
 
-private static StandbyState decode(Map<String, String> values) { StandbyReply facts = StandbyCodec.decodeFacts(values);
-return new StandbyState(facts.role(), facts.epoch(), StandbyCodec.decodeSettings(values), StandbyCodec.decodeClaim(values), StandbyCodec.decodeReply(StandbyCodec.withPrefix(values, RELEASE))); }
+  private static StandbyState decode(Map<String, String> values) {
+    StandbyReply facts = StandbyCodec.decodeFacts(values);
+    return new StandbyState(
+        facts.role(),
+        facts.epoch(),
+        StandbyCodec.decodeSettings(values),
+        StandbyCodec.decodeClaim(values),
+        StandbyCodec.decodeReply(StandbyCodec.withPrefix(values, RELEASE)));
+  }
 
-private static Map<String, String> encode(StandbyState state) { var facts = new StandbyReply.Draft(); facts.role = state.role(); facts.epoch = state.epoch(); var values = new HashMap<>(StandbyCodec.encodeFacts(facts.build()));
-state.peer().map(StandbyCodec::encodeSettings).ifPresent(values::putAll); state.unpublished().map(StandbyCodec::encodeClaim).ifPresent(values::putAll);
-StandbyCodec.encodeReply(state.release()).forEach((key, value) -> values.put(RELEASE + key, value)); return values; }
+  private static Map<String, String> encode(StandbyState state) {
+    var facts = new StandbyReply.Draft();
+    facts.role = state.role();
+    facts.epoch = state.epoch();
+    var values = new HashMap<>(StandbyCodec.encodeFacts(facts.build()));
+    state.peer().map(StandbyCodec::encodeSettings).ifPresent(values::putAll);
+    state.unpublished().map(StandbyCodec::encodeClaim).ifPresent(values::putAll);
+    StandbyCodec.encodeReply(state.release())
+        .forEach((key, value) -> values.put(RELEASE + key, value));
+    return values;
+  }
 
-private static Path file(Instance instance) {
+  private static Path file(Instance instance) {
     return instance.layout().data().resolve("standby.properties");
   }
 }

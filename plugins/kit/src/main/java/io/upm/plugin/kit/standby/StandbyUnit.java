@@ -1,12 +1,11 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.AuthenticatedStore;
-import io.upm.spi.store.ObjectStore;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
-import io.upm.records.standby.StandbyCodec;
-import io.upm.records.standby.AllowedStandbys;
-import io.upm.records.standby.StandbySettings;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbySettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineVersion;
@@ -14,6 +13,7 @@ import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
+import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A unit with its current instance, and its access to the bucket. */
-record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine, OlderPeers olderPeers) {
+record StandbyUnit(
+    Instance instance, AgentContext agent, StandbyEngine engine, OlderPeers olderPeers) {
   Instant now() {
     return agent.clock().instant();
   }
@@ -36,19 +37,40 @@ record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine, 
     return StandbyCodec.decodeSettings(instance.settings());
   }
 
-  AllowedStandbys allowedStandbys() { return StandbyCodec.decodeAllowed(instance.settings()); }
+  AllowedStandbys allowedStandbys() {
+    return StandbyCodec.decodeAllowed(instance.settings());
+  }
 
-boolean encrypts() { return engine.archive(instance).encoding(agent).key().isPresent(); }
+  boolean encrypts() {
+    return engine.archive(instance).encoding(agent).key().isPresent();
+  }
 
-boolean acceptsUnauthenticated() { return (olderPeers.have(OlderPeers.Trait.UNAUTHENTICATED, this) || allowedStandbys() == AllowedStandbys.ANY || !encrypts()) && !ManifestAuthentication.isRequired(context()); }
+  boolean acceptsUnauthenticated() {
+    return (olderPeers.have(OlderPeers.Trait.UNAUTHENTICATED, this)
+            || allowedStandbys() == AllowedStandbys.ANY
+            || !encrypts())
+        && !ManifestAuthentication.isRequired(context());
+  }
 
-/** Returns the store for a source's backups and logs. Any writer of the bucket can add plain ones, so those of a source that encrypts are refused. */
-ObjectStore archiveOf(Place source, Optional<SourceReport> report) { ObjectStore store = records(source).store();
-return report.filter(SourceReport::encrypts).isPresent() && allowedStandbys() != AllowedStandbys.ANY ? AuthenticatedStore.refusingPlainData(store, "If the source wrote it before its encryption was turned on, set spec.backup.allowStandbys to Any until this set has caught up.") : store; }
+  /**
+   * Returns the store for a source's backups and logs. Any writer of the bucket can add plain ones,
+   * so those of a source that encrypts are refused.
+   */
+  ObjectStore archiveOf(Place source, Optional<SourceReport> report) {
+    ObjectStore store = records(source).store();
+    return report.filter(SourceReport::encrypts).isPresent()
+            && allowedStandbys() != AllowedStandbys.ANY
+        ? AuthenticatedStore.refusingPlainData(
+            store,
+            "If the source wrote it before its encryption was turned on, set spec.backup.allowStandbys to Any until this set has caught up.")
+        : store;
+  }
 
-static Place folderOf(StandbySettings peer) { return Place.of("source", peer.source()); }
+  static Place folderOf(StandbySettings peer) {
+    return Place.of("source", peer.source());
+  }
 
-Place folder() {
+  Place folder() {
     if (!engine.archive(instance).isEnabled()) {
       throw PluginException.user(
           "This unit doesn't archive its logs, which a standby and its source need. Set spec.backup.");
@@ -99,7 +121,8 @@ Place folder() {
         identity.unit(),
         time.toString(),
         time.toString(),
-        StandbyManifests.withWriter(values), Encoding.Compression.NONE,
+        StandbyManifests.withWriter(values),
+        Encoding.Compression.NONE,
         keyId,
         objects);
   }

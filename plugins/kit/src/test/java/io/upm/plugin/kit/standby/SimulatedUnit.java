@@ -1,12 +1,8 @@
 package io.upm.plugin.kit.standby;
 
-import java.io.IOException;
-import java.util.Base64;
-import io.upm.records.standby.StandbyCodec;
-import java.nio.file.Files;
-import java.util.Arrays;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
@@ -20,11 +16,15 @@ import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.spi.topology.StandbyProtocol;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +56,16 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
   long archived;
-  long applied; String name = "db-0"; String refusal = ""; int archiveReads; Instant nextRound = Instant.EPOCH;
+  long applied;
+  String name = "db-0";
+  String refusal = "";
+  int archiveReads;
+  Instant nextRound = Instant.EPOCH;
 
   private final Path volume;
   private final ObjectStore bucket;
-  private OlderPeers olderPeers = new OlderPeers(); private StandbyStateFile file = new StandbyStateFile();
+  private OlderPeers olderPeers = new OlderPeers();
+  private StandbyStateFile file = new StandbyStateFile();
   private StandbyRounds rounds = new StandbyRounds(file);
 
   SimulatedUnit(Path volume, ObjectStore bucket) {
@@ -79,7 +84,9 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
             settings,
             Map.of(),
             List.of()),
-        this, this, olderPeers);
+        this,
+        this,
+        olderPeers);
   }
 
   String folder() {
@@ -90,18 +97,27 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     return file.read(unit().instance()).orElseThrow();
   }
 
-  void seedFrom(SimulatedUnit source) { var _ = new RecordReader(unit(), source.unit().folder());
+  void seedFrom(SimulatedUnit source) {
+    var _ = new RecordReader(unit(), source.unit().folder());
     settings.put(StandbyProtocol.SOURCE_SETTING, source.folder());
     file.write(unit().instance(), StandbyState.following(0, unit().desired().orElseThrow()));
   }
 
   /** Puts a key that consists of one repeated byte into the store's Secret. */
-void addKey(String name, int fill) throws IOException { var key = new byte[32]; Arrays.fill(key, (byte) fill); Path mount = Files.createDirectories(volume.resolve("secret"));
-Files.writeString(mount.resolve(name), Base64.getEncoder().encodeToString(key)); settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString())); }
+  void addKey(String name, int fill) throws IOException {
+    var key = new byte[32];
+    Arrays.fill(key, (byte) fill);
+    Path mount = Files.createDirectories(volume.resolve("secret"));
+    Files.writeString(mount.resolve(name), Base64.getEncoder().encodeToString(key));
+    settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString()));
+  }
 
-boolean doubtsRole() { return rounds.doubtsRole(); }
+  boolean doubtsRole() {
+    return rounds.doubtsRole();
+  }
 
-void restartAgent() { olderPeers = new OlderPeers();
+  void restartAgent() {
+    olderPeers = new OlderPeers();
     file = new StandbyStateFile();
     rounds = new StandbyRounds(file);
   }
@@ -109,7 +125,8 @@ void restartAgent() { olderPeers = new OlderPeers();
   void runRound() {
     try {
       var round = rounds.run(unit(), Health.down(""), StandbyCodec.decodePoll(poll).orElseThrow());
-      status = StandbyCodec.encodeReply(round.status()); refusal = round.status().refusal().orElse("");
+      status = StandbyCodec.encodeReply(round.status());
+      refusal = round.status().refusal().orElse("");
       pause = round.pause();
     } catch (PluginException e) {
       status = Map.of(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
@@ -167,7 +184,8 @@ void restartAgent() { olderPeers = new OlderPeers();
     if (!hasKey && source.store().isPresent()) {
       throw PluginException.user("The log has another key.");
     }
-    followed = Optional.of(source); archiveReads += source.store().isPresent() ? 1 : 0;
+    followed = Optional.of(source);
+    archiveReads += source.store().isPresent() ? 1 : 0;
     applied = source.store().isPresent() ? Math.max(applied, archived) : applied;
     return new StandbyProgress(
         phase,

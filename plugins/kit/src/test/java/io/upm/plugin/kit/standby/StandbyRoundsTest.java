@@ -1,11 +1,11 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.StandbyCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.MemoryBucket;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
 import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,7 +152,8 @@ class StandbyRoundsTest {
     west.serverIsUp = true;
     run(5, west);
 
-    assertThat(StandbyCodec.encodeReply(west.state().release())).containsEntry(StandbyProtocol.POSITION, "9");
+    assertThat(StandbyCodec.encodeReply(west.state().release()))
+        .containsEntry(StandbyProtocol.POSITION, "9");
   }
 
   @Test
@@ -176,7 +177,8 @@ class StandbyRoundsTest {
     west.hasKey = false;
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
     run(605, west);
-    assertThat(StandbyCodec.encodeReply(west.state().release())).containsKey(StandbyProtocol.INCOMPLETE);
+    assertThat(StandbyCodec.encodeReply(west.state().release()))
+        .containsKey(StandbyProtocol.INCOMPLETE);
   }
 
   @Test
@@ -184,7 +186,8 @@ class StandbyRoundsTest {
     west.phase = StandbyProgress.Phase.DIVERGED;
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
     run(15, west);
-    assertThat(StandbyCodec.encodeReply(west.state().release())).containsKey(StandbyProtocol.INCOMPLETE);
+    assertThat(StandbyCodec.encodeReply(west.state().release()))
+        .containsKey(StandbyProtocol.INCOMPLETE);
   }
 
   @Test

@@ -14,11 +14,14 @@ final class ClientReading {
       "|`[^`]*+`|(?:#|--(?=\\s))[^\\n\\x00]*+(?=\\n)|/\\*(?!!).*?\\*/|\\\\N|(?!/\\*|--\\s)[^'\"`\\\\#]";
 
   private static final Pattern TOKEN =
-      Pattern.compile("'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"" + UNQUOTED, Pattern.DOTALL);
+      Pattern.compile(
+          "'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"" + UNQUOTED, Pattern.DOTALL);
   private static final Pattern TOKEN_WITHOUT_ESCAPES =
       Pattern.compile("'[^']*+'|\"[^\"]*+\"" + UNQUOTED, Pattern.DOTALL);
 
-  /** The client drops the line break after "delimiter…", which can join words or extend a comment. */
+  /**
+   * The client drops the line break after "delimiter…", which can join words or extend a comment.
+   */
   private static final Pattern JOINED_LINE =
       Pattern.compile("(?id)delimiter(?:.*(?:#|--)|.*[^\\s,;()]\\n[^\\s,;()])");
 
@@ -31,28 +34,34 @@ final class ClientReading {
 
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$[\\w\\x80-\\xff]*\\$");
 
-private ClientReading() {}
+  private ClientReading() {}
 
   static boolean isFaithful(String text, String sqlMode, String charset) {
     boolean hasDollarQuotes = DOLLAR_QUOTE.matcher(text).find();
-boolean isUncertain = hasDollarQuotes ||
-        UNCERTAIN.matcher(text).find()
+    boolean isUncertain =
+        hasDollarQuotes
+            || UNCERTAIN.matcher(text).find()
             || (sqlMode.contains("ANSI_QUOTES") && text.contains("\\\""))
-            || (DumpRepair.ASCII_UNSAFE_CHARSETS.contains(charset) && text.matches("(?s).*[\\x80-\\xff][\\\\`].*"));
+            || (DumpRepair.ASCII_UNSAFE_CHARSETS.contains(charset)
+                && text.matches("(?s).*[\\x80-\\xff][\\\\`].*"));
     if (DumpRepair.wouldChange(text) || (isUncertain && ACTIVE_TEXT.matcher(text).find())) {
       return false;
     }
     // Only newer clients know these. One that misses the end of the text makes the load fail.
- return hasDollarQuotes || readsToTheEnd(text, sqlMode);
- }
+    return hasDollarQuotes || readsToTheEnd(text, sqlMode);
+  }
 
- private static boolean readsToTheEnd(String text, String sqlMode) {
- String lines = text + "\n\n";
-    Matcher token = (sqlMode.contains("NO_BACKSLASH_ESCAPES") ? TOKEN_WITHOUT_ESCAPES : TOKEN).matcher(lines);
+  private static boolean readsToTheEnd(String text, String sqlMode) {
+    String lines = text + "\n\n";
+    Matcher token =
+        (sqlMode.contains("NO_BACKSLASH_ESCAPES") ? TOKEN_WITHOUT_ESCAPES : TOKEN).matcher(lines);
     for (int at = 0; at < text.length(); at = token.end()) {
       if (!token.region(at, lines.length()).lookingAt()
           || (lines.charAt(at) == '\n'
-              && JOINED_LINE.matcher(lines).region(lines.lastIndexOf('\n', at - 1) + 1, at + 2).lookingAt())) {
+              && JOINED_LINE
+                  .matcher(lines)
+                  .region(lines.lastIndexOf('\n', at - 1) + 1, at + 2)
+                  .lookingAt())) {
         return false;
       }
     }

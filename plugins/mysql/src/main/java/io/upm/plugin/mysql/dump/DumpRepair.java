@@ -19,14 +19,19 @@ import java.util.UUID;
  * therefore gets a delimiter that no user can guess. For its events, mysqldump itself chooses one
  * that they don't contain. All of this concerns only the programs in dumps of 0.3.0 and earlier.
  *
- * <p>A view is dumped in its author's character set, so the client is switched to that. The hold space has the dump's first line if that is {@link #CHECKED_PROGRAMS}, and a plus once the client was switched.
+ * <p>A view is dumped in its author's character set, so the client is switched to that. The hold
+ * space has the dump's first line if that is {@link #CHECKED_PROGRAMS}, and a plus once the client
+ * was switched.
  */
 public final class DumpRepair {
-  /** The first line of a dump whose programs {@link StoredProgram} has written. They need no repair. */
+  /**
+   * The first line of a dump whose programs {@link StoredProgram} has written. They need no repair.
+   */
   static final String CHECKED_PROGRAMS = "-- UPM has checked the stored programs of this dump.";
 
   /** In these, the second byte of a character may look like a backslash or a backtick. */
-  static final List<String> ASCII_UNSAFE_CHARSETS = List.of("big5", "cp932", "gb18030", "gbk", "sjis");
+  static final List<String> ASCII_UNSAFE_CHARSETS =
+      List.of("big5", "cp932", "gb18030", "gbk", "sjis");
 
   /** The script for sed, with a placeholder for the end of the delimiter. */
   private static final String SCRIPT =
@@ -78,15 +83,22 @@ public final class DumpRepair {
 
   /** The client's delimiter has at most 15 characters. */
   private static String script() {
-    return SCRIPT.formatted(UUID.randomUUID().toString().substring(24), CHECKED_PROGRAMS, String.join("\\|", ASCII_UNSAFE_CHARSETS));
+    return SCRIPT.formatted(
+        UUID.randomUUID().toString().substring(24),
+        CHECKED_PROGRAMS,
+        String.join("\\|", ASCII_UNSAFE_CHARSETS));
   }
 
-  /** Whether the filter could take a line of a program for one of mysqldump's, and move a quote or the end of a comment. */
- static boolean wouldChange(String program) {
-  return program.contains("\n/*!50001 SET character_set_client") || program.contains("\n) /*!50100 TABLESPACE `");
- }
+  /**
+   * Whether the filter could take a line of a program for one of mysqldump's, and move a quote or
+   * the end of a comment.
+   */
+  static boolean wouldChange(String program) {
+    return program.contains("\n/*!50001 SET character_set_client")
+        || program.contains("\n) /*!50100 TABLESPACE `");
+  }
 
- /** An import creates no general tablespaces, so each table gets a file of its own. */
+  /** An import creates no general tablespaces, so each table gets a file of its own. */
   static String importScript() {
     return "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script();
   }

@@ -1,7 +1,5 @@
 package io.upm.plugin.mysql.dump;
 
-import java.util.function.Predicate;
-import java.util.ArrayList;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import java.io.BufferedOutputStream;
@@ -12,14 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the two files that complete mysqldump's output. The head precedes it, and creates the tables that it skips, and the routines, which views may need. The tail is a script for the {@code mysql} client, whose output follows it: the rows of those tables, and all triggers and events.
+ * Writes the two files that complete mysqldump's output. The head precedes it, and creates the
+ * tables that it skips, and the routines, which views may need. The tail is a script for the {@code
+ * mysql} client, whose output follows it: the rows of those tables, and all triggers and events.
  */
 public final class DumpScripts implements AutoCloseable {
   private static final String LOAD_SETTINGS =
@@ -42,7 +43,7 @@ public final class DumpScripts implements AutoCloseable {
   private final SqlSession server;
   private final OutputStream head;
   private final Writer tail;
-private final List<String> omittedPrograms = new ArrayList<>();
+  private final List<String> omittedPrograms = new ArrayList<>();
 
   DumpScripts(SqlSession server, Path head, Path tail) throws IOException {
     this.server = server;
@@ -56,23 +57,31 @@ private final List<String> omittedPrograms = new ArrayList<>();
     head.write(statements.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Creates a database, and adds its routines, its triggers and those of the tables that it has. */
- public void addDatabase(String database, List<DumpedTable> tables) throws IOException, SQLException {
-  addToHead(server.row("SHOW CREATE DATABASE IF NOT EXISTS " + Sql.quoted(database)).orElseThrow().get("create database") + ";\n");
-  use(database);
-  add(tables.stream().filter(table -> table.database().equals(database)).toList());
-  addRoutines(database);
-  addTriggers(database, _ -> true);
- }
+  /**
+   * Creates a database, and adds its routines, its triggers and those of the tables that it has.
+   */
+  public void addDatabase(String database, List<DumpedTable> tables)
+      throws IOException, SQLException {
+    addToHead(
+        server
+                .row("SHOW CREATE DATABASE IF NOT EXISTS " + Sql.quoted(database))
+                .orElseThrow()
+                .get("create database")
+            + ";\n");
+    use(database);
+    add(tables.stream().filter(table -> table.database().equals(database)).toList());
+    addRoutines(database);
+    addTriggers(database, _ -> true);
+  }
 
- /** Selects the database for what is added next. */
- public void use(String database) throws IOException {
-  String use = "USE %s;\n".formatted(Sql.quoted(database));
-  addToHead(use);
-  print(LOAD_SETTINGS + use);
- }
+  /** Selects the database for what is added next. */
+  public void use(String database) throws IOException {
+    String use = "USE %s;\n".formatted(Sql.quoted(database));
+    addToHead(use);
+    print(LOAD_SETTINGS + use);
+  }
 
- /** Adds tables to the database that the loading client uses. */
+  /** Adds tables to the database that the loading client uses. */
   public void add(List<DumpedTable> tables) throws IOException, SQLException {
     for (DumpedTable table : tables) {
       TableDefinition definition = TableDefinition.read(table, server);
@@ -81,36 +90,47 @@ private final List<String> omittedPrograms = new ArrayList<>();
       addToHead(";\n");
       print(LOAD_SETTINGS);
       tail.write(rowsQuery(table, definition.storedColumns()));
-      }}
-
- /** Adds a database's routines. */
- public void addRoutines(String database) throws IOException, SQLException {
-  var programs = new ArrayList<>(StoredProgram.libraries(server, database));
-  programs.addAll(StoredProgram.routines(server, database));
-  for (StoredProgram program : programs) { head.write(scriptOf(program)); }
-  addToHead(LOAD_SETTINGS);
- }
-
- /** Adds the triggers of some tables. They must follow the rows of those tables. */
- public void addTriggers(String database, Predicate<String> tables) throws IOException, SQLException {
-  for (StoredProgram trigger : StoredProgram.triggers(server, database)) {
-   if (tables.test(trigger.table())) {
-    // If the table is dropped in the meantime, the dump fails instead of its restore.
-    tail.write("SELECT 1 FROM %s LIMIT 0; ROLLBACK TO SAVEPOINT unlocked;\n".formatted(new DumpedTable(database, trigger.table()).qualifiedName() + Sql.NOT_A_VIEW));
-    print(scriptOf(trigger));
-   }
+    }
   }
- }
 
- /** Adds a database's events. They start to run at once, so they must follow all rows. */
- public void addEvents(String database) throws IOException, SQLException {
-  for (StoredProgram event : StoredProgram.events(server, database)) { print(scriptOf(event)); }
- }
+  /** Adds a database's routines. */
+  public void addRoutines(String database) throws IOException, SQLException {
+    var programs = new ArrayList<>(StoredProgram.libraries(server, database));
+    programs.addAll(StoredProgram.routines(server, database));
+    for (StoredProgram program : programs) {
+      head.write(scriptOf(program));
+    }
+    addToHead(LOAD_SETTINGS);
+  }
 
- /** Names the programs that were left out, because they can't be loaded safely. */
- public List<String> omittedPrograms() { return List.copyOf(omittedPrograms); }
+  /** Adds the triggers of some tables. They must follow the rows of those tables. */
+  public void addTriggers(String database, Predicate<String> tables)
+      throws IOException, SQLException {
+    for (StoredProgram trigger : StoredProgram.triggers(server, database)) {
+      if (tables.test(trigger.table())) {
+        // If the table is dropped in the meantime, the dump fails instead of its restore.
+        tail.write(
+            "SELECT 1 FROM %s LIMIT 0; ROLLBACK TO SAVEPOINT unlocked;\n"
+                .formatted(
+                    new DumpedTable(database, trigger.table()).qualifiedName() + Sql.NOT_A_VIEW));
+        print(scriptOf(trigger));
+      }
+    }
+  }
 
- private static String rowsQuery(DumpedTable table, List<DumpedColumn> columns) {
+  /** Adds a database's events. They start to run at once, so they must follow all rows. */
+  public void addEvents(String database) throws IOException, SQLException {
+    for (StoredProgram event : StoredProgram.events(server, database)) {
+      print(scriptOf(event));
+    }
+  }
+
+  /** Names the programs that were left out, because they can't be loaded safely. */
+  public List<String> omittedPrograms() {
+    return List.copyOf(omittedPrograms);
+  }
+
+  private static String rowsQuery(DumpedTable table, List<DumpedColumn> columns) {
     String insert =
         ";INSERT INTO %s (%s) VALUES"
             .formatted(
@@ -133,16 +153,22 @@ private final List<String> omittedPrograms = new ArrayList<>();
   }
 
   private byte[] scriptOf(StoredProgram program) throws SQLException {
- StoredProgram.Script script = program.read(server);
- if (!script.isLoadable()) { omittedPrograms.add(program.toString()); }
- return script.bytes();
-}
+    StoredProgram.Script script = program.read(server);
+    if (!script.isLoadable()) {
+      omittedPrograms.add(program.toString());
+    }
+    return script.bytes();
+  }
 
-private void print(String text) throws IOException { print(text.getBytes(StandardCharsets.UTF_8)); }
+  private void print(String text) throws IOException {
+    print(text.getBytes(StandardCharsets.UTF_8));
+  }
 
-private void print(byte[] bytes) throws IOException { tail.write("SELECT _latin1 X'%s';\n".formatted(HexFormat.of().formatHex(bytes))); }
+  private void print(byte[] bytes) throws IOException {
+    tail.write("SELECT _latin1 X'%s';\n".formatted(HexFormat.of().formatHex(bytes)));
+  }
 
-private static String literal(String text) {
+  private static String literal(String text) {
     return "_utf8mb4 X'%s'"
         .formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
   }

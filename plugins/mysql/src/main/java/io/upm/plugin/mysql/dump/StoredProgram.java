@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.dump;
 
-import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.mysql.client.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.HexFormat;
@@ -38,19 +38,27 @@ public record StoredProgram(String kind, String database, String name, String ta
     }
   }
 
-  public static List<StoredProgram> routines(SqlSession server, String database) throws SQLException {
-    return list(server, database,
+  public static List<StoredProgram> routines(SqlSession server, String database)
+      throws SQLException {
+    return list(
+        server,
+        database,
         "SELECT routine_type AS kind, routine_name AS name FROM information_schema.routines WHERE routine_schema = ? ORDER BY 1, 2");
   }
 
   /** Returns the triggers in the order in which they fire. */
-  public static List<StoredProgram> triggers(SqlSession server, String database) throws SQLException {
-    return list(server, database,
+  public static List<StoredProgram> triggers(SqlSession server, String database)
+      throws SQLException {
+    return list(
+        server,
+        database,
         "SELECT 'TRIGGER' AS kind, trigger_name AS name, event_object_table AS parent FROM information_schema.triggers WHERE event_object_schema = ? ORDER BY action_order");
   }
 
   static List<StoredProgram> events(SqlSession server, String database) throws SQLException {
-    return list(server, database,
+    return list(
+        server,
+        database,
         "SELECT 'EVENT' AS kind, event_name AS name FROM information_schema.events WHERE event_schema = ?");
   }
 
@@ -58,12 +66,21 @@ public record StoredProgram(String kind, String database, String name, String ta
   static List<StoredProgram> libraries(SqlSession server, String database) throws SQLException {
     return server.rows("SHOW TABLES FROM information_schema LIKE 'LIBRARIES'").isEmpty()
         ? List.of()
-        : list(server, database, "SELECT 'LIBRARY' AS kind, library_name AS name FROM information_schema.libraries WHERE library_schema = ?");
+        : list(
+            server,
+            database,
+            "SELECT 'LIBRARY' AS kind, library_name AS name FROM information_schema.libraries WHERE library_schema = ?");
   }
 
-  private static List<StoredProgram> list(SqlSession server, String database, String query) throws SQLException {
+  private static List<StoredProgram> list(SqlSession server, String database, String query)
+      throws SQLException {
     return server.rows(query, database).stream()
-        .map(row -> new StoredProgram(row.getOrDefault("kind", ""), database, row.getOrDefault("name", ""), row.getOrDefault("parent", "")))
+        .map(row ->
+            new StoredProgram(
+                row.getOrDefault("kind", ""),
+                database,
+                row.getOrDefault("name", ""),
+                row.getOrDefault("parent", "")))
         .toList();
   }
 
@@ -79,7 +96,8 @@ public record StoredProgram(String kind, String database, String name, String ta
       server.run("SET SESSION sql_quote_show_create = 1, SESSION character_set_results = 'binary'");
       byte[] bytes = server.bytes(show, kind.equals("EVENT") ? 4 : 3);
       if (bytes.length == 0) {
-        throw new SQLException("The user may not read the definition of %s. Grant it SHOW_ROUTINE.".formatted(this));
+        throw new SQLException(
+            "The user may not read the definition of %s. Grant it SHOW_ROUTINE.".formatted(this));
       }
       String text = new String(bytes, StandardCharsets.ISO_8859_1);
       String hex = HexFormat.of().formatHex(bytes);
@@ -96,7 +114,8 @@ public record StoredProgram(String kind, String database, String name, String ta
    * Lets the server parse the text without running it. That it was one statement once proves
    * nothing: the server stores it without its version comments, which can join two tokens.
    */
-  private static boolean isOneStatement(SqlSession server, String hex, String charset) throws SQLException {
+  private static boolean isOneStatement(SqlSession server, String hex, String charset)
+      throws SQLException {
     server.run("SET @upm_program = X'%s'".formatted(hex));
     try {
       try {
@@ -120,7 +139,8 @@ public record StoredProgram(String kind, String database, String name, String ta
    * A program keeps the settings of the session that creates it, and its variables keep the
    * database's collation of that time. No user can guess the delimiter.
    */
-  private static String withSettings(String text, Map<String, String> settings, String databaseCollation) {
+  private static String withSettings(
+      String text, Map<String, String> settings, String databaseCollation) {
     String script =
         """
         SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s';
@@ -139,7 +159,8 @@ public record StoredProgram(String kind, String database, String name, String ta
     String atCreation = settings.getOrDefault("database collation", databaseCollation);
     return atCreation.equals(databaseCollation)
         ? script
-        : "ALTER DATABASE COLLATE %s;\n%sALTER DATABASE COLLATE %s;\n".formatted(atCreation, script, databaseCollation);
+        : "ALTER DATABASE COLLATE %s;\n%sALTER DATABASE COLLATE %s;\n"
+            .formatted(atCreation, script, databaseCollation);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.importing;
 
-import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.Sql;
@@ -32,7 +32,6 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
   /** Events would start to run on the target, so they are copied separately. */
   private static final List<String> OPTIONS =
       List.of(
-          
           "--skip-events",
           "--no-tablespaces",
           "--column-statistics=0",
@@ -66,8 +65,14 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
       }
       dump.proceed(scripts -> {
         scripts.addToHead("SET innodb_strict_mode = OFF;\n");
-        for (String database : databases.names()) { scripts.addDatabase(database, dump.tables()); }
- if (!scripts.omittedPrograms().isEmpty()) { throw PluginException.user(MysqlImportCheck.UNLOADABLE.formatted(ImportFindings.list(scripts.omittedPrograms()))); }
+        for (String database : databases.names()) {
+          scripts.addDatabase(database, dump.tables());
+        }
+        if (!scripts.omittedPrograms().isEmpty()) {
+          throw PluginException.user(
+              MysqlImportCheck.UNLOADABLE.formatted(
+                  ImportFindings.list(scripts.omittedPrograms())));
+        }
       });
       awaitSuccess(pipeline, target);
       return position;

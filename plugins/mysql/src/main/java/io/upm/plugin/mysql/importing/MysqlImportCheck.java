@@ -1,7 +1,5 @@
 package io.upm.plugin.mysql.importing;
 
-import io.upm.plugin.mysql.dump.StoredProgram;
-import java.util.Map;
 import static io.upm.plugin.mysql.importing.ImportedDatabases.column;
 
 import io.upm.plugin.kit.client.SqlSession;
@@ -12,6 +10,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.dump.DumpLimits;
 import io.upm.plugin.mysql.dump.DumpedTable;
+import io.upm.plugin.mysql.dump.StoredProgram;
 import io.upm.plugin.mysql.dump.TableDefinition;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -20,6 +19,7 @@ import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,16 +29,19 @@ final class MysqlImportCheck {
   static final String ONE_UNIT =
       "An import needs a UnitSet with one unit, because its replication channel can't follow a failover. Scale the set to 1, and add units after the cutover.";
 
-  static final String UNLOADABLE = "The text of these stored programs can't be loaded safely: %s. Recreate them without unusual quotes and comments.";
+  static final String UNLOADABLE =
+      "The text of these stored programs can't be loaded safely: %s. Recreate them without unusual quotes and comments.";
 
-/** The first release with read-only databases. */
+  /** The first release with read-only databases. */
   private static final String OLDEST_SOURCE = "8.0.22";
 
   private static final int MAX_PASSWORD_BYTES = 32;
   private static final List<String> DATABASE_PRIVILEGES =
       List.of("SELECT", "SHOW VIEW", "TRIGGER", "EVENT", "LOCK TABLES", "ALTER");
 
-  /** All routines count, because ALTER ROUTINE can change their SQL SECURITY. A condition follows. */
+  /**
+   * All routines count, because ALTER ROUTINE can change their SQL SECURITY. A condition follows.
+   */
   private static final String DEFINED_OBJECTS =
       """
       SELECT CONCAT(db, '.', object) AS name, definer, security_type FROM (
@@ -48,7 +51,7 @@ final class MysqlImportCheck {
         UNION ALL SELECT event_schema, event_name, definer, 'DEFINER' FROM information_schema.events) o (db, object, definer, security_type) WHERE
       """;
 
- private final SqlSession source;
+  private final SqlSession source;
   private final MysqlSession target;
   private final ImportedDatabases databases;
   private final ImportFindings findings = new ImportFindings();
@@ -103,7 +106,8 @@ final class MysqlImportCheck {
         .toList();
   }
 
-  ImportFindings run(Instance instance, Password password, ImportParameters parameters) throws SQLException {
+  ImportFindings run(Instance instance, Password password, ImportParameters parameters)
+      throws SQLException {
     String version = source.value("SELECT VERSION()");
     if (!isSupported(version, instance.version())) {
       findings.blockIf(
@@ -119,8 +123,11 @@ final class MysqlImportCheck {
     checkServer();
     checkPrivileges();
     // Reading a program needs those privileges.
-if (findings.blockers().isEmpty()) { checkPrograms(); }
-checkContents(); checkDefiners(parameters);
+    if (findings.blockers().isEmpty()) {
+      checkPrograms();
+    }
+    checkContents();
+    checkDefiners(parameters);
     checkTarget(instance);
     listOmissions();
     long bytes =
@@ -220,27 +227,49 @@ checkContents(); checkDefiners(parameters);
                   + databases.contain("routine_schema")),
           "The UnitSet refuses these functions, which are declared neither deterministic nor read-only: %s. Set log_bin_trust_function_creators to ON in its spec.parameters.");
     }
-    }
-
- private void checkPrograms() throws SQLException {
-  var unloadable = new ArrayList<String>();
-  for (String database : databases.names()) {
-   var programs = new ArrayList<>(StoredProgram.routines(source, database));
-   programs.addAll(StoredProgram.triggers(source, database));
-   for (StoredProgram program : programs) { if (!program.read(source).isLoadable()) { unloadable.add(program.toString()); } }
   }
-  findings.blockFor(unloadable, UNLOADABLE);
- }
 
- private void checkDefiners(ImportParameters parameters) throws SQLException {
-  List<Map<String, String>> objects = source.rows(DEFINED_OBJECTS + databases.contain("db") + " ORDER BY name");
-  var gaining = new ArrayList<>(column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"));
-  // The source shows other accounts only to a user who may read its mysql schema.
-  gaining.removeAll(column(source, "SELECT REPLACE(grantee, '''', '') FROM information_schema.user_privileges WHERE privilege_type = 'SUPER'"));
-  findings.blockUnlessTrusted(parameters,
-   objects.stream().filter(row -> gaining.contains(row.get("definer"))).map(row -> "%s (%s)".formatted(row.get("name"), row.get("definer"))).toList(),
-   "These objects would get the server-wide privileges that their definers have in the UnitSet: %s. Recreate them with another definer.");
-  var definers = new ArrayList<>(objects.stream().filter(row -> "DEFINER".equals(row.get("security_type"))).map(row -> row.getOrDefault("definer", "")).distinct().toList());
+  private void checkPrograms() throws SQLException {
+    var unloadable = new ArrayList<String>();
+    for (String database : databases.names()) {
+      var programs = new ArrayList<>(StoredProgram.routines(source, database));
+      programs.addAll(StoredProgram.triggers(source, database));
+      for (StoredProgram program : programs) {
+        if (!program.read(source).isLoadable()) {
+          unloadable.add(program.toString());
+        }
+      }
+    }
+    findings.blockFor(unloadable, UNLOADABLE);
+  }
+
+  private void checkDefiners(ImportParameters parameters) throws SQLException {
+    List<Map<String, String>> objects =
+        source.rows(DEFINED_OBJECTS + databases.contain("db") + " ORDER BY name");
+    var gaining =
+        new ArrayList<>(
+            column(
+                target,
+                "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"));
+    // The source shows other accounts only to a user who may read its mysql schema.
+    gaining.removeAll(
+        column(
+            source,
+            "SELECT REPLACE(grantee, '''', '') FROM information_schema.user_privileges WHERE privilege_type = 'SUPER'"));
+    findings.blockUnlessTrusted(
+        parameters,
+        objects.stream()
+            .filter(row -> gaining.contains(row.get("definer")))
+            .map(row -> "%s (%s)".formatted(row.get("name"), row.get("definer")))
+            .toList(),
+        "These objects would get the server-wide privileges that their definers have in the UnitSet: %s. Recreate them with another definer.");
+    var definers =
+        new ArrayList<>(
+            objects.stream()
+                .filter(row -> "DEFINER".equals(row.get("security_type")))
+                .map(row -> row.getOrDefault("definer", ""))
+                .distinct()
+                .toList());
     definers.removeAll(column(target, "SELECT CONCAT(user, '@', host) FROM mysql.user"));
     findings.blockFor(
         definers,

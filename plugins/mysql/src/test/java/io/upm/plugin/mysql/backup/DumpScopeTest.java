@@ -44,8 +44,7 @@ class DumpScopeTest {
     assertThat(new DumpScope("--all-databases", List.of("--help")).arguments(List.of()))
         .containsSubsequence("--", "--all-databases", "--help")
         .doesNotContain("--routines", "--events");
-    assertThat(new DumpScope("shop", List.of()).arguments(List.of()))
-        .containsExactly("--", "shop");
+    assertThat(new DumpScope("shop", List.of()).arguments(List.of())).containsExactly("--", "shop");
   }
 
   @Test

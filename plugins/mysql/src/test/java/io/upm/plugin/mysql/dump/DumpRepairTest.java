@@ -26,16 +26,25 @@ class DumpRepairTest {
   @Test
   void repairsTheProgramsThatMysqldumpHasWritten() throws IOException {
     assertThat(repair("-- MySQL dump\n" + DATES + PROGRAMS).replaceAll(";;\\w{12}", "RANDOM"))
-        .contains("ALLOW_INVALID_DATES", "*/ TRIGGER g", "DO 1;\nRANDOM\n", "comment\nRANDOM\n", "*/ EVENT e", "DO 3;\n;;\n");
+        .contains(
+            "ALLOW_INVALID_DATES",
+            "*/ TRIGGER g",
+            "DO 1;\nRANDOM\n",
+            "comment\nRANDOM\n",
+            "*/ EVENT e",
+            "DO 3;\n;;\n");
   }
 
   @Test
   void keepsSuchTextInADumpWithCheckedPrograms() throws IOException {
-    assertThat(repair(DumpRepair.CHECKED_PROGRAMS + "\n" + DATES + PROGRAMS)).contains("ALLOW_INVALID_DATES").endsWith(PROGRAMS);
+    assertThat(repair(DumpRepair.CHECKED_PROGRAMS + "\n" + DATES + PROGRAMS))
+        .contains("ALLOW_INVALID_DATES")
+        .endsWith(PROGRAMS);
   }
 
   private static String repair(String dump) throws IOException {
-    Process sed = new ProcessBuilder("sed", DumpRepair.importScript()).redirectErrorStream(true).start();
+    Process sed =
+        new ProcessBuilder("sed", DumpRepair.importScript()).redirectErrorStream(true).start();
     try (OutputStream input = sed.getOutputStream()) {
       input.write(dump.getBytes(StandardCharsets.UTF_8));
     }

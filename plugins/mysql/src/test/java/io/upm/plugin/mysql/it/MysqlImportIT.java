@@ -41,7 +41,7 @@ class MysqlImportIT {
   private MysqlUnit target;
   private MysqlLoop loop;
   private String ca;
-private boolean trustOwners = true;
+  private boolean trustOwners = true;
 
   @BeforeAll
   void startServers() throws Exception {
@@ -147,9 +147,7 @@ private boolean trustOwners = true;
         .containsExactlyElementsOf(original);
     assertThat(Stream.of(source, target).map(MysqlAwkwardDatabase::foreignCalls)).containsOnly(0);
     assertThat(omissions)
-        .contains(
-            "awkward.greet (root@%)",
-            "awkward.votes.vote", "CREATE TEMPORARY TABLES");
+        .contains("awkward.greet (root@%)", "awkward.votes.vote", "CREATE TEMPORARY TABLES");
   }
 
   @Test
@@ -251,21 +249,26 @@ private boolean trustOwners = true;
   }
 
   @Test
- void refusesCodeThatWouldGainPrivileges() throws Exception {
-  create("coded");
-  trustOwners = false;
-  try {
-   assertThat(run("check", "coded").get("blockers")).contains("coded.tick (root@%)", "--trust-owners");
-   source.run("GRANT SELECT ON mysql.* TO mover");
-   assertThat(run("check", "coded").get("blockers")).as("root is known to be the source's administrator").isEmpty();
-   source.run("REVOKE SELECT ON mysql.* FROM mover");
-  } finally { trustOwners = true; }
-  source.run("CREATE PROCEDURE coded.p () SELECT 1 --\1 \\C utf8mb4\n, 2");
+  void refusesCodeThatWouldGainPrivileges() throws Exception {
+    create("coded");
+    trustOwners = false;
+    try {
+      assertThat(run("check", "coded").get("blockers"))
+          .contains("coded.tick (root@%)", "--trust-owners");
+      source.run("GRANT SELECT ON mysql.* TO mover");
+      assertThat(run("check", "coded").get("blockers"))
+          .as("root is known to be the source's administrator")
+          .isEmpty();
+      source.run("REVOKE SELECT ON mysql.* FROM mover");
+    } finally {
+      trustOwners = true;
+    }
+    source.run("CREATE PROCEDURE coded.p () SELECT 1 --\1 \\C utf8mb4\n, 2");
 
-  assertThatThrownBy(() -> run("start", "coded")).hasMessageContaining("procedure coded.p");
- }
+    assertThatThrownBy(() -> run("start", "coded")).hasMessageContaining("procedure coded.p");
+  }
 
- private void setGtidModes(String... modes) {
+  private void setGtidModes(String... modes) {
     Stream.of(modes).forEach(mode -> source.run("SET GLOBAL gtid_mode = " + mode));
   }
 
@@ -330,7 +333,11 @@ private boolean trustOwners = true;
             source.box().port(),
             "mover",
             database,
-            null, null, null, null, trustOwners);
+            null,
+            null,
+            null,
+            null,
+            trustOwners);
     return action.run(parameters, context).values();
   }
 }

@@ -306,7 +306,10 @@ public final class WalArchive {
       store.publish(folder.prefix(), manifest);
     } catch (PluginException e) {
       if (e.kind() != PluginException.Kind.USER
-          || store.manifest(folder.prefix()).filter(isUsable).isEmpty()) {
+          || AuthenticatedStore.forHousekeeping(store)
+              .manifest(folder.prefix())
+              .filter(isUsable)
+              .isEmpty()) {
         throw e;
       }
     }

@@ -1,22 +1,22 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.spi.instance.ProcessRunner;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
-import java.nio.file.Path;
-import io.upm.spi.PluginException;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Unlogged;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -96,11 +96,17 @@ final class DumpedGlobals {
       throws SQLException {
     if (has(dump, prefix + PROPERTIES)) {
       String script = read(dump, prefix + PROPERTIES, context);
- PropertiesScript.check(script);
- // The script must not depend on the client_encoding that an earlier run has restored.
- byte[] input = ("\\encoding UTF8\n" + script).getBytes(StandardCharsets.UTF_8);
- ProcessRunner.Result result = context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
- if (!result.succeeded()) { throw PluginException.retryable("The database's settings can't be restored: " + PostgresPrograms.lastLines(result.output()), null); }
+      PropertiesScript.check(script);
+      // The script must not depend on the client_encoding that an earlier run has restored.
+      byte[] input = ("\\encoding UTF8\n" + script).getBytes(StandardCharsets.UTF_8);
+      ProcessRunner.Result result =
+          context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
+      if (!result.succeeded()) {
+        throw PluginException.retryable(
+            "The database's settings can't be restored: "
+                + PostgresPrograms.lastLines(result.output()),
+            null);
+      }
     } else {
       session.run("GRANT CONNECT, TEMPORARY ON DATABASE %s TO PUBLIC".formatted(database));
     }
@@ -130,15 +136,19 @@ final class DumpedGlobals {
   }
 
   private static String read(FoundBackup dump, String object, ActionContext context) {
- return FileWork.get("the dump's %s can't be read".formatted(object), () -> {
-  try (StagingFolder folder = StagingFolder.make(context.instance().layout().run(), "roles-")) {
-   Path file = folder.path().resolve("script.sql");
-   dump.getFile(object, file, _ -> {});
-   return Files.readString(file);
-  }});
-}
+    return FileWork.get(
+        "the dump's %s can't be read".formatted(object),
+        () -> {
+          try (StagingFolder folder =
+              StagingFolder.make(context.instance().layout().run(), "roles-")) {
+            Path file = folder.path().resolve("script.sql");
+            dump.getFile(object, file, _ -> {});
+            return Files.readString(file);
+          }
+        });
+  }
 
-private static boolean has(FoundBackup dump, String object) {
+  private static boolean has(FoundBackup dump, String object) {
     return dump.manifest().objects().stream().anyMatch(one -> one.key().equals(object));
   }
 

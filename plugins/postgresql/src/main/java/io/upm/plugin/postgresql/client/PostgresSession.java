@@ -1,9 +1,9 @@
 package io.upm.plugin.postgresql.client;
 
-import io.upm.spi.PluginException;
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.client.VerifiedSockets;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.net.URLEncoder;
@@ -202,14 +202,19 @@ public final class PostgresSession extends SqlSession {
         SELECT set_config(name, CASE name WHEN 'event_triggers' THEN 'off' ELSE 'replica' END, false) FROM pg_settings
         WHERE name IN ('event_triggers', 'session_replication_role')
           AND EXISTS (SELECT %s)
-        """.formatted(OwnerCode.EVENT_TRIGGERS));
-    String refusal = value(
         """
-        SELECT format('Event trigger %1$I of database %2$I would run a function of user %3$I as the superuser.'
-          ' Run in that database: ALTER EVENT TRIGGER %1$I ENABLE. If you trust the function, you can instead run: ALTER FUNCTION %4$s OWNER TO %5$I.',
-          evtname, current_database(), rolname, evtfoid::regprocedure, current_user)
-        """ + OwnerCode.UNSTOPPABLE_EVENT_TRIGGERS);
-    if (!refusal.isEmpty()) { throw PluginException.user(refusal); }
+            .formatted(OwnerCode.EVENT_TRIGGERS));
+    String refusal =
+        value(
+            """
+            SELECT format('Event trigger %1$I of database %2$I would run a function of user %3$I as the superuser.'
+              ' Run in that database: ALTER EVENT TRIGGER %1$I ENABLE. If you trust the function, you can instead run: ALTER FUNCTION %4$s OWNER TO %5$I.',
+              evtname, current_database(), rolname, evtfoid::regprocedure, current_user)
+            """
+                + OwnerCode.UNSTOPPABLE_EVENT_TRIGGERS);
+    if (!refusal.isEmpty()) {
+      throw PluginException.user(refusal);
+    }
   }
 
   public boolean inRecovery() throws SQLException {

@@ -38,14 +38,14 @@ public final class PostgresImporter implements Importer {
 
   private final PostgresImportServers servers;
   private final ImportParameters parameters;
-private final ActionContext context;
+  private final ActionContext context;
   private final Duration maxPause;
   private final String name;
 
   public PostgresImporter(ImportParameters parameters, ActionContext context) {
     this.servers = new PostgresImportServers(parameters, context);
     this.parameters = parameters;
-this.context = context;
+    this.context = context;
     this.maxPause = parameters.maxPause();
     this.name = parameters.objectName();
   }
@@ -83,7 +83,7 @@ this.context = context;
     }
     try (SqlSession target = servers.openTarget()) {
       SubscriptionOwner.checkCopiedSchema(target, parameters);
-target.run("BEGIN");
+      target.run("BEGIN");
       // The source may discard a change only when the synchronous standbys have it too.
       target.run(
           Unlogged.statements(
@@ -208,11 +208,12 @@ target.run("BEGIN");
   }
 
   private static String adviceOnTruncate(SqlSession target) throws SQLException {
- return ImportCatalog.relations(target, ImportCatalog.REFERENCED_BY_PARTITIONED).isEmpty() ? "" :
- " The error \"cannot truncate a table\" means that the source truncated one that a partitioned table refers to. Abort the import in that case, start it again, and use DELETE until the cutover.";
-}
+    return ImportCatalog.relations(target, ImportCatalog.REFERENCED_BY_PARTITIONED).isEmpty()
+        ? ""
+        : " The error \"cannot truncate a table\" means that the source truncated one that a partitioned table refers to. Abort the import in that case, start it again, and use DELETE until the cutover.";
+  }
 
-/** A failed worker is restarted every five seconds, and looks healthy in between. */
+  /** A failed worker is restarted every five seconds, and looks healthy in between. */
   private static boolean keepsFailing(SqlSession target, String errorsQuery, String errors)
       throws SQLException {
     for (int second = 0; second < RETRY_SECONDS && !errors.equals("0"); second++) {

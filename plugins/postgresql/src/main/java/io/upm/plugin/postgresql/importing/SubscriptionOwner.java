@@ -1,13 +1,13 @@
 package io.upm.plugin.postgresql.importing;
 
-import io.upm.spi.PluginException;
-import io.upm.plugin.kit.importing.ImportParameters;
-import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.load.RestrictedRole;
+import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -42,35 +42,50 @@ final class SubscriptionOwner {
           AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_operator'::regclass AND objid = used[1]::oid AND deptype = 'e'))
       UNION SELECT pg_describe_object(tableoid, oid, 0) FROM pg_trigger WHERE tgenabled IN ('A', 'R')
       UNION SELECT format('type %%s', rngtypid::regtype) FROM pg_range WHERE rngsubdiff::oid >= 16384 ORDER BY 1
-      """.formatted(OwnerCode.TABLE_EXPRESSIONS, OwnerCode.CALLS, OwnerCode.HAS_EFFECTS);
+      """
+          .formatted(OwnerCode.TABLE_EXPRESSIONS, OwnerCode.CALLS, OwnerCode.HAS_EFFECTS);
 
   private static final String MISSING_SCHEMA_GRANTS =
-      "SELECT DISTINCT format('GRANT USAGE ON SCHEMA %s TO %s', relnamespace::regnamespace, relowner::regrole)" + ImportCatalog.RELATIONS + "AND " + ImportCatalog.REPLICATED
-      + " AND NOT has_schema_privilege(relowner, relnamespace, 'USAGE') AND current_setting('server_version_num')::int >= 160000";
+      "SELECT DISTINCT format('GRANT USAGE ON SCHEMA %s TO %s', relnamespace::regnamespace, relowner::regrole)"
+          + ImportCatalog.RELATIONS
+          + "AND "
+          + ImportCatalog.REPLICATED
+          + " AND NOT has_schema_privilege(relowner, relnamespace, 'USAGE') AND current_setting('server_version_num')::int >= 160000";
 
   private SubscriptionOwner() {}
 
   /** Finds the code in a database that the local server would have to run as the superuser. */
-  static void checkRowCode(SqlSession database, SqlSession local, ImportParameters parameters, ImportFindings findings) throws SQLException {
+  static void checkRowCode(
+      SqlSession database, SqlSession local, ImportParameters parameters, ImportFindings findings)
+      throws SQLException {
     if (ImportCatalog.isTrue(local, MUST_BE_SUPERUSER)) {
-      findings.blockUnlessTrusted(parameters, ImportCatalog.column(database, ROW_CODE),
-        "Before PostgreSQL 15.11, the UnitSet would run the functions of these objects as its superuser: %s. Raise spec.version.");
+      findings.blockUnlessTrusted(
+          parameters,
+          ImportCatalog.column(database, ROW_CODE),
+          "Before PostgreSQL 15.11, the UnitSet would run the functions of these objects as its superuser: %s. Raise spec.version.");
     }
   }
 
-  /** Checks what only the copy shows for certain. Users may have changed the source since its check, and roles lose attributes and memberships. */
-  static void checkCopiedSchema(SqlSession target, ImportParameters parameters) throws SQLException {
+  /**
+   * Checks what only the copy shows for certain. Users may have changed the source since its check,
+   * and roles lose attributes and memberships.
+   */
+  static void checkCopiedSchema(SqlSession target, ImportParameters parameters)
+      throws SQLException {
     var findings = new ImportFindings();
     checkRowCode(target, target, parameters, findings);
-    findings.blockFor(ImportCatalog.column(target, MISSING_SCHEMA_GRANTS),
-      "The UnitSet copies each table as its owner, who may not use the table's schema there. Run these statements on the source, and start again: %s.");
-    if (!findings.blockers().isEmpty()) { throw PluginException.user(String.join(" ", findings.blockers())); }
+    findings.blockFor(
+        ImportCatalog.column(target, MISSING_SCHEMA_GRANTS),
+        "The UnitSet copies each table as its owner, who may not use the table's schema there. Run these statements on the source, and start again: %s.");
+    if (!findings.blockers().isEmpty()) {
+      throw PluginException.user(String.join(" ", findings.blockers()));
+    }
   }
 
   static void reportLimits(
       SqlSession source, SqlSession local, String database, ImportFindings findings)
       throws SQLException {
-    
+
     if (!ImportCatalog.isTrue(local, IS_RESTRICTED)) {
       return;
     }

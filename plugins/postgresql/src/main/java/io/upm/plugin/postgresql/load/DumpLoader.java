@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.load;
 
-import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -115,18 +115,28 @@ public final class DumpLoader {
    * privileges.
    */
   public void refreshViews() throws SQLException, IOException {
- try (PostgresSession session = openSession()) {
-  session.run("SET role = none");
-  List<Map<String, String>> triggers = session.rows("SELECT quote_ident(evtname) AS name, CASE evtenabled WHEN 'A' THEN 'ALWAYS' ELSE 'REPLICA' END AS mode" + OwnerCode.UNSTOPPABLE_EVENT_TRIGGERS);
-  for (Map<String, String> trigger : triggers) { session.run("ALTER EVENT TRIGGER %s DISABLE".formatted(trigger.get("name"))); }
-  restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
-  for (Map<String, String> trigger : triggers) { session.run("ALTER EVENT TRIGGER %s ENABLE %s".formatted(trigger.get("name"), trigger.get("mode"))); }
- }
-}
+    try (PostgresSession session = openSession()) {
+      session.run("SET role = none");
+      List<Map<String, String>> triggers =
+          session.rows(
+              "SELECT quote_ident(evtname) AS name, CASE evtenabled WHEN 'A' THEN 'ALWAYS' ELSE 'REPLICA' END AS mode"
+                  + OwnerCode.UNSTOPPABLE_EVENT_TRIGGERS);
+      for (Map<String, String> trigger : triggers) {
+        session.run("ALTER EVENT TRIGGER %s DISABLE".formatted(trigger.get("name")));
+      }
+      restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
+      for (Map<String, String> trigger : triggers) {
+        session.run(
+            "ALTER EVENT TRIGGER %s ENABLE %s".formatted(trigger.get("name"), trigger.get("mode")));
+      }
+    }
+  }
 
-private PostgresSession openSession() throws SQLException {
- return PostgresSession.open(PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database), TIMEOUT);
-}
+  private PostgresSession openSession() throws SQLException {
+    return PostgresSession.open(
+        PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database),
+        TIMEOUT);
+  }
 
   private static List<DumpEntry> inPhase(Phase phase, Collection<DumpEntry> entries) {
     return entries.stream().filter(entry -> entry.phase(Set.of()) == phase).toList();

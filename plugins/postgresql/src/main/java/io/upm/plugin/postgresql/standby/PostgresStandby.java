@@ -123,8 +123,9 @@ public final class PostgresStandby implements StandbyEngine {
         row.getOrDefault("snapshot", ""),
         PostgresFollower.TIMELINE,
         Long.toString(Long.parseLong(row.getOrDefault("file", ""), 0, 8, 16)),
-// A long transaction writes WAL without changing the snapshot.
-"walFile", row.getOrDefault("file", ""));
+        // A long transaction writes WAL without changing the snapshot.
+        "walFile",
+        row.getOrDefault("file", ""));
   }
 
   @Override

@@ -15,8 +15,8 @@ import java.util.Set;
  * reads only the catalogs.
  *
  * <p>pg_upgrade recreates the schema without rows, so code runs in two ways. The parser checks the
- * domains within a literal. The planner calls immutable functions whose arguments are constant, also
- * in the bodies of SQL functions that it inlines.
+ * domains within a literal. The planner calls immutable functions whose arguments are constant,
+ * also in the bodies of SQL functions that it inlines.
  */
 final class EvaluatedDefinitions {
   /** The key of the user's consent in an {@link UpgradePreparation}. */
@@ -110,7 +110,8 @@ final class EvaluatedDefinitions {
     List<String> objects =
         candidates.stream()
             .map(row -> row.split(";", 4))
-            .filter(row -> row[0].isEmpty() || ExpressionTree.mayCall(row[0], oids(row[1]), oids(row[2])))
+            .filter(row ->
+                row[0].isEmpty() || ExpressionTree.mayCall(row[0], oids(row[1]), oids(row[2])))
             .map(row -> row[3].replaceAll("\\s+", " "))
             .distinct()
             .sorted()

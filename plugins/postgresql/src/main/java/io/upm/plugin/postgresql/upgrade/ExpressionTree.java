@@ -52,7 +52,9 @@ final class ExpressionTree {
         if (immutable.contains(node.function) && !node.arguments.contains(Planned.VARIABLE)) {
           return true;
         }
-        open.element().arguments.add(inlined.contains(node.function) ? Planned.UNKNOWN : node.plan());
+        open.element()
+            .arguments
+            .add(inlined.contains(node.function) ? Planned.UNKNOWN : node.plan());
       }
     }
     return false;
@@ -62,7 +64,12 @@ final class ExpressionTree {
     return switch (kind) {
       case "VAR", "COERCETODOMAINVALUE" -> Planned.VARIABLE;
       case "CONST" -> isNotNull ? Planned.NOT_NULL_CONSTANT : Planned.UNKNOWN;
-      case "RELABELTYPE", "COLLATEEXPR", "COERCETODOMAIN", "NAMEDARGEXPR", "COALESCEEXPR", "ARRAYCOERCEEXPR" ->
+      case "RELABELTYPE",
+          "COLLATEEXPR",
+          "COERCETODOMAIN",
+          "NAMEDARGEXPR",
+          "COALESCEEXPR",
+          "ARRAYCOERCEEXPR" ->
           arguments.getFirst();
       // A strict function becomes NULL if any argument does.
       case "FUNCEXPR", "OPEXPR", "COERCEVIAIO", "ARRAYEXPR" ->

@@ -73,7 +73,7 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     // Even in single-user mode a commit waits for the synchronous standbys, and none can connect.
     command.addAll(List.of("--synchronous_standby_names=", "--log_min_error_statement=panic"));
     // The saved programs of an old version have no JIT compiler.
-command.addAll(List.of("--jit=off", "--"));
+    command.addAll(List.of("--jit=off", "--"));
     String lines =
         statements.stream()
             .map(statement -> statement.replace('\n', ' ') + "\n")

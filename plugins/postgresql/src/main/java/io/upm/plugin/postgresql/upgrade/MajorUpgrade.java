@@ -121,11 +121,13 @@ final class MajorUpgrade {
         settings(staging.resolve("later.conf"), SettingsFile.read(layout.configuration()), false);
     Path hba = Files.writeString(staging.resolve("hba.conf"), "local all all trust\n");
     var oldServer = new ImageTools.Server(preparation.programs(), layout.data(), old);
-// This runs crash recovery if the server was killed. pg_upgrade accepts only data that was shut
+    // This runs crash recovery if the server was killed. pg_upgrade accepts only data that was shut
     // down cleanly.
     bothVersions.runSingleUser(
         oldServer, PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8), List.of());
- if (preparation.infoValue(EvaluatedDefinitions.CONSENT).isEmpty()) { EvaluatedDefinitions.requireNone(bothVersions, oldServer); }
+    if (preparation.infoValue(EvaluatedDefinitions.CONSENT).isEmpty()) {
+      EvaluatedDefinitions.requireNone(bothVersions, oldServer);
+    }
     initdb(
         newData,
         new PostgresPrograms(instance, preparation.programs())

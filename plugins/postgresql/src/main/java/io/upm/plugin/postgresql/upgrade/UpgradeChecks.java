@@ -54,7 +54,8 @@ final class UpgradeChecks {
       SELECT attrelid::regclass || '.' || quote_ident(attname) AS name FROM pg_attribute
       JOIN pg_class r ON r.oid = attrelid JOIN unfit ON id = atttypid
       WHERE r.oid >= 16384 AND relkind IN ('r', 'm', 'i') AND relpersistence <> 't'\
-      """.formatted(CONTAINED_TYPES);
+      """
+          .formatted(CONTAINED_TYPES);
 
   /**
    * A server that shuts down sends all changes to connected consumers. Changes that remain in a

@@ -160,26 +160,30 @@ class PostgresUpgradeIT {
   }
 
   @Test
- void runsAnOwnersCodeOnlyWithConsentEvenIfItIsAddedAfterThePreparation() throws Exception {
-  PostgresUnit old = unit(series().getFirst()).start();
-  PostgresUnit upgraded = unit(series().getLast());
-  PostgresAwkwardDatabase.run("create", old);
-  prepare(old, series().getLast());
-  PostgresAwkwardDatabase.run("constants", old);
-  old.stop();
-  move(old, upgraded);
-  leadToCopy(old, upgraded);
+  void runsAnOwnersCodeOnlyWithConsentEvenIfItIsAddedAfterThePreparation() throws Exception {
+    PostgresUnit old = unit(series().getFirst()).start();
+    PostgresUnit upgraded = unit(series().getLast());
+    PostgresAwkwardDatabase.run("create", old);
+    prepare(old, series().getLast());
+    PostgresAwkwardDatabase.run("constants", old);
+    old.stop();
+    move(old, upgraded);
+    leadToCopy(old, upgraded);
 
-  assertThatThrownBy(upgraded::launch).hasMessageContainingAll("column computed", "trustOwners", "Revert spec.version");
+    assertThatThrownBy(upgraded::launch)
+        .hasMessageContainingAll("column computed", "trustOwners", "Revert spec.version");
 
-  move(upgraded, old);
-  old.start().run(PrepareUpgrade.NAME, new PrepareUpgrade.Parameters(upgraded.instance().version().toString(), null, true));
-  old.stop();
-  move(old, upgraded);
-  assertThatThrownBy(upgraded::launch).hasMessageContaining("ran as superuser");
- }
+    move(upgraded, old);
+    old.start()
+        .run(
+            PrepareUpgrade.NAME,
+            new PrepareUpgrade.Parameters(upgraded.instance().version().toString(), null, true));
+    old.stop();
+    move(old, upgraded);
+    assertThatThrownBy(upgraded::launch).hasMessageContaining("ran as superuser");
+  }
 
- @Test
+  @Test
   void rebuildsIndexesBeforeAnImageThatSortsOtherwiseServes() throws Exception {
     PostgresUnit unit = unit(series().getLast()).start();
     unit.sql(
