@@ -197,18 +197,29 @@ class SameWritesIT extends OnRecordedHub {
         });
   }
 
-  @Test void aPlainBackupInAnEncryptingStoreIsARisk() throws IOException {
-withBucket(List.of(DEFINITION_OF_0_3), useBucket -> {
-Runnable setup = () -> {
-useBucket.run();
-addSecret("shop", "keys", "accessKey: a, secretKey: b, encryptionKey: '%s='".formatted("A".repeat(43)));
-patch("shop/backupstores/s3", "{'spec':{'encryption':'AES256','secretRef':{'name':'keys'}}}");
-};
-assertThat(assertSameWrites(setup, this::restoreLedger)).containsPattern("Risk: Backup .* is not encrypted").containsPattern("Risk: The manifest .* serviceAccountName");
-});
-}
+  @Test
+  void aPlainBackupInAnEncryptingStoreIsARisk() throws IOException {
+    withBucket(
+        List.of(DEFINITION_OF_0_3),
+        useBucket -> {
+          Runnable setup =
+              () -> {
+                useBucket.run();
+                addSecret(
+                    "shop",
+                    "keys",
+                    "accessKey: a, secretKey: b, encryptionKey: '%s='".formatted("A".repeat(43)));
+                patch(
+                    "shop/backupstores/s3",
+                    "{'spec':{'encryption':'AES256','secretRef':{'name':'keys'}}}");
+              };
+          assertThat(assertSameWrites(setup, this::restoreLedger))
+              .containsPattern("Risk: Backup .* is not encrypted")
+              .containsPattern("Risk: The manifest .* serviceAccountName");
+        });
+  }
 
-@Test
+  @Test
   void retryOfAFailedRestore() throws IOException {
     withBucket(
         List.of(DEFINITION_OF_0_3),

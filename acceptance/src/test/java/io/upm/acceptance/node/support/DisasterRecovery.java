@@ -115,8 +115,7 @@ public abstract class DisasterRecovery {
 
     Tool.Result result = upm("restore", "orders-copy", "--from", "orders", "--until", aMomentAgo);
 
-    assertThat(result.expect(0).err())
-        .doesNotContain("may lack the last changes");
+    assertThat(result.expect(0).err()).doesNotContain("may lack the last changes");
     assertThat(sql("orders-copy", "orders-copy-admin-connection", "SELECT sum(n) FROM t"))
         .isEqualTo("46");
     cluster.delete("UnitSet", "orders-copy");
