@@ -162,7 +162,8 @@ class BackupCatalogIT {
     }
 
     assertThat(RecoveryWindow.of(readSet("old-orders")).orElseThrow().describe())
-        .endsWith("to 2026-11-02T03:00:00Z, except between 2026-11-01T02:00:00Z and 2026-11-02T02:00:00Z.");
+        .endsWith(
+            "to 2026-11-02T03:00:00Z, except between 2026-11-01T02:00:00Z and 2026-11-02T02:00:00Z.");
     assertThat(RecoveryWindow.of(readSet("old-carts")).orElseThrow().describe())
         .endsWith("from 2026-11-01T02:00:00Z to 2026-11-01T03:00:00Z.");
   }

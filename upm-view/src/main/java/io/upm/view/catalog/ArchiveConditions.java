@@ -63,7 +63,9 @@ public final class ArchiveConditions {
                 .thenComparing(report -> Objects.requireNonNullElse(report.until(), Instant.MIN)))
         .or(() ->
             conditions(units, ConditionTypes.LAST_RESTORABLE_UNTIL)
-                .max(Comparator.comparing(last -> Objects.toString(last.getLastTransitionTime(), "")))
+                .max(
+                    Comparator.comparing(
+                        last -> Objects.toString(last.getLastTransitionTime(), "")))
                 .flatMap(last ->
                     ArchiveReportCodec.time(last.getLastTransitionTime())
                         .map(at -> parse(last, at))));

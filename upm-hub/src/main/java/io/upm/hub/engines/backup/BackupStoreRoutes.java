@@ -78,7 +78,8 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
 
   private static StoreItem item(BackupStore store) {
     BackupStoreSpec spec = store.getSpec();
-    BackupStoreStatus status = Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
+    BackupStoreStatus status =
+        Objects.requireNonNullElse(store.getStatus(), new BackupStoreStatus(List.of()));
     return new StoreItem(
         store.getMetadata().getName(),
         spec.bucket(),
@@ -93,7 +94,13 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             .map(Condition::getMessage)
             .reduce((first, next) -> first + " " + next)
             .orElse(null),
-        status.failures(BackupStoreStatus.WRITABLE, BackupStoreStatus.READABLE, BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE, BackupStoreStatus.DELETABLE)
+        status
+            .failures(
+                BackupStoreStatus.WRITABLE,
+                BackupStoreStatus.READABLE,
+                BackupStoreStatus.LIFECYCLE_SAFE,
+                BackupStoreStatus.OVERWRITABLE,
+                BackupStoreStatus.DELETABLE)
             .findFirst()
             .orElse(null));
   }

@@ -56,8 +56,6 @@ public final class ArchivedTimeline {
     if (highest != null) {
       return health.withFact(FACT, String.valueOf(highest));
     }
-    return ReadyWal.of(instance).isMarkedInSync()
-        ? health.withFact(FACT, READING)
-        : health;
+    return ReadyWal.of(instance).isMarkedInSync() ? health.withFact(FACT, READING) : health;
   }
 }
