@@ -9,11 +9,11 @@ import io.upm.cli.status.StatusCommand;
 import io.upm.cli.text.BackupText;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.testkit.engine.S3Server;
-import io.upm.view.RecoveryWindow;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.backup.StoredBackup;
-import io.upm.view.backup.StoredBackup.Content;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.RecoveryWindow;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredBackup.Content;
+import io.upm.view.catalog.StoredSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -162,7 +162,8 @@ class BackupCatalogIT {
     }
 
     assertThat(RecoveryWindow.of(readSet("old-orders")).orElseThrow().describe())
-        .endsWith("to 2026-11-02T03:00:00Z, except between 2026-11-01T02:00:00Z and 2026-11-02T02:00:00Z.");
+        .endsWith(
+            "to 2026-11-02T03:00:00Z, except between 2026-11-01T02:00:00Z and 2026-11-02T02:00:00Z.");
     assertThat(RecoveryWindow.of(readSet("old-carts")).orElseThrow().describe())
         .endsWith("from 2026-11-01T02:00:00Z to 2026-11-01T03:00:00Z.");
   }

@@ -13,8 +13,8 @@ import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.SpecFields;
-import io.upm.view.backup.StoredBackup;
-import io.upm.view.backup.StoredSet;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
 import io.upm.view.plan.Risk;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,7 +221,12 @@ public final class RestorePlanner {
   /** Returns why the restore's store can't take the new set's backups. */
   public Optional<String> backupObstacle() {
     return Optional.of("The backup was taken without a backup store.")
-        .filter(_ -> request.store().isEmpty());
+        .filter(_ -> request.store().isEmpty())
+        .or(() ->
+            source
+                .bucket()
+                .filter(store -> store.getSpec().asOf() != null)
+                .map(_ -> "BackupStore %s has asOf and is read-only.".formatted(request.store())));
   }
 
   /** The policy may come from a bucket, so it must not end the shell's quotes. */
