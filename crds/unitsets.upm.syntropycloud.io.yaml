@@ -60,6 +60,11 @@ spec:
                     maxLength: 63
                     minLength: 1
                     type: string
+                  allowStandbys:
+                    description: "Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the unauthenticated records of a standby or source with UPM 0.3.0. None refuses all standbys."
+                    maxLength: 32
+                    minLength: 1
+                    type: string
                   archiveLogs:
                     description: "Whether logs are archived for point-in-time recovery, if the engine supports that. Defaults to true. For some engines a change is rolled out unit by unit."
                     type: boolean
