@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The measurements of {@code bench/standby/requests}. No tier runs this class. */
 class IdleStandbyBenchmark {
-  /** The servers write and archive a last log after the last client. */
-  private static final Duration SETTLING_TIME = Duration.ofMinutes(3);
+  /** PostgreSQL archives a last log after its next timed checkpoint. */
+private static final Duration SETTLING_TIME = Duration.ofMinutes(7);
 
   /** This is a multiple of every polling interval. */
   private static final Duration PERIOD = Duration.ofMinutes(10);
@@ -31,9 +31,7 @@ class IdleStandbyBenchmark {
       east.createSource(store);
       east.readWrite().prepare();
       west.createStandbyOf(east, store);
-      if (engine.equals("postgresql")) {
-        east.tool.connect("ANALYZE; CHECKPOINT", StandbySite.SET).expect(0);
-      }
+      
       Thread.sleep(SETTLING_TIME);
       var _ = proxy.takeCounts();
       Thread.sleep(PERIOD);

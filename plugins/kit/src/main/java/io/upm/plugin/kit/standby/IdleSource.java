@@ -8,13 +8,12 @@ import java.util.function.Supplier;
 
 /**
  * Decides when a standby need not read its source's archive, which saves most requests of an idle
- * pair. That is while the source keeps reporting a state that the unit has already.
+ * pair. That is while the source keeps reporting a state that the unit has already. The source archives a log some time after it has reported the change, so the checks go on at doubling intervals.
  */
 final class IdleSource {
-  /** The source archives a log some time after it has reported the change. */
-  private static final Duration SETTLING_TIME = Duration.ofMinutes(1);
+  
 
-  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+  private static final Duration MAX_CHECK_INTERVAL = Duration.ofMinutes(10);
 
   private Optional<Map<String, String>> reached = Optional.empty();
   private Instant reachedSince = Instant.EPOCH;
@@ -23,8 +22,8 @@ final class IdleSource {
   boolean needsArchive(Optional<SourceReport> report, StandbyUnit unit) {
     return reached.isEmpty()
         || !reached.equals(stateOf(report, unit))
-        || !unit.hasElapsed(SETTLING_TIME, reachedSince)
-        || unit.hasElapsed(CHECK_INTERVAL, lastCheck);
+        || unit.hasElapsed(Duration.between(reachedSince, lastCheck), lastCheck)
+        || unit.hasElapsed(MAX_CHECK_INTERVAL, lastCheck);
   }
 
   /** Runs the engine's round, and notes whether the unit has reached the source. */
