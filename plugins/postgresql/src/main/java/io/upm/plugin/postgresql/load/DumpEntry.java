@@ -94,7 +94,7 @@ record DumpEntry(
   }
 
   /**
-   * Returns the part of a definition that {@link #phase} depends on. Literals are emptied and names
+   * Returns the part of a definition that decides how it is loaded. Literals are emptied and names
    * put into lower case, so that neither can pass for a keyword.
    */
   static String optionsOf(String kind, String definition) {
@@ -134,12 +134,18 @@ record DumpEntry(
     Matcher routine = ROUTINE_OPTIONS.matcher(options);
     return switch (kind) {
       case "AGGREGATE" -> options.isEmpty();
-      case "FOREIGN TABLE" -> !options.isEmpty();
       default ->
           routine.matches()
               && (untrustedLanguages.contains(routine.group(1))
                   || routine.group(2).matches(".* (LEAKPROOF|SUPPORT)\\b.*"));
     };
+  }
+
+  /**
+   * Whether it is a foreign table with an option that file_fdw accepts only from privileged roles.
+   */
+  boolean hasFileOption() {
+    return kind.equals("FOREIGN TABLE") && !options.isEmpty();
   }
 
   boolean isRoutine() {

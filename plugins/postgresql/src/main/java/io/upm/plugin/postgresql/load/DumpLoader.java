@@ -222,8 +222,13 @@ public final class DumpLoader {
       PostgresClient client = PostgresClient.of(context.instance(), role.name(), passfile);
       int start = 0;
       for (int end = 1; end <= entries.size(); end++) {
-        if (end == entries.size() || entries.get(end).needsNewSession()) {
+        boolean hasFileOption = entries.get(start).hasFileOption();
+        if (end == entries.size()
+            || entries.get(end).needsNewSession()
+            || entries.get(end).hasFileOption() != hasFileOption) {
+          List<String> restoreValidators = hasFileOption ? suspendValidators(session) : List.of();
           restore(entries.subList(start, end), client, "--no-owner");
+          runAll(session, restoreValidators);
           start = end;
         }
       }
@@ -236,6 +241,24 @@ public final class DumpLoader {
         .equals(verifier)) {
       throw tampered("changed the password of the role that loads it");
     }
+  }
+
+  /**
+   * Lets the restricted role set the options that the original server has validated. Membership in
+   * pg_read_server_files would also serve the functions that it calls, whereas they can't run DDL.
+   *
+   * @return the statements that undo it
+   */
+  private static List<String> suspendValidators(SqlSession session) throws SQLException {
+    String alter =
+        "SELECT format('ALTER FOREIGN DATA WRAPPER %%I %s;', fdwname, pronamespace::regnamespace, proname) AS statement"
+            + " FROM pg_foreign_data_wrapper JOIN pg_proc p ON p.oid = fdwvalidator";
+    List<String> undo =
+        session.rows(alter.formatted("VALIDATOR %s.%I")).stream()
+            .map(row -> row.getOrDefault("statement", ""))
+            .toList();
+    session.run(PostgresSession.executeEach(alter.formatted("NO VALIDATOR")));
+    return undo;
   }
 
   private static void assignOwners(List<DumpEntry> created, RestrictedRole role)

@@ -117,6 +117,39 @@ class PostgresOwnerCodeIT {
   }
 
   @Test
+  void theSuperuserCreatesNoForeignTableWithAFileOption() throws Exception {
+    createWithCheck(
+        "wrapping", "IF current_setting('is_superuser')::bool THEN RAISE 'too privileged'; END IF");
+    try (PostgresSession session = unit.session("wrapping")) {
+      session.run(
+          """
+          SET role = none;
+          CREATE EXTENSION file_fdw SCHEMA public;
+          CREATE SERVER files FOREIGN DATA WRAPPER file_fdw;
+          CREATE FOREIGN TABLE public.given () SERVER files OPTIONS (filename '/dev/null');
+          ALTER TABLE public.given OWNER TO awkward_owner;
+          CREATE FOREIGN DATA WRAPPER lenient;
+          CREATE SERVER anywhere FOREIGN DATA WRAPPER lenient;
+          GRANT USAGE ON FOREIGN SERVER anywhere TO awkward_owner;
+          SET ROLE awkward_owner;
+          CREATE DOMAIN public.noted AS text CHECK (public.note());
+          CREATE FOREIGN TABLE public.own (a public.noted[] DEFAULT '{a}') SERVER anywhere OPTIONS (program 'true');
+          ALTER TABLE public.given ADD a public.noted[] DEFAULT '{a}'
+          """);
+    }
+
+    copy("wrapping");
+
+    assertThat(plainDump("wrapping_copy")).containsExactlyElementsOf(plainDump("wrapping"));
+    try (PostgresSession session = unit.session("wrapping_copy")) {
+      assertThat(
+              session.value(
+                  "SELECT fdwvalidator::regproc FROM pg_foreign_data_wrapper WHERE fdwname = 'file_fdw'"))
+          .endsWith("file_fdw_validator");
+    }
+  }
+
+  @Test
   void aCheckThatChangesItsSessionChangesNoLaterDefinition() throws Exception {
     createWithCheck(
         "setting", "SET search_path = public, pg_catalog; SET standard_conforming_strings = off");
