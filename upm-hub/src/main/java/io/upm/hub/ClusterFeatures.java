@@ -16,6 +16,7 @@ import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.FleetServices;
+import io.upm.hub.fleet.MessageLiterals;
 import io.upm.hub.fleet.PluginRoutes;
 import io.upm.hub.fleet.ProjectRoutes;
 import io.upm.hub.fleet.RoleBindingRoutes;
@@ -120,7 +121,9 @@ public final class ClusterFeatures implements HubFeatures {
 
   @Override
   public void addRoutes(ApiRoutes api) {
-    var routes = new ClusterRoutes(api, executor);
+    var routes =
+        new ClusterRoutes(
+            api, executor, (call, reply) -> MessageLiterals.filter(fleet, call, reply));
     new ClusterInfoRoutes(fleet, engines).addTo(routes);
     new ProjectRoutes(fleet).addTo(routes);
     new RoleBindingRoutes(fleet, executor).addTo(routes);

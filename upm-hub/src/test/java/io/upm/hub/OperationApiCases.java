@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.HubTestClient.Answer;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,28 @@ abstract class OperationApiCases extends OnRecordedHub {
     assertHas(
         stored("shop/grpccalls/" + change.at("/created/name").asText()).path("spec"),
         "{'store':'%s'}".formatted(name));
+  }
+
+  @Test
+  void aViewerSeesNoValueThatAnErrorQuotes() {
+    String message = "Backup a failed: card-4711";
+    String backup = owner.get(ORDERS + "/backups").ok().at("/items/0/name").asText();
+    patch(
+        "shop/backups/%s/status".formatted(backup),
+        "{'status':{'phase':'Failed','message':'%s'}}".formatted(message));
+    patch(
+        "shop/unitsets/orders/status",
+        "{'status':{'conditions':[{'type':'Ready','status':'False','reason':'Failed','lastTransitionTime':'2026-01-01T00:00:00Z','message':'%s'}]}}"
+            .formatted(message));
+
+    for (String path :
+        List.of(ORDERS, ORDERS + "/backups", ORDERS + "/events", "/unitsets", "/problems")) {
+      eventually(() -> assertThat(developer.get(path).text()).as(path).contains(message));
+      assertThat(viewer.get(path).text())
+          .as(path)
+          .contains("Backup a failed: <redacted>")
+          .doesNotContain("card-4711");
+    }
   }
 
   @Test

@@ -332,6 +332,26 @@ class TicketsIT extends WithTickets {
   }
 
   @Test
+  void aViewerSeesNoValueInTheErrorOfARun() {
+    saveRule("one", "{'approvals':1}");
+    long number = ticketOf(owner.post(ORDERS_SET + "/backups", "{}"));
+    decide(admin, number, "approve").ok();
+    eventually(() -> assertThat(ticket(number).path("message").asText()).contains("is pending"));
+    String backup =
+        ticket(number).path("message").asText().replaceFirst(".*Backup (\\S+) is pending.*", "$1");
+
+    patch(
+        "shop/backups/%s/status".formatted(backup),
+        "{'status':{'phase':'Failed','message':'card-4711'}}");
+
+    awaitState(number, "failed");
+    for (String path : List.of("/tickets", "/tickets/" + number, "/runs/" + number)) {
+      assertThat(developer.get(path).text()).contains("card-4711");
+      assertThat(viewer.get(path).text()).contains("<redacted>").doesNotContain("card-4711");
+    }
+  }
+
+  @Test
   void aRetryByAnotherUserKeepsTheRequester() {
     addUnusedStore(server);
     saveRule("one", "{'approvals':1}");

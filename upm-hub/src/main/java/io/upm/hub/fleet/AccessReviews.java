@@ -108,6 +108,15 @@ public final class AccessReviews {
         || allowsPromptly(caller, HubPermission.VIEW, project);
   }
 
+  /**
+   * Whether the caller is more than a viewer. It doesn't wait for a cluster that has stopped
+   * answering.
+   */
+  boolean maySeeData(Caller caller, String project) {
+    return allowsPromptly(caller, HubPermission.DEVELOP, project)
+        || allowsPromptly(caller, HubPermission.OPERATE, project);
+  }
+
   /** Returns the projects in which the caller has a permission. */
   public Set<String> projectsWith(Caller caller, HubPermission permission, Set<String> projects) {
     if (allowsPromptly(caller, permission, "")) {

@@ -1,10 +1,12 @@
 package io.upm.hub.fleet;
 
 import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.ApiRoutes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * Registers the routes that work with clusters. A route that changes something only plans, and
@@ -23,17 +25,23 @@ public final class ClusterRoutes {
 
   private final ApiRoutes routes;
   private final ChangeExecutor executor;
+  private final BiFunction<ApiCall, ApiReply, ApiReply> filter;
   private final Map<String, ApiRoutes.Handler> readers = new LinkedHashMap<>();
   private final Map<String, Map<String, Planner>> plannersByMethod = new LinkedHashMap<>();
 
-  public ClusterRoutes(ApiRoutes routes, ChangeExecutor executor) {
+  /**
+   * @param filter removes from the reply to a GET what its caller may not see
+   */
+  public ClusterRoutes(
+      ApiRoutes routes, ChangeExecutor executor, BiFunction<ApiCall, ApiReply, ApiReply> filter) {
+    this.filter = filter;
     this.routes = routes;
     this.executor = executor;
   }
 
   public void get(String path, ApiRoutes.Handler handler) {
     readers.put(path, translating(handler));
-    routes.get(path, translating(handler));
+    routes.get(path, translating(call -> filter.apply(call, handler.handle(call))));
   }
 
   /** Registers a POST that changes no cluster. */

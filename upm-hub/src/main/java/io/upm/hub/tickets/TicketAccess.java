@@ -9,6 +9,7 @@ import io.upm.hub.fleet.AccessReviews;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.FleetServices;
+import io.upm.hub.fleet.MessageLiterals;
 import io.upm.hub.workflows.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,6 +143,17 @@ final class TicketAccess {
         .stream()
         .flatMap(Function.identity())
         .collect(Collectors.toSet());
+  }
+
+  /** A run's messages can quote an action's error, and with it the data of any target. */
+  boolean maySeeData(Caller caller, Ticket ticket) {
+    return mayInAll(caller, HubPermission.DEVELOP, ticket)
+        || mayInAll(caller, HubPermission.OPERATE, ticket);
+  }
+
+  String visibleMessage(Caller caller, Ticket ticket, String message) {
+    String masked = MessageLiterals.mask(message);
+    return masked.equals(message) || maySeeData(caller, ticket) ? message : masked;
   }
 
   private boolean mayInAll(Caller caller, HubPermission permission, Ticket ticket) {

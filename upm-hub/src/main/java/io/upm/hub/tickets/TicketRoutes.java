@@ -1,14 +1,17 @@
 package io.upm.hub.tickets;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.AccountDirectory.Account;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.ApiRoutes;
+import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.MessageLiterals;
 import io.upm.hub.workflows.run.RunPlan;
 import io.upm.hub.workflows.run.RunState;
 import io.upm.hub.workflows.run.RunView;
@@ -42,14 +45,14 @@ record TicketRoutes(
       List<TicketTarget> targets,
       boolean mayLoseData,
       boolean canDecide) {
-    static Summary of(Ticket ticket, boolean canDecide) {
+    static Summary of(Ticket ticket, String message, boolean canDecide) {
       Ticket.Request request = ticket.request();
       return new Summary(
           ticket.number(),
           request.title(),
           request.workflow(),
           ticket.status().state(),
-          ticket.status().message(),
+          message,
           request.requester().name(),
           request.created(),
           ticket.status().updated(),
@@ -75,7 +78,7 @@ record TicketRoutes(
       boolean canCancel,
       boolean canRetry,
       List<TicketEvent> history,
-      RunView run) {}
+      JsonNode run) {}
 
   void addTo(ApiRoutes routes) {
     routes.get("/tickets", this::list);
@@ -83,7 +86,7 @@ record TicketRoutes(
     routes.get("/tickets/{ticket}", call -> ApiReply.ok(detailOf(ViewedTicket.of(services, call))));
     routes.post("/tickets/{ticket}/decisions", call -> changeTicket(call, actions::decide));
     routes.post("/tickets/{ticket}/comments", call -> changeTicket(call, actions::comment));
-    routes.get("/runs/{ticket}", call -> ApiReply.ok(runOf(ViewedTicket.of(services, call))));
+    routes.get("/runs/{ticket}", call -> ApiReply.ok(visibleRun(ViewedTicket.of(services, call))));
     routes.post("/runs/{ticket}/cancel", call -> changeRun(call, actions::cancel));
     routes.post("/runs/{ticket}/retry", call -> changeRun(call, actions::retry));
   }
@@ -103,7 +106,31 @@ record TicketRoutes(
   private ApiReply changeRun(ApiCall call, BiConsumer<ApiCall, ViewedTicket> action) {
     ViewedTicket viewed = ViewedTicket.of(services, call);
     action.accept(call, viewed);
-    return ApiReply.accepted(runOf(viewed));
+    return ApiReply.accepted(visibleRun(viewed));
+  }
+
+  private JsonNode visibleRun(ViewedTicket viewed) {
+    return visibleRun(viewed, runOf(viewed));
+  }
+
+  private static JsonNode visibleRun(ViewedTicket viewed, RunView run) {
+    JsonNode whole = HubJson.MAPPER.valueToTree(run);
+    JsonNode masked = MessageLiterals.maskAll(run);
+    return masked.equals(whole) || viewed.maySeeData() ? whole : masked;
+  }
+
+  /** What users have written stays as it is. */
+  private List<TicketEvent> visibleHistory(ViewedTicket viewed) {
+    return services
+        .database()
+        .read(handle -> TicketTable.eventsOf(handle, viewed.number()))
+        .stream()
+        .map(event ->
+            event.user() != null
+                ? event
+                : new TicketEvent(
+                    event.type(), event.time(), null, null, viewed.visibleMessage(event.text())))
+        .toList();
   }
 
   private RunView runOf(ViewedTicket viewed) {
@@ -120,7 +147,10 @@ record TicketRoutes(
     RunView run = runOf(viewed);
     RunState state = ticket.status().state();
     return new Detail(
-        Summary.of(ticket, standing.awaited().isPresent() && refusal.isEmpty()),
+        Summary.of(
+            ticket,
+            viewed.visibleMessage(ticket.status().message()),
+            standing.awaited().isPresent() && refusal.isEmpty()),
         ticket.request().reason(),
         ticket.request().notBefore(),
         ticket.waits() && !standing.runsAsEmergency() ? ticket.status().expires() : null,
@@ -130,8 +160,8 @@ record TicketRoutes(
         refusal.map(ApiProblem::detail).orElse(null),
         viewed.mayControl() && !state.hasEnded() && !run.cancelling(),
         viewed.mayControl() && state == RunState.FAILED,
-        services.database().read(handle -> TicketTable.eventsOf(handle, ticket.number())),
-        run);
+        visibleHistory(viewed),
+        visibleRun(viewed, run));
   }
 
   private ApiReply list(ApiCall call) {
@@ -168,7 +198,11 @@ record TicketRoutes(
         new Page(
             found.stream()
                 .limit(limit)
-                .map(ticket -> Summary.of(ticket, awaiting.contains(ticket.number())))
+                .map(ticket ->
+                    Summary.of(
+                        ticket,
+                        access.visibleMessage(account.caller(), ticket, ticket.status().message()),
+                        awaiting.contains(ticket.number())))
                 .toList(),
             awaiting.size(),
             found.size() > limit ? String.valueOf(found.get(limit - 1).number()) : null));

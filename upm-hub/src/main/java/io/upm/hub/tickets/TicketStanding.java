@@ -2,6 +2,7 @@ package io.upm.hub.tickets;
 
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.fleet.MessageLiterals;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -170,7 +171,7 @@ record TicketStanding(
                   .formatted(
                       ticket.number(),
                       decision == Decision.REVIEW ? "review" : "approval",
-                      ticket.status().message())));
+                      MessageLiterals.mask(ticket.status().message()))));
     }
     if (decision == Decision.APPROVE && ticket.decisions().approvals().contains(decider.user())) {
       return Optional.of(

@@ -64,6 +64,14 @@ record ViewedTicket(TicketTable.Stored stored, DecidingUser viewer, TicketAccess
                 .orElse(refusal));
   }
 
+  boolean maySeeData() {
+    return access.maySeeData(viewer.account().caller(), ticket());
+  }
+
+  String visibleMessage(String message) {
+    return access.visibleMessage(viewer.account().caller(), ticket(), message);
+  }
+
   /** Whether the user may cancel and retry its run. */
   boolean mayControl() {
     return isOwn() || viewer.ownsTargets();

@@ -110,7 +110,8 @@ final class RunHarness implements AutoCloseable {
     fleet.add(new FleetCluster("remote", this::send, feed).start());
     AuditTrail audit = new InterruptedAudit(new AuditLog(database, feed, fleet, this::now));
     var engines = new EngineCatalog();
-    var clusterRoutes = new ClusterRoutes(new ApiRoutes(), new ChangeExecutor(audit));
+    var clusterRoutes =
+        new ClusterRoutes(new ApiRoutes(), new ChangeExecutor(audit), (_, reply) -> reply);
     databases =
         new DatabaseFeatures(
             fleet, engines, audit, Optional.empty(), new BucketReads(/* allowsLoopback= */ false));
