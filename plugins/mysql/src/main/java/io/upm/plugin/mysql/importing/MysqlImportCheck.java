@@ -19,7 +19,6 @@ import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,18 +37,6 @@ final class MysqlImportCheck {
   private static final int MAX_PASSWORD_BYTES = 32;
   private static final List<String> DATABASE_PRIVILEGES =
       List.of("SELECT", "SHOW VIEW", "TRIGGER", "EVENT", "LOCK TABLES", "ALTER");
-
-  /**
-   * All routines count, because ALTER ROUTINE can change their SQL SECURITY. A condition follows.
-   */
-  private static final String DEFINED_OBJECTS =
-      """
-      SELECT CONCAT(db, '.', object) AS name, definer, security_type FROM (
-        SELECT table_schema, table_name, definer, security_type FROM information_schema.views WHERE security_type = 'DEFINER'
-        UNION ALL SELECT routine_schema, routine_name, definer, security_type FROM information_schema.routines
-        UNION ALL SELECT trigger_schema, trigger_name, definer, 'DEFINER' FROM information_schema.triggers
-        UNION ALL SELECT event_schema, event_name, definer, 'DEFINER' FROM information_schema.events) o (db, object, definer, security_type) WHERE
-      """;
 
   private final SqlSession source;
   private final MysqlSession target;
@@ -244,28 +231,12 @@ final class MysqlImportCheck {
   }
 
   private void checkDefiners(ImportParameters parameters) throws SQLException {
-    List<Map<String, String>> objects =
-        source.rows(DEFINED_OBJECTS + databases.contain("db") + " ORDER BY name");
-    var gaining =
-        new ArrayList<>(
-            column(
-                target,
-                "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"));
-    // The source shows other accounts only to a user who may read its mysql schema.
-    gaining.removeAll(
-        column(
-            source,
-            "SELECT REPLACE(grantee, '''', '') FROM information_schema.user_privileges WHERE privilege_type = 'SUPER'"));
+    ImportedDefiners defined = ImportedDefiners.read(source, databases);
     findings.blockUnlessTrusted(
-        parameters,
-        objects.stream()
-            .filter(row -> gaining.contains(row.get("definer")))
-            .map(row -> "%s (%s)".formatted(row.get("name"), row.get("definer")))
-            .toList(),
-        "These objects would get the server-wide privileges that their definers have in the UnitSet: %s. Recreate them with another definer.");
+        parameters, defined.gainingPrivileges(source, target), ImportedDefiners.GAINING);
     var definers =
         new ArrayList<>(
-            objects.stream()
+            defined.objects().stream()
                 .filter(row -> "DEFINER".equals(row.get("security_type")))
                 .map(row -> row.getOrDefault("definer", ""))
                 .distinct()

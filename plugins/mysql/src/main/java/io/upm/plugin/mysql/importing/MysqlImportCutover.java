@@ -1,6 +1,8 @@
 package io.upm.plugin.mysql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -15,7 +17,8 @@ import java.util.List;
 /** Moves the writes from the source to the target. */
 record MysqlImportCutover(MysqlImportServers servers, ImportedDatabases databases) {
 
-  Duration run(Duration maxPause) throws SQLException {
+  Duration run(ImportParameters parameters) throws SQLException {
+    Duration maxPause = parameters.maxPause();
     try (MysqlSession target = servers.openTarget();
         SqlSession source = servers.openSource()) {
       if (MysqlImportCheck.isReplica(source)) {
@@ -26,12 +29,15 @@ record MysqlImportCutover(MysqlImportServers servers, ImportedDatabases database
       channel.awaitSmallLag(source);
       // The comparison of the rows may have taken hours.
       MysqlSchemaComparison.requireEqual(source, target, databases);
+      checkDefiners(source, target, parameters);
       MysqlImportRecord.enter(target, servers.name(), Phase.FENCING);
       var pause = new WritePause(maxPause);
       try {
         fence(source, pause);
         source.within(maxPause);
         channel.catchUp(source, pause);
+        // Only now can no more DDL arrive.
+        checkDefiners(source, target, parameters);
       } catch (SQLException | RuntimeException failure) {
         throw reopenSource(failure);
       }
@@ -45,6 +51,22 @@ record MysqlImportCutover(MysqlImportServers servers, ImportedDatabases database
             e);
       }
       return pause.elapsed();
+    }
+  }
+
+  /** Replication has applied the source's DDL since the import's check. */
+  private void checkDefiners(SqlSession source, SqlSession target, ImportParameters parameters)
+      throws SQLException {
+    if (parameters.trustsOwners()) {
+      return;
+    }
+    List<String> gaining =
+        ImportedDefiners.read(target, databases).gainingPrivileges(source, target);
+    if (!gaining.isEmpty()) {
+      throw PluginException.user(
+          ImportedDefiners.GAINING.formatted(ImportFindings.list(gaining))
+              + " Do that on the source, and repeat the cutover. If the definers have SUPER there, you can instead grant SELECT ON mysql.* to user %s."
+                  .formatted(parameters.user()));
     }
   }
 

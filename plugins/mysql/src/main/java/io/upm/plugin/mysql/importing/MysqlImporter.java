@@ -156,7 +156,7 @@ public final class MysqlImporter implements Importer {
 
   @Override
   public Duration cutOver() throws SQLException {
-    return new MysqlImportCutover(servers, databases()).run(parameters.maxPause());
+    return new MysqlImportCutover(servers, databases()).run(parameters);
   }
 
   @Override

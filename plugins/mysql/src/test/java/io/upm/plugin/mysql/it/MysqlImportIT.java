@@ -268,6 +268,35 @@ class MysqlImportIT {
     assertThatThrownBy(() -> run("start", "coded")).hasMessageContaining("procedure coded.p");
   }
 
+  @Test
+  void refusesTheCutoverAfterAPrivilegedDefinerHasArrived() throws Exception {
+    create("late");
+    Stream.of(
+            "TRIGGER late.audited",
+            "VIEW late.total",
+            "FUNCTION late.twice",
+            "EVENT late.tick",
+            "EVENT late.idle")
+        .forEach(object -> source.run("DROP " + object));
+    trustOwners = false;
+    try {
+      run("start", "late");
+      source.run("CREATE PROCEDURE late.p () DO 1");
+      awaitFollowing("late");
+
+      assertThatThrownBy(() -> run("cutover", "late"))
+          .hasMessageContainingAll("late.p (root@%)", "SELECT ON mysql.*");
+
+      source.run("DELETE FROM late.orders WHERE id = 1");
+      source.run("GRANT SELECT ON mysql.* TO mover");
+      run("cutover", "late");
+      source.run("REVOKE SELECT ON mysql.* FROM mover");
+      target.run("DELETE FROM late.orders");
+    } finally {
+      trustOwners = true;
+    }
+  }
+
   private void setGtidModes(String... modes) {
     Stream.of(modes).forEach(mode -> source.run("SET GLOBAL gtid_mode = " + mode));
   }

@@ -1,0 +1,56 @@
+package io.upm.plugin.mysql.importing;
+
+import static io.upm.plugin.mysql.importing.ImportedDatabases.column;
+
+import io.upm.plugin.kit.client.SqlSession;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The views and stored programs of an import on one of its servers, with the accounts that they run
+ * as.
+ */
+record ImportedDefiners(List<Map<String, String>> objects) {
+  static final String GAINING =
+      "These objects would get the server-wide privileges that their definers have in the UnitSet: %s. Recreate them with another definer.";
+
+  /**
+   * All routines count, because ALTER ROUTINE can change their SQL SECURITY. A condition follows.
+   */
+  private static final String DEFINED_OBJECTS =
+      """
+      SELECT CONCAT(db, '.', object) AS name, definer, security_type FROM (
+        SELECT table_schema, table_name, definer, security_type FROM information_schema.views WHERE security_type = 'DEFINER'
+        UNION ALL SELECT routine_schema, routine_name, definer, security_type FROM information_schema.routines
+        UNION ALL SELECT trigger_schema, trigger_name, definer, 'DEFINER' FROM information_schema.triggers
+        UNION ALL SELECT event_schema, event_name, definer, 'DEFINER' FROM information_schema.events) o (db, object, definer, security_type) WHERE
+      """;
+
+  static ImportedDefiners read(SqlSession server, ImportedDatabases databases) throws SQLException {
+    return new ImportedDefiners(
+        server.rows(DEFINED_OBJECTS + databases.contain("db") + " ORDER BY name"));
+  }
+
+  /**
+   * Names the objects whose definers are privileged on the target, and not known to be so on the
+   * source.
+   */
+  List<String> gainingPrivileges(SqlSession source, SqlSession target) throws SQLException {
+    var gaining =
+        new ArrayList<>(
+            column(
+                target,
+                "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"));
+    // The source shows other accounts only to a user who may read its mysql schema.
+    gaining.removeAll(
+        column(
+            source,
+            "SELECT REPLACE(grantee, '''', '') FROM information_schema.user_privileges WHERE privilege_type = 'SUPER'"));
+    return objects.stream()
+        .filter(row -> gaining.contains(row.get("definer")))
+        .map(row -> "%s (%s)".formatted(row.get("name"), row.get("definer")))
+        .toList();
+  }
+}
