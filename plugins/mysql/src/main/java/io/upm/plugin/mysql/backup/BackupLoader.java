@@ -4,7 +4,6 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.dump.DumpRepair;
 import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
 import io.upm.plugin.mysql.engine.TimeZones;
 import io.upm.spi.PluginException;
@@ -60,7 +59,8 @@ final class BackupLoader {
         .initialize(newData, staging, new byte[0]);
     try (PrivateServer server =
         PrivateServer.open(instance, context.processes(), newData, staging)) {
-      source.get(LogicalBackup.DATA, DumpRepair.into(server.client()), progress);
+      new MysqlDumpLoad(source, staging)
+          .run(server.client(), server::openVerbatimSession, progress);
       server.stop("");
     }
     // A dump contains the grant tables of its server, and an earlier release of the same series may

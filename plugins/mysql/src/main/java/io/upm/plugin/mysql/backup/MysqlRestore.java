@@ -167,8 +167,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           Map<String, String> position = load(plan, passwords, newData, staging, context);
           context.progress(plan.progress(plan.bytes(), "replacing the data"));
           return new ActionResult(
-              plan.resultMessage()
-                  + StoredDump.describeOmitted(plan.source().manifest().position()),
+              plan.resultMessage() + new MysqlDumpLoad(plan.source(), staging).describeWarnings(),
               position);
         });
   }

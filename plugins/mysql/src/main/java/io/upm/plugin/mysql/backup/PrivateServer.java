@@ -4,6 +4,7 @@ import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.engine.PrivateServerOptions;
 import io.upm.plugin.mysql.engine.ServerLog;
@@ -15,6 +16,7 @@ import io.upm.spi.instance.ProcessSpec;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -151,6 +153,11 @@ public final class PrivateServer implements AutoCloseable {
   private ProcessSpec client(List<String> options) {
     return program(
         "mysql", Stream.concat(MysqlPrograms.CLIENT_OPTIONS.stream(), options.stream()).toList());
+  }
+
+  /** Call it before the grant tables are loaded. */
+  VerbatimSession openVerbatimSession() throws SQLException {
+    return VerbatimSession.open(socket);
   }
 
   /**

@@ -8,14 +8,16 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
+import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.client.WritableServer;
-import io.upm.plugin.mysql.dump.DumpRepair;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -106,8 +108,9 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
       throw Place.wrong("targetDatabase", target, Sql.DATABASE_WORDS);
     }
     boolean created = WritableServer.use(context, server -> createIfAbsent(target, facts, server));
+    String warnings;
     try {
-      FileWork.run("the client can't be started", () -> load(source, target, context));
+      warnings = FileWork.get("the client can't be started", () -> load(source, target, context));
     } catch (PluginException e) {
       throw cleanUp(DatabaseRename.explain(e, origin, target), target, created, context);
     }
@@ -132,7 +135,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
                 source.place(),
                 target,
                 resultNote(disabledEvents),
-                resultNote(origin, staleReferences) + StoredDump.describeOmitted(facts)),
+                resultNote(origin, staleReferences) + warnings),
         Map.of(DumpScope.DATABASE, target));
   }
 
@@ -188,7 +191,8 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     return value;
   }
 
-  private static void load(FoundBackup source, String target, ActionContext context)
+  /** Returns the warnings for the result. */
+  private static String load(FoundBackup source, String target, ActionContext context)
       throws IOException {
     Path run = context.instance().layout().run();
     // Standard input carries the dump, so the options need a file. Its name is fixed, so that the
@@ -203,11 +207,16 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
             "--init-command=SET innodb_strict_mode = "
                 + (context.instance().peers().size() > 1 ? "DEFAULT" : "OFF"),
             "--database=" + target));
-    try (SessionDefaults defaults = SessionDefaults.forLoad(context)) {
-      source.get(
-          LogicalBackup.DATA,
-          DumpRepair.into(new ProcessSpec(client, Map.of(), run)),
+    try (SessionDefaults defaults = SessionDefaults.forLoad(context);
+        StagingFolder staging = StagingFolder.make(run, "load-")) {
+      var load = new MysqlDumpLoad(source, staging.path());
+      load.run(
+          new ProcessSpec(client, Map.of(), run),
+          () ->
+              VerbatimSession.open(
+                  MysqlLogin.administrator(context.instance(), context.accounts()), target),
           bytes -> context.progress(new ActionContext.Progress(bytes, source.bytes(), "loading")));
+      return load.describeWarnings();
     } finally {
       Files.delete(options);
     }

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -11,14 +12,17 @@ import io.upm.plugin.mysql.dump.DumpLimits;
 import io.upm.plugin.mysql.dump.DumpScripts;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.ExactDump;
+import io.upm.plugin.mysql.dump.SeparatePrograms;
 import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.Feed;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +70,7 @@ record StoredDump(
   /** Returns a clause for the result of a backup or a restore, or nothing. */
   static String describeOmitted(Map<String, String> position) {
     return position.containsKey(OMITTED)
-        ? "; it lacks these stored programs, whose text can't be loaded safely: %s. Recreate them without unusual quotes and comments"
+        ? "; it lacks these stored programs, whose stored text the server can't parse: %s. The dump has them as hexadecimal comments. Correct and recreate them"
             .formatted(position.get(OMITTED))
         : "";
   }
@@ -88,13 +92,16 @@ record StoredDump(
                         LogicalBackup.DATA, new Feed(shell, new byte[0], estimate), this::report));
         Map<String, String> position = takeSnapshots(dump, upload);
         defaults.restore();
+        var separate = new EnumMap<SeparatePrograms, List<String>>(SeparatePrograms.class);
         dump.proceed(scripts -> {
           addContents(scripts, dump.tables(), position, server);
-          if (!scripts.omittedPrograms().isEmpty()) {
-            position.put(OMITTED, ImportFindings.list(scripts.omittedPrograms()));
+          separate.putAll(scripts.separatePrograms());
+          if (!scripts.invalidPrograms().isEmpty()) {
+            position.put(OMITTED, ImportFindings.list(scripts.invalidPrograms()));
           }
         });
         upload.get();
+        storeSeparatePrograms(separate, backup);
         return position;
       }
     } catch (SQLException e) {
@@ -106,6 +113,17 @@ record StoredDump(
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw PluginException.retryable("The dump was interrupted.", e);
+    }
+  }
+
+  private void storeSeparatePrograms(Map<SeparatePrograms, List<String>> programs, NewBackup backup)
+      throws IOException {
+    for (Map.Entry<SeparatePrograms, List<String>> object : programs.entrySet()) {
+      try (StagingFolder folder =
+          StagingFolder.make(context.instance().layout().run(), "programs-")) {
+        String name = object.getKey().objectName();
+        backup.putFile(name, Files.write(folder.path().resolve(name), object.getValue()), _ -> {});
+      }
     }
   }
 
@@ -196,7 +214,13 @@ record StoredDump(
     if (part.isPresent()) {
       scripts.add(tables);
       String database = part.get().database();
-      scripts.addTriggers(database, table -> includes(database, table));
+      boolean ignoresCase = !server.global("lower_case_table_names").equals("0");
+      scripts.addTriggers(
+          database,
+          table ->
+              includes(database, table)
+                  || (ignoresCase
+                      && part.get().tables().stream().anyMatch(table::equalsIgnoreCase)));
       if (part.get().tables().isEmpty()) {
         scripts.addRoutines(database);
         scripts.addEvents(database);

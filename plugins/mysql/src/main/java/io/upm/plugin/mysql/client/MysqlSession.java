@@ -49,23 +49,7 @@ public final class MysqlSession extends SqlSession {
    */
   public static MysqlSession open(MysqlLogin login, Duration timeout) throws SQLException {
     long deadline = System.nanoTime() + timeout.toNanos();
-    int millis = Math.toIntExact(timeout.toMillis());
-    var source = new MysqlDataSource();
-    source.setServerName(login.host());
-    source.setPortNumber(login.port());
-    source.setUser(login.user());
-    source.setPassword(login.password().reveal());
-    source.setCharacterEncoding("UTF-8");
-    source.setConnectTimeout(millis);
-    source.setSocketTimeout(millis);
-    source.setSslMode(login.sslMode());
-    // The host's trust store, which may be missing, isn't needed.
-    source.setFallbackToSystemTrustStore(false);
-    source.setFallbackToSystemKeyStore(false);
-    source.setAllowPublicKeyRetrieval(true);
-    source.setTcpKeepAlive(true);
-    source.setConnectionAttributes("none");
-    source.setLogger("com.mysql.cj.log.Slf4JLogger");
+    MysqlDataSource source = dataSource(login, timeout);
     var session = new MysqlSession(connect(source, login.cas(), deadline), deadline);
     try {
       session.run(SESSION_SETTINGS);
@@ -76,11 +60,37 @@ public final class MysqlSession extends SqlSession {
     }
   }
 
+  static MysqlDataSource dataSource(MysqlLogin login, Duration timeout) throws SQLException {
+    MysqlDataSource source = dataSource(timeout);
+    source.setServerName(login.host());
+    source.setPortNumber(login.port());
+    source.setUser(login.user());
+    source.setPassword(login.password().reveal());
+    source.setSslMode(login.sslMode());
+    return source;
+  }
+
+  static MysqlDataSource dataSource(Duration timeout) throws SQLException {
+    int millis = Math.toIntExact(timeout.toMillis());
+    var source = new MysqlDataSource();
+    source.setCharacterEncoding("UTF-8");
+    source.setConnectTimeout(millis);
+    source.setSocketTimeout(millis);
+    // The host's trust store, which may be missing, isn't needed.
+    source.setFallbackToSystemTrustStore(false);
+    source.setFallbackToSystemKeyStore(false);
+    source.setAllowPublicKeyRetrieval(true);
+    source.setTcpKeepAlive(true);
+    source.setConnectionAttributes("none");
+    source.setLogger("com.mysql.cj.log.Slf4JLogger");
+    return source;
+  }
+
   /**
    * Retries a login that {@code max_execution_time} interrupted. The driver reads variables before
    * the session can lift that limit, so a short limit on a busy server sometimes aborts it.
    */
-  private static Connection connect(MysqlDataSource source, ReportedCas cas, long deadline)
+  static Connection connect(MysqlDataSource source, ReportedCas cas, long deadline)
       throws SQLException {
     while (true) {
       try {

@@ -37,13 +37,13 @@ final class ClientReading {
   private ClientReading() {}
 
   static boolean isFaithful(String text, String sqlMode, String charset) {
-    boolean hasDollarQuotes = DOLLAR_QUOTE.matcher(text).find();
-    boolean isUncertain =
-        hasDollarQuotes
-            || UNCERTAIN.matcher(text).find()
-            || (sqlMode.contains("ANSI_QUOTES") && text.contains("\\\""))
+    int certain = certainLength(text, sqlMode);
+    boolean hasDollarQuotes = DOLLAR_QUOTE.matcher(text).find(certain);
+    boolean hasUncertainQuotes =
+        (sqlMode.contains("ANSI_QUOTES") && text.contains("\\\""))
             || (DumpRepair.ASCII_UNSAFE_CHARSETS.contains(charset)
                 && text.matches("(?s).*[\\x80-\\xff][\\\\`].*"));
+    boolean isUncertain = hasUncertainQuotes || certain < text.length();
     if (DumpRepair.wouldChange(text) || (isUncertain && ACTIVE_TEXT.matcher(text).find())) {
       return false;
     }
@@ -51,10 +51,32 @@ final class ClientReading {
     return hasDollarQuotes || readsToTheEnd(text, sqlMode);
   }
 
+  /** Returns where the first unusual token starts. Within quotes and comments, there is none. */
+  private static int certainLength(String text, String sqlMode) {
+    String lines = text + "\n\n";
+    Matcher token = tokens(lines, sqlMode);
+    Matcher uncertain = UNCERTAIN.matcher(lines);
+    Matcher dollarQuote = DOLLAR_QUOTE.matcher(lines);
+    int at = 0;
+    while (at < text.length()
+        && !uncertain.region(at, lines.length()).lookingAt()
+        && !dollarQuote.region(at, lines.length()).lookingAt()
+        && token.region(at, lines.length()).lookingAt()
+        // The client may see a hint or a version comment even within a comment.
+        && !(token.group().startsWith("/*") && token.group().indexOf("/*", 1) > 0)) {
+      at = token.end();
+    }
+    return at;
+  }
+
+  private static Matcher tokens(String lines, String sqlMode) {
+    return (sqlMode.contains("NO_BACKSLASH_ESCAPES") ? TOKEN_WITHOUT_ESCAPES : TOKEN)
+        .matcher(lines);
+  }
+
   private static boolean readsToTheEnd(String text, String sqlMode) {
     String lines = text + "\n\n";
-    Matcher token =
-        (sqlMode.contains("NO_BACKSLASH_ESCAPES") ? TOKEN_WITHOUT_ESCAPES : TOKEN).matcher(lines);
+    Matcher token = tokens(lines, sqlMode);
     for (int at = 0; at < text.length(); at = token.end()) {
       if (!token.region(at, lines.length()).lookingAt()
           || (lines.charAt(at) == '\n'

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.dump;
 
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -46,6 +47,7 @@ public final class DumpRepair {
         x;/+$/{x;s|^|/*!\\\\C utf8mb4 */;\\n|;x};x
       }
       x;/^-/{x;b dates};x
+      %4$s
       /^DELIMITER ;;$/{
         N
         \\#\\n\\(CREATE\\|/\\*!50003 CREATE\\*/\\) #!b
@@ -82,11 +84,12 @@ public final class DumpRepair {
   private DumpRepair() {}
 
   /** The client's delimiter has at most 15 characters. */
-  private static String script() {
+  private static String script(String onUncheckedLine) {
     return SCRIPT.formatted(
         UUID.randomUUID().toString().substring(24),
         CHECKED_PROGRAMS,
-        String.join("\\|", ASCII_UNSAFE_CHARSETS));
+        String.join("\\|", ASCII_UNSAFE_CHARSETS),
+        onUncheckedLine);
   }
 
   /**
@@ -100,13 +103,20 @@ public final class DumpRepair {
 
   /** An import creates no general tablespaces, so each table gets a file of its own. */
   static String importScript() {
-    return "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script();
+    return "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script(/* onUncheckedLine= */ "");
   }
 
-  /** Returns a consumer that passes the corrected dump to a client. */
-  public static Feed into(ProcessSpec client) {
+  /**
+   * Returns a consumer that passes the corrected dump to a client.
+   *
+   * @param unchecked a file that stays empty unless the dump has programs that UPM hasn't checked
+   */
+  public static Feed into(ProcessSpec client, Path unchecked) {
     return Feed.through(
-        new ProcessSpec(List.of("sed", script()), Map.of("LC_ALL", "C"), client.directory()),
+        new ProcessSpec(
+            List.of("sed", script("/^DELIMITER ;;/w " + unchecked)),
+            Map.of("LC_ALL", "C"),
+            client.directory()),
         client);
   }
 }

@@ -11,8 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +47,12 @@ public final class DumpScripts implements AutoCloseable {
   private final OutputStream head;
   private final Writer tail;
   private final List<String> omittedPrograms = new ArrayList<>();
+  private final List<String> invalidPrograms = new ArrayList<>();
+  private final Map<SeparatePrograms, List<String>> separatePrograms =
+      new EnumMap<>(SeparatePrograms.class);
+
+  /** The statements that create and select the current database. A partial dump has none. */
+  private List<String> selectDatabase = List.of();
 
   DumpScripts(SqlSession server, Path head, Path tail) throws IOException {
     this.server = server;
@@ -62,22 +71,22 @@ public final class DumpScripts implements AutoCloseable {
    */
   public void addDatabase(String database, List<DumpedTable> tables)
       throws IOException, SQLException {
-    addToHead(
-        server
-                .row("SHOW CREATE DATABASE IF NOT EXISTS " + Sql.quoted(database))
-                .orElseThrow()
-                .get("create database")
-            + ";\n");
     use(database);
     add(tables.stream().filter(table -> table.database().equals(database)).toList());
     addRoutines(database);
     addTriggers(database, _ -> true);
   }
 
-  /** Selects the database for what is added next. */
-  public void use(String database) throws IOException {
+  /** Selects the database for what is added next, and creates it if it is absent. */
+  public void use(String database) throws IOException, SQLException {
+    String create =
+        server
+            .row("SHOW CREATE DATABASE IF NOT EXISTS " + Sql.quoted(database))
+            .orElseThrow()
+            .getOrDefault("create database", "");
     String use = "USE %s;\n".formatted(Sql.quoted(database));
-    addToHead(use);
+    selectDatabase = List.of(create, use);
+    addToHead(create + ";\n" + use);
     print(LOAD_SETTINGS + use);
   }
 
@@ -96,9 +105,12 @@ public final class DumpScripts implements AutoCloseable {
   /** Adds a database's routines. */
   public void addRoutines(String database) throws IOException, SQLException {
     var programs = new ArrayList<>(StoredProgram.libraries(server, database));
+    // A routine can't precede the libraries that it uses.
+    SeparatePrograms part =
+        programs.isEmpty() ? SeparatePrograms.BEFORE_DUMP : SeparatePrograms.AFTER_DUMP;
     programs.addAll(StoredProgram.routines(server, database));
     for (StoredProgram program : programs) {
-      head.write(scriptOf(program));
+      head.write(scriptOf(program, part).bytes());
     }
     addToHead(LOAD_SETTINGS);
   }
@@ -106,6 +118,7 @@ public final class DumpScripts implements AutoCloseable {
   /** Adds the triggers of some tables. They must follow the rows of those tables. */
   public void addTriggers(String database, Predicate<String> tables)
       throws IOException, SQLException {
+    var reorderedTables = new HashSet<String>();
     for (StoredProgram trigger : StoredProgram.triggers(server, database)) {
       if (tables.test(trigger.table())) {
         // If the table is dropped in the meantime, the dump fails instead of its restore.
@@ -113,7 +126,15 @@ public final class DumpScripts implements AutoCloseable {
             "SELECT 1 FROM %s LIMIT 0; ROLLBACK TO SAVEPOINT unlocked;\n"
                 .formatted(
                     new DumpedTable(database, trigger.table()).qualifiedName() + Sql.NOT_A_VIEW));
-        print(scriptOf(trigger));
+        StoredProgram.Script script = scriptOf(trigger, SeparatePrograms.AFTER_DUMP);
+        print(script.bytes());
+        if (!script.isLoadable()) {
+          reorderedTables.add(trigger.table());
+        } else if (reorderedTables.contains(trigger.table())) {
+          // Triggers fire in the order of their creation.
+          addSeparately(
+              SeparatePrograms.AFTER_DUMP, script, "DROP TRIGGER " + Sql.quoted(trigger.name()));
+        }
       }
     }
   }
@@ -121,11 +142,23 @@ public final class DumpScripts implements AutoCloseable {
   /** Adds a database's events. They start to run at once, so they must follow all rows. */
   public void addEvents(String database) throws IOException, SQLException {
     for (StoredProgram event : StoredProgram.events(server, database)) {
-      print(scriptOf(event));
+      print(scriptOf(event, SeparatePrograms.AFTER_DUMP).bytes());
     }
   }
 
-  /** Names the programs that were left out, because they can't be loaded safely. */
+  /** Returns the lines of the objects that recreate the omitted programs. */
+  public Map<SeparatePrograms, List<String>> separatePrograms() {
+    return Map.copyOf(separatePrograms);
+  }
+
+  /** Names the omitted programs that can't be recreated, because the server can't parse them. */
+  public List<String> invalidPrograms() {
+    return List.copyOf(invalidPrograms);
+  }
+
+  /**
+   * Names the programs that the dump has only as comments, because no client can load them safely.
+   */
   public List<String> omittedPrograms() {
     return List.copyOf(omittedPrograms);
   }
@@ -152,12 +185,28 @@ public final class DumpScripts implements AutoCloseable {
         table.qualifiedName() + " t" + Sql.NOT_A_VIEW);
   }
 
-  private byte[] scriptOf(StoredProgram program) throws SQLException {
+  private StoredProgram.Script scriptOf(StoredProgram program, SeparatePrograms part)
+      throws SQLException {
     StoredProgram.Script script = program.read(server);
     if (!script.isLoadable()) {
       omittedPrograms.add(program.toString());
+      if (script.statements().isEmpty()) {
+        invalidPrograms.add(program.toString());
+      } else {
+        addSeparately(part, script);
+      }
     }
-    return script.bytes();
+    return script;
+  }
+
+  private void addSeparately(
+      SeparatePrograms part, StoredProgram.Script script, String... preparation) {
+    List<String> lines = separatePrograms.computeIfAbsent(part, _ -> new ArrayList<>());
+    Stream.of(List.of(LOAD_SETTINGS), selectDatabase, List.of(preparation))
+        .flatMap(List::stream)
+        .forEach(
+            text -> lines.add(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8))));
+    script.statements().forEach(text -> lines.add(StoredProgram.toHex(text)));
   }
 
   private void print(String text) throws IOException {

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * A routine, a trigger or an event. Its text is a user's own, and the administrator's client loads
@@ -31,8 +32,10 @@ public record StoredProgram(String kind, String database, String name, String ta
    * The statements that recreate a program.
    *
    * @param text has one character for each byte. If the program is not loadable, it is a comment.
+   * @param statements are for a session without the client's parser, in the same encoding. There
+   *     are none if the server itself can't parse the text that it has stored.
    */
-  public record Script(String text, boolean isLoadable) {
+  public record Script(String text, boolean isLoadable, List<String> statements) {
     byte[] bytes() {
       return text.getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -102,9 +105,11 @@ public record StoredProgram(String kind, String database, String name, String ta
       String text = new String(bytes, StandardCharsets.ISO_8859_1);
       String hex = HexFormat.of().formatHex(bytes);
       server.run("SET NAMES ?, character_set_results = utf8mb4, sql_mode = ?", charset, mode);
-      return ClientReading.isFaithful(text, mode, charset) && isOneStatement(server, hex, charset)
-          ? new Script(withSettings(text, settings, collation), true)
-          : new Script("-- Omitted %s, in hexadecimal: %s\n".formatted(kind, hex), false);
+      List<String> statements = withSettings(text, settings, collation);
+      boolean isValid = isOneStatement(server, hex, charset);
+      return isValid && ClientReading.isFaithful(text, mode, charset)
+          ? new Script(forClient(statements, text), true, statements)
+          : new Script(asComment(statements), false, isValid ? statements : List.of());
     } finally {
       server.run("SET NAMES utf8mb4, sql_mode = ''");
     }
@@ -137,30 +142,42 @@ public record StoredProgram(String kind, String database, String name, String ta
 
   /**
    * A program keeps the settings of the session that creates it, and its variables keep the
-   * database's collation of that time. No user can guess the delimiter.
+   * database's collation of that time.
    */
-  private static String withSettings(
+  private static List<String> withSettings(
       String text, Map<String, String> settings, String databaseCollation) {
-    String script =
-        """
-        SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s';
-        DELIMITER ;;%6$s
-        %5$s
-        ;;%6$s
-        DELIMITER ;
-        """
+    String set =
+        "SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s'"
             .formatted(
                 settings.get("sql_mode"),
                 settings.getOrDefault("time_zone", "+00:00"),
                 settings.getOrDefault("character_set_client", "utf8mb4"),
-                settings.getOrDefault("collation_connection", "utf8mb4_bin"),
-                text,
-                UUID.randomUUID().toString().substring(24));
+                settings.getOrDefault("collation_connection", "utf8mb4_bin"));
     String atCreation = settings.getOrDefault("database collation", databaseCollation);
+    String alter = "ALTER DATABASE COLLATE ";
     return atCreation.equals(databaseCollation)
-        ? script
-        : "ALTER DATABASE COLLATE %s;\n%sALTER DATABASE COLLATE %s;\n"
-            .formatted(atCreation, script, databaseCollation);
+        ? List.of(set, text)
+        : List.of(alter + atCreation, set, text, alter + databaseCollation);
+  }
+
+  /** No user can guess the delimiter of the program's text. */
+  private static String forClient(List<String> statements, String text) {
+    String delimited =
+        "DELIMITER ;;%2$s\n%1$s\n;;%2$s\nDELIMITER ;\n"
+            .formatted(text, UUID.randomUUID().toString().substring(24));
+    return statements.stream()
+        .map(statement -> statement.equals(text) ? delimited : statement + ";\n")
+        .collect(Collectors.joining());
+  }
+
+  private String asComment(List<String> statements) {
+    return "-- Omitted %s, as statements in hexadecimal: %s\n"
+        .formatted(
+            kind, statements.stream().map(StoredProgram::toHex).collect(Collectors.joining(" ")));
+  }
+
+  static String toHex(String statement) {
+    return HexFormat.of().formatHex(statement.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   @Override

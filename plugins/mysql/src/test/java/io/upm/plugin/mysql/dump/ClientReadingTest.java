@@ -14,6 +14,8 @@ class ClientReadingTest {
         "SELECT /*+ INDEX(`t` `i`) */ 1",
         "SELECT '/*!50000 x */', '\nDELIMITER ;;\n'",
         "(\ndelimiter CHAR(1),\ndelimiter2 TEXT\n) DO 1",
+        "SELECT '$2y$10$', 'App\\\\Controller'",
+        "SELECT '--\u00e5--', 'C:\\\\Code' -- ends with $$",
         "AS $$ return /\\d'/ $$"
       })
   void acceptsOrdinaryText(String text) {

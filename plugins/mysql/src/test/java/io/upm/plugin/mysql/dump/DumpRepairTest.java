@@ -2,10 +2,15 @@ package io.upm.plugin.mysql.dump;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DumpRepairTest {
   private static final String DATES =
@@ -42,9 +47,28 @@ class DumpRepairTest {
         .endsWith(PROGRAMS);
   }
 
+  @Test
+  void notesOnlyUncheckedPrograms(@TempDir Path folder) throws IOException {
+    Path unchecked = folder.resolve("unchecked");
+    List<String> sed =
+        DumpRepair.into(new ProcessSpec(List.of("mysql"), Map.of(), folder), unchecked)
+            .program()
+            .command();
+
+    filter(sed, DumpRepair.CHECKED_PROGRAMS + "\n" + PROGRAMS);
+    assertThat(unchecked).isEmptyFile();
+    filter(sed, DATES);
+    assertThat(unchecked).isEmptyFile();
+    filter(sed, DATES + DumpRepair.CHECKED_PROGRAMS + "\n" + PROGRAMS);
+    assertThat(unchecked).isNotEmptyFile();
+  }
+
   private static String repair(String dump) throws IOException {
-    Process sed =
-        new ProcessBuilder("sed", DumpRepair.importScript()).redirectErrorStream(true).start();
+    return filter(List.of("sed", DumpRepair.importScript()), dump);
+  }
+
+  private static String filter(List<String> command, String dump) throws IOException {
+    Process sed = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (OutputStream input = sed.getOutputStream()) {
       input.write(dump.getBytes(StandardCharsets.UTF_8));
     }

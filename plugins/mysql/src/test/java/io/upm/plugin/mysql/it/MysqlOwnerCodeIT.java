@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Encoding;
+import io.upm.spi.store.Feed;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
@@ -18,6 +23,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // set before all tests
 class MysqlOwnerCodeIT {
   private static MysqlUnit unit;
+  private static FolderStore store;
   private static ActionContext context;
 
   @Parameter String image;
@@ -51,7 +59,8 @@ class MysqlOwnerCodeIT {
   @BeforeParameterizedClassInvocation
   static void start(String image) throws IOException {
     unit = MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0).withMemory(768));
-    context = new MysqlUnitContext(unit).withStore(new FolderStore(unit.box()));
+    store = new FolderStore(unit.box());
+    context = new MysqlUnitContext(unit).withStore(store);
     MysqlAwkwardDatabase.run("create", unit);
   }
 
@@ -144,11 +153,9 @@ class MysqlOwnerCodeIT {
       strings = {
         "CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE stray; SELECT 1 -- '",
         "CREATE EVENT p ON SCHEDULE AT '2037-01-01' DO DO 1 -/*!99999 */- '\n; CREATE DATABASE stray; DO 1 -- '",
-        "SET GLOBAL max_prepared_stmt_count = 0|CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE stray; SELECT 1 -- '",
-        "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\"",
-        "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\", '\" \\C utf8mb4 ',\n'; CREATE DATABASE stray; SELECT 1 -- '"
+        "SET GLOBAL max_prepared_stmt_count = 0|CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE stray; SELECT 1 -- '"
       })
-  void aProgramThatWouldBeMisreadIsNamedAndTheRestIsRestored(String statements)
+  void aProgramThatTheServerCannotParseIsNamedAndTheRestIsRestored(String statements)
       throws SQLException {
     unit.run(
         "CREATE FUNCTION shop.kept () RETURNS TEXT DETERMINISTIC BEGIN RETURN 'C:\\\\Code'; END");
@@ -157,8 +164,93 @@ class MysqlOwnerCodeIT {
     String message = copy("shop");
 
     assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
-    assertThat(message).contains("can't be loaded safely", "shop.p.");
+    assertThat(message).contains("the server can't parse", "shop.p.");
     assertThat(unit.value("SELECT copy.kept()")).isEqualTo("C:\\Code");
+  }
+
+  @Test
+  void programsThatTheClientWouldMisreadAreRestoredExactly() throws Exception {
+    runInShop(
+        """
+        SET sql_mode = 'ANSI_QUOTES', time_zone = '+08:00'|CREATE TABLE t (n INT)|INSERT INTO t VALUES (1)
+        |CREATE DEFINER = awkward_owner PROCEDURE p () SELECT 1 AS "a\\", '" \\C utf8mb4 ',
+        '; CREATE DATABASE stray; SELECT 1 -- '
+        |CREATE FUNCTION f () RETURNS TEXT DETERMINISTIC RETURN (SELECT 'チ表€' AS "a\\")|CREATE VIEW v AS SELECT f() AS f
+        |CREATE TRIGGER z BEFORE INSERT ON t FOR EACH ROW SET NEW.n = (SELECT 2 AS "a\\")
+        |CREATE TRIGGER a BEFORE INSERT ON t FOR EACH ROW SET NEW.n = 3
+        |CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO SELECT 1 AS "a\\"
+        |ALTER DATABASE shop COLLATE utf8mb4_bin
+        """);
+    List<Map<String, String>> original = programsOf("shop");
+
+    assertThat(copy("shop")).doesNotContain("lacks", "warning");
+    assertThat(programsOf("copy")).isEqualTo(original);
+    assertThat(restoreServer(backUp(""))).doesNotContain("lacks", "warning");
+    assertThat(programsOf("shop")).isEqualTo(original);
+    assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
+  }
+
+  @Test
+  void theRestoreOfAnUncheckedDumpWithProgramsWarns() {
+    unit.run("CREATE FUNCTION shop.one () RETURNS INT DETERMINISTIC RETURN 1");
+    String backup = backUp("shop");
+    String prefix = backup.substring("s3://backups/".length());
+    BackupManifest old = store.manifest(prefix).orElseThrow();
+    String dump =
+        "-- MySQL dump\nDELIMITER ;;\nCREATE FUNCTION one () RETURNS INT DETERMINISTIC RETURN 1 ;;\nDELIMITER ;\n";
+    Feed writer =
+        Feed.of(new ProcessSpec(List.of("printf", "%s", dump), Map.of(), unit.box().root()));
+    var data =
+        store
+            .put(
+                prefix + LogicalBackup.DATA,
+                new Encoding(old.compression(), Optional.empty(), LogicalBackup.DATA),
+                writer,
+                _ -> {})
+            .object()
+            .at(LogicalBackup.DATA);
+    store.publish(
+        prefix,
+        new BackupManifest(
+            old.format(),
+            old.engine(),
+            old.version(),
+            old.method(),
+            old.namespace(),
+            old.set(),
+            old.unit(),
+            old.began(),
+            old.ended(),
+            old.position(),
+            old.compression(),
+            old.keyId(),
+            List.of(data)));
+
+    assertThat(restoreCopy(backup)).contains("warning", "0.3.0");
+    assertThat(unit.value("SELECT copy.one()")).isEqualTo("1");
+  }
+
+  private static List<Map<String, String>> programsOf(String database) {
+    return Stream.of(
+            "SELECT * FROM %1$s.t, %1$s.v",
+            "SHOW CREATE PROCEDURE %s.p",
+            "SHOW CREATE FUNCTION %s.f",
+            "SELECT trigger_name, action_order, action_statement, sql_mode, definer FROM information_schema.triggers WHERE trigger_schema = '%s' ORDER BY 1",
+            "SELECT event_definition, execute_at, time_zone, sql_mode, definer FROM information_schema.events WHERE event_schema = '%s'")
+        .flatMap(query -> unit.rows(query.formatted(database)).stream())
+        .toList();
+  }
+
+  private static String restoreServer(String backup) throws Exception {
+    unit.stop();
+    try {
+      return new MysqlRestore(InstantSource.system())
+          .run(new MysqlRestore.Parameters(backup, null, null, "true", null), context)
+          .message();
+    } finally {
+      unit.lifecycle().initialize(unit.instance());
+      unit.start();
+    }
   }
 
   @Test
@@ -208,15 +300,21 @@ class MysqlOwnerCodeIT {
     unit.run("CREATE SQL SECURITY INVOKER VIEW shop.swapped AS SELECT n FROM awkward.watching");
   }
 
+  private static String backUp(String database) {
+    return new LogicalBackup(InstantSource.system())
+        .run(
+            new LogicalBackup.Parameters(
+                "s3://backups/", null, null, null, null, null, database, List.of()),
+            context)
+        .values()
+        .getOrDefault("backup", "");
+  }
+
   private static String copy(String database) {
-    String backup =
-        new LogicalBackup(InstantSource.system())
-            .run(
-                new LogicalBackup.Parameters(
-                    "s3://backups/", null, null, null, null, null, database, List.of()),
-                context)
-            .values()
-            .getOrDefault("backup", "");
+    return restoreCopy(backUp(database));
+  }
+
+  private static String restoreCopy(String backup) {
     return new RestoreDatabase()
         .run(new RestoreDatabase.Parameters(backup, null, null, "copy"), context)
         .message();
