@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { listStoredSets, replaceStoreKeys, restore } from '../api';
+import { Alert } from '../shared/Alert';
 import { ChangeDialog } from '../shared/ChangeDialog';
 import { CheckField, SelectField, TextField } from '../shared/Field';
 import { optional, useForm } from '../shared/form';
@@ -53,6 +54,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     sets.find((set) => set.path === values.from) ??
     sets.find((set) => set.path.startsWith(`${path.project}/`)) ??
     sets[0];
+  const warnings = [...(content.data?.warnings ?? []), ...(source?.warnings ?? [])];
   const originalName = source?.path.split('/')[1] ?? '';
   const body = {
     store,
@@ -70,6 +72,9 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
       onDone={({ created }) => void navigate(databasePath({ ...path, name: created?.name ?? body.name }))}
       onClose={onClose}
     >
+      {warnings.map((warning) => (
+        <Alert key={warning} variant="warning" isInline isPlain title={warning} />
+      ))}
       <QueryState query={content} empty={<p>{t('store.empty')}</p>}>
         {() => (
           <>

@@ -2253,6 +2253,7 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/StoredSet'}}
+        warnings: {type: array, items: {type: string}, description: One message for each unusable manifest of the databases that have no usable backup.}
     StoredSet:
       type: object
       description: A database that has backups in a bucket.

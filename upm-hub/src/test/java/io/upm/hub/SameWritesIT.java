@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.upm.api.Names;
+import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.fleet.UserCluster;
@@ -140,6 +141,29 @@ class SameWritesIT extends OnRecordedHub {
   }
 
   @Test
+  void stopAndStartOfOneUnitMayBeRepeated() {
+    cluster.reset();
+    operate("'stop','parameters':{'unit':'orders-2'}").ok();
+    operate("'stop','parameters':{'unit':'orders-2'}").ok();
+    operate("'start','parameters':{'unit':'orders-0'}").ok();
+    operate("'start','parameters':{'unit':'orders-2'}").ok();
+    assertProblem(operate("'start'"), Reason.CONFLICT, "No unit is stopped");
+
+    JsonNode status = stored("shop/units/orders-2").path("status");
+    patch(
+        "shop/units/orders-2/status",
+        "{'status':{'dataClaim':'lost','conditions':[{'type':'Ready','status':'False','reason':'%s','message':'','lastTransitionTime':'2026-01-01T00:00:00Z'}]}}"
+            .formatted(Reasons.DATA_LOST));
+    try {
+      operate("'start','parameters':{'unit':'orders-2'}").ok();
+    } finally {
+      server
+          .patch(pathOf("shop/units/orders-2/status"), "{\"status\":%s}".formatted(status))
+          .orThrow();
+    }
+  }
+
+  @Test
   void delete() {
     assertSameWrites(
         () -> {},
@@ -151,17 +175,14 @@ class SameWritesIT extends OnRecordedHub {
   void aReplacementKeepsItsNewestPolicies() throws IOException {
     String policies =
         "'networkPolicy':{},'deletionProtection':true,'finalBackup':true,'backup':{'store':'s3','keepFor':'90d','verify':true}";
-    UnitSet lost =
-        UserCluster.convert(
-            tree(
-                "{'metadata':{'name':'ledger'},'spec':{'type':'postgresql','units':1,'storageSize':'1Gi','secret':{'name':'own'},%s}}"
-                    .formatted(policies)),
-            UnitSet.class);
     withBucket(
-        List.of(DEFINITION_OF_0_3, SetDefinition.of(lost, List.of()).storedForm()),
+        List.of(
+            DEFINITION_OF_0_3,
+            ledgerCreatedAt("2026-01-01T00:00:00Z", "'secret':{'name':'own'}," + policies)),
         useBucket -> {
           assertThat(assertSameWrites(useBucket, this::restoreLedger))
-              .contains("Repeat any later changes", "doesn't take: secret");
+              .contains("Repeat any later changes", "doesn't take: secret")
+              .containsPattern("20260222T020000Z-ledger-0 is not authenticated.* policies: .*90d");
           assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
           assertThat(owner.get(ApiProbe.SHOP + "/backup-stores/s3/content").each("path"))
               .containsExactly("lost/ledger");
@@ -180,6 +201,86 @@ class SameWritesIT extends OnRecordedHub {
           patch("shop/unitsets/ledger", earlier.err().replaceFirst("(?s).* -p '([^']*)'.*", "$1"));
           assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
         });
+  }
+
+  @Test
+  void aReplacementIgnoresThePoliciesOfARecreatedSet() throws IOException {
+    withBucket(
+        List.of(
+            DEFINITION_OF_0_3,
+            ledgerCreatedAt(
+                "2026-01-01T00:00:00Z",
+                "'networkPolicy':{},'backup':{'store':'s3','keepFor':'90d'}"),
+            ledgerCreatedAt("2026-03-01T00:00:00Z", "'backup':{'store':'s3'}")),
+        useBucket -> {
+          cluster.reset();
+          useBucket.run();
+          tool.run(
+                  "restore ledger --from lost/ledger -n shop --store s3 --wait=false --continue-backups --backup 20260122T020000Z-ledger-0")
+              .ok();
+          assertHas(
+              stored("shop/unitsets/ledger").path("spec"),
+              "{'networkPolicy':{},'backup':{'keepFor':'90d'}}");
+        });
+  }
+
+  private static String ledgerCreatedAt(String time, String policies) {
+    JsonNode set =
+        tree(
+            "{'metadata':{'name':'ledger','creationTimestamp':'%s'},'spec':{'type':'postgresql','units':1,'storageSize':'1Gi',%s}}"
+                .formatted(time, policies));
+    return SetDefinition.of(UserCluster.convert(set, UnitSet.class), List.of()).storedForm();
+  }
+
+  @Test
+  void aReplacementKeepsAUserThatWasCreatedAfterItsPlan() throws IOException {
+    String user = "{'kind':'DatabaseUser','name':'clerk','spec':{}}";
+    withBucket(
+        List.of(json("{'name':'ledger','spec':{},'declared':[%1$s,%1$s]}".formatted(user))),
+        useBucket -> {
+          cluster.reset();
+          useBucket.run();
+          assertThat(
+                  tool.run("restore ledger --from lost/ledger -n shop --store s3 --wait=false")
+                      .ok())
+              .contains("kept the existing DatabaseUser clerk");
+        });
+  }
+
+  @Test
+  void theListOfABucketNamesASetWithOnlyDamagedManifests() throws IOException {
+    withObjects(
+        Map.of("lost/ledger/20260122T020000Z-ledger-0/manifest.json", "{"),
+        useBucket -> {
+          cluster.reset();
+          useBucket.run();
+          assertThat(
+                  owner
+                      .get(ApiProbe.SHOP + "/backup-stores/s3/content")
+                      .ok()
+                      .at("/warnings/0")
+                      .asText())
+              .contains("lost/ledger", "damaged");
+        });
+  }
+
+  @Test
+  void retryOfAFailedReplacementReplaysTheArchivedLogs() {
+    cluster.reset();
+    owner.delete(ApiProbe.ORDERS + "?deleteVolumes=true&confirm=orders").ok();
+    eventually(
+        () -> assertThat(server.get(pathOf("shop/unitsets/orders")).status()).isEqualTo(404));
+    server.apply(
+        pathOf("shop/unitsets/orders"),
+        "{apiVersion: upm.syntropycloud.io/v1alpha2, kind: UnitSet, metadata: {name: orders}, spec: {type: postgresql, version: '17.10', units: 1, storageSize: 1Gi, restoreFrom: {backup: orders-before-migration}}}");
+    addFailedRestore("orders-0", tree("{}"));
+
+    owner.post(ApiProbe.SHOP + "/restores", json("{'name':'orders','from':'orders'}")).ok();
+
+    assertHas(
+        stored("shop/unitsets/orders").at("/spec/restoreFrom"),
+        "{'parameters':{'until':'latest'}}");
+    server.delete(pathOf("shop/unitsets/orders")).orThrow();
   }
 
   @Test
@@ -229,16 +330,28 @@ class SameWritesIT extends OnRecordedHub {
                 useBucket.run();
                 JsonNode parameters =
                     created("unitsets", restoreLedger()).at("/spec/restoreFrom/parameters");
-                server.apply(
-                    pathOf("shop/grpccalls/failed"),
-                    "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: GrpcCall, metadata: {name: failed, labels: {%s: ledger-0}}, spec: {targetUnit: ledger-0, type: postgresql, action: restore, parameters: %s}}"
-                        .formatted(Names.LABEL_RESTORES, parameters));
-                patch("shop/grpccalls/failed/status", "{'status':{'phase':'Failed'}}");
+                addFailedRestore("ledger-0", parameters);
               },
               this::restoreLedger);
           assertThat(exists("shop/grpccalls/failed")).isFalse();
           assertProblem(restoreLedger(), Reason.CONFLICT, "never overwrites data");
+
+          addFailedRestore(
+              "ledger-0", stored("shop/unitsets/ledger").at("/spec/restoreFrom/parameters"));
+          CliUser.Result retry = tool.run("restore ledger -n shop --store s3 --wait=false");
+          retry.ok();
+          assertThat(retry.err())
+              .as("The failed set is not the original.")
+              .contains("It gets what the bucket has");
         });
+  }
+
+  private void addFailedRestore(String unit, JsonNode parameters) {
+    server.apply(
+        pathOf("shop/grpccalls/failed"),
+        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: GrpcCall, metadata: {name: failed, labels: {%1$s: %2$s}}, spec: {targetUnit: %2$s, type: postgresql, action: restore, parameters: %3$s}}"
+            .formatted(Names.LABEL_RESTORES, unit, parameters));
+    patch("shop/grpccalls/failed/status", "{'status':{'phase':'Failed'}}");
   }
 
   private HubTestClient.Answer restoreLedger() {
@@ -386,6 +499,11 @@ class SameWritesIT extends OnRecordedHub {
           "lost/ledger/2026%02d22T020000Z-ledger-0/manifest.json".formatted(month),
           manifest.toString());
     }
+    withObjects(manifests, test);
+  }
+
+  private void withObjects(Map<String, String> manifests, Consumer<Runnable> test)
+      throws IOException {
     HttpServer bucket =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

@@ -101,6 +101,14 @@ class RecoveryWindowTest {
   }
 
   @Test
+  void anOutdatedReportDoesNotAdvanceWithLaterBackups() {
+    List<Unit> units = List.of(lostAt(2, "now"));
+    Backup later = backup("db-backup", 4, "Succeeded", "");
+    assertThat(window(units, FULL, later).orElseThrow().until()).isEqualTo(hour(2));
+    assertThat(window(units, later)).isEmpty();
+  }
+
+  @Test
   void aReportThatCannotBeReadIsUnknown() {
     for (String text : List.of("", "soon", "+1000000000-12-31T23:59:59Z")) {
       assertThat(window(primary(text), FULL).orElseThrow().unknown()).as(text).isTrue();

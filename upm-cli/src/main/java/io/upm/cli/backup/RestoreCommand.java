@@ -15,6 +15,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Quantities;
+import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
@@ -28,6 +29,7 @@ import io.upm.view.planner.RestoreTarget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -76,6 +78,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin private final StoreOptions stores = new StoreOptions();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final LocalPlugins plugins = new LocalPlugins();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   // The standard help options are not used, because their --version would silently do nothing.
   @Option(
@@ -202,8 +205,11 @@ public final class RestoreCommand implements Callable<Integer> {
     KubernetesClient client = target.cluster().client();
     String namespace = target.cluster().namespace();
     Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
-    Optional<UnitSet> original = StoreOptions.liveSet(client, namespace, selector);
-    BackupStore store = stores.find(client, namespace, original);
+    Optional<UnitSet> named = StoreOptions.liveSet(client, namespace, selector);
+    BackupStore store = stores.find(client, namespace, named);
+    // Outside of a dry run, a set with the new name is a failed attempt and not the original.
+    Optional<UnitSet> original =
+        named.filter(set -> dryRun || !set.getMetadata().getName().equals(name));
     PrintWriter err = spec.commandLine().getErr();
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
     if (!dryRun
@@ -242,8 +248,11 @@ public final class RestoreCommand implements Callable<Integer> {
       runner.send(object);
       return "created " + object;
     } catch (KubernetesClientException e) {
-      return "Warning: %s was not created: %s"
-          .formatted(object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+      return e.getCode() == HttpURLConnection.HTTP_CONFLICT
+          ? "kept the existing " + object
+          : "Warning: %s was not created: %s"
+              .formatted(
+                  object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
     }
   }
 

@@ -5,6 +5,7 @@ import io.upm.api.UnitSet;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
+import io.upm.cli.support.RefusalOverride;
 import io.upm.view.planner.LifecyclePlanner;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +18,7 @@ final class PauseAction {
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet.")
   private String name;

@@ -5,6 +5,7 @@ import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
+import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.Target;
@@ -37,6 +38,7 @@ public final class RestartCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or Unit.")
   private String name;

@@ -6,6 +6,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
+import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.SetEdit;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class SetCommand implements Callable<Integer> {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   // The standard help options are not used, because their --version would silently do nothing.
   @Option(

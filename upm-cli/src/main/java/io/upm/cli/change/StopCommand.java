@@ -1,6 +1,7 @@
 package io.upm.cli.change;
 
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.RefusalOverride;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Option;
     footer = {"  upm stop demo-2", "  upm stop demo --timeout 20m", "  upm stop demo --hibernate"})
 public final class StopCommand implements Callable<Integer> {
   @Mixin private final StartStopAction action = new StartStopAction();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   @Option(
       names = "--hibernate",

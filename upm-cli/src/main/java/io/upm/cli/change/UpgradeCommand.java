@@ -3,6 +3,7 @@ package io.upm.cli.change;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,6 +39,7 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   // The standard help options are not used, because their --version would silently do nothing.
   @Option(

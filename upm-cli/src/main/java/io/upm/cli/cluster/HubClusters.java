@@ -8,7 +8,7 @@ import io.upm.cli.hubclient.HubRequest;
 import io.upm.cli.support.Assignments;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

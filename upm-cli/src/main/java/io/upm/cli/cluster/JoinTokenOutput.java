@@ -2,8 +2,8 @@ package io.upm.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.cli.hubclient.ReplyFormat;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.ClusterText;
-import io.upm.cli.text.Printable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import java.net.URI;
 import java.util.Base64;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.upm.cli.hubclient;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 
 /** A request that the hub refused or didn't answer. */
 public final class HubFailure extends CliException {

@@ -2,7 +2,7 @@ package io.upm.cli.hubclient;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.Style;
 import java.time.Instant;

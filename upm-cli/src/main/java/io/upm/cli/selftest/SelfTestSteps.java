@@ -1,6 +1,6 @@
 package io.upm.cli.selftest;
 
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.SelfTestReport.Outcome;
 import io.upm.cli.text.SelfTestReport.StepResult;
 import io.upm.view.DurationText;

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.upm.cli.text.Printable;
 import io.upm.view.DurationText;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Presents a planner's result, sends its writes, and waits for their effect. */
@@ -38,8 +38,8 @@ public final class PlanRunner {
   }
 
   /**
-   * Prints each warning, risk and refusal once. After a refusal it asks on a terminal. Otherwise it
-   * goes ahead, because released scripts rely on that.
+   * Prints each warning, risk and refusal once. After a refusal it asks on a terminal, if anything
+   * would change. Otherwise it goes ahead, because released scripts rely on that.
    *
    * @throws CliException if the user declines
    */
@@ -56,6 +56,7 @@ public final class PlanRunner {
     }
     UserTerminal terminal = UserTerminal.of(command);
     if (refused
+        && !Stream.of(plans).allMatch(OperationPlan::changesNothing)
         && terminal.isInteractive()
         && !command.commandLine().getParseResult().matchedOptionValue("--yes", false)
         && !terminal.ask("Go ahead anyway? [y/N] ").strip().matches("(?i)y|yes")) {

@@ -1,5 +1,6 @@
 package io.upm.cli.text;
 
+import io.upm.cli.support.Printable;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.view.activity.ActivityView;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.upm.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.cli.support.Printable;
 import io.upm.view.DurationText;
 import java.time.Duration;
 import java.time.Instant;

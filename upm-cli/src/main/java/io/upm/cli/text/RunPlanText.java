@@ -1,11 +1,12 @@
 package io.upm.cli.text;
 
-import static io.upm.cli.text.Printable.field;
+import static io.upm.cli.support.Printable.field;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.cli.support.Printable;
 import io.upm.view.plan.PlanView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.upm.cli.text;
 
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.SelfTestReport.EngineResult;
 import io.upm.cli.text.SelfTestReport.Outcome;
 import io.upm.cli.text.SelfTestReport.StepResult;

@@ -1,8 +1,9 @@
 package io.upm.cli.text;
 
-import static io.upm.cli.text.Printable.field;
+import static io.upm.cli.support.Printable.field;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.Table.Column;
 import io.upm.view.DurationText;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.upm.cli.hubclient.ReplyFormat;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.RunPlanText;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.upm.cli.hubclient.HubClient;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.TicketText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

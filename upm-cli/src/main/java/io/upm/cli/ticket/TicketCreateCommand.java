@@ -11,7 +11,7 @@ import io.upm.cli.support.Assignments;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.RunPlanText;
 import io.upm.cli.text.TicketText;
 import java.time.Instant;

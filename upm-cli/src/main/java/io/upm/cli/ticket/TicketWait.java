@@ -6,7 +6,7 @@ import io.upm.cli.hubclient.HubFailure;
 import io.upm.cli.hubclient.HubRequest;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.TicketText;
 import io.upm.view.DurationText;
 import io.upm.view.operation.Poller;

@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.TicketSettingsText;
 import java.math.BigDecimal;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.upm.cli.hubclient.HubClient;
 import io.upm.cli.hubclient.HubRequest;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.text.Printable;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.TicketSettingsText;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
+import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.Fields;
 import io.upm.view.operation.Poller;
@@ -33,6 +34,7 @@ final class PrimaryChangeAction {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin final RefusalOverride override = new RefusalOverride();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
   private String name;

@@ -9,10 +9,13 @@ import io.upm.cli.ScriptedUser;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a terminal, the tool asks before it does what the hub refuses. */
 @Timeout(120)
@@ -47,6 +50,40 @@ class RefusalPromptIT {
 
       user.types().run(scale, 6, "--yes").ok();
       assertThat(set.get().getSpec().units()).isEqualTo(6);
+
+      String orders =
+          " orders -n %s --kubeconfig %s".formatted(cluster.namespace(), TestCluster.kubeconfig());
+      String version = set.get().getMetadata().getResourceVersion();
+      for (String unchanged : List.of("resume", "stop --wait=false", "start --wait=false")) {
+        ScriptedUser.Result result = user.types().run(unchanged + orders);
+        result.ok();
+        assertThat(result.err()).doesNotContain("Go ahead", "Argo CD");
+      }
+      assertThat(set.get().getMetadata().getResourceVersion()).isEqualTo(version);
+
+      assertThat(user.types("n").run("pause" + orders).failure(1)).contains("nothing was changed");
+      user.types().run("pause" + orders, "-y").ok();
+      assertThat(set.get().getSpec().pause()).isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "stop",
+        "start",
+        "restart",
+        "pause",
+        "resume",
+        "fence",
+        "unfence",
+        "set",
+        "upgrade",
+        "switchover",
+        "promote",
+        "restore"
+      })
+  void eachCommandThatMayAskHasYes(String command, @TempDir Path home) {
+    assertThat(new ScriptedUser(home).run(command, "--help").ok()).contains("-y, --yes");
   }
 }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.cli.Golden;
 import io.upm.cli.HubSamples;
+import io.upm.cli.support.Printable;
 import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

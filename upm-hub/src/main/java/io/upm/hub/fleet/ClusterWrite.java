@@ -52,10 +52,6 @@ public record ClusterWrite(
     return of(ObjectWrite.create(type, manifest));
   }
 
-  public static ClusterWrite create(HasMetadata object) {
-    return create(object.getClass(), UserCluster.toJson(object));
-  }
-
   public static ClusterWrite merge(
       Class<? extends HasMetadata> type, String namespace, String name, JsonNode patch) {
     return new ClusterWrite(Verb.MERGE, ResourcePath.of(type), namespace, name, patch);

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodIP;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.EngineContainer;
 import io.upm.api.FailureCause;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
@@ -20,7 +21,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the status of a Unit. Has no side effects. */
@@ -70,7 +73,7 @@ final class UnitReport {
                 generation,
                 view.now()));
     OomCondition.of(view).ifPresent(conditions::add);
-    if (archive.isEmpty() && last != null) {
+    if (archive.isEmpty() && last != null && !isArchivingOff()) {
       lastArchiveReport(last.conditions()).ifPresent(conditions::add);
     }
     AgentFields reported = fromAgent();
@@ -93,6 +96,23 @@ final class UnitReport {
         reported.agent(),
         waitingFor(conditions),
         conditions);
+  }
+
+  /** Whether the Unit lacks the variable with which its engine's agent archives logs. */
+  private boolean isArchivingOff() {
+    String mode = Objects.requireNonNullElse(view.unit().getSpec().mode(), "");
+    List<String> destinations =
+        view.engine().stream()
+            .flatMap(engine ->
+                Stream.concat(
+                    engine.backupProfile(mode).stream(),
+                    engine.backupProfileOfNewSets(mode).stream()))
+            .flatMap(profile -> Stream.ofNullable(profile.archiveSettings().get("destination")))
+            .toList();
+    return !destinations.isEmpty()
+        && EngineContainer.of(view.unit()).stream()
+            .flatMap(engine -> engine.container().getEnv().stream())
+            .noneMatch(variable -> destinations.contains(variable.getName()));
   }
 
   /** Users need the recovery window most while the primary is down. */

@@ -2,11 +2,14 @@ package io.upm.runtime.unit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.upm.api.Conditions;
+import io.upm.api.EngineContainer;
 import io.upm.api.TestManifests;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +76,22 @@ class UnitReportTest {
             List.of("LastRestorableUntil", "now", UnitViews.NOW.plusSeconds(60).toString()));
 
     views.agentReports(archiving);
+    assertThat(Conditions.find(views.status().conditions(), "LastRestorableUntil")).isEmpty();
+  }
+
+  @Test
+  void dropsTheLastRecoveryWindowOnceArchivingIsOff() {
+    var views = ready();
+    views.engine.backupProfile(new BackupProfile("copy", "", Map.of("destination", "LOGS")));
+    List<EnvVar> env = EngineContainer.of(views.unit).orElseThrow().container().getEnv();
+    env.add(new EnvVar("LOGS", "s3://backups", null));
+    views.agentReports(Health.notReady("").withFact(Health.RESTORABLE_UNTIL, "now"));
+    views.unit.setStatus(views.status());
+    views.agentReports();
+    views.unit.setStatus(views.status());
+    assertThat(Conditions.find(views.status().conditions(), "LastRestorableUntil")).isPresent();
+
+    env.removeLast();
     assertThat(Conditions.find(views.status().conditions(), "LastRestorableUntil")).isEmpty();
   }
 

@@ -72,7 +72,7 @@ public enum SpecFields {
   }
 
   /** The definitions that 0.3.0 has stored lack these. */
-  static final List<String> POLICIES =
+  public static final List<String> POLICIES =
       Stream.of(POD_POLICY, DATA_POLICY, SAFEGUARD)
           .flatMap(group -> group.names().stream())
           .toList();

@@ -36,6 +36,7 @@ public record RecoveryWindow(
   /** Returns empty without a full backup, and if the set archives no logs. */
   public static Optional<RecoveryWindow> of(StoredSet set) {
     return set.archive()
+        .filter(archive -> !basesCoveredBy(archive, set).isEmpty())
         .or(() ->
             set.logArchive()
                 ? Optional.of(ArchiveReport.of(State.UNKNOWN))
@@ -45,7 +46,7 @@ public record RecoveryWindow(
   }
 
   private static RecoveryWindow of(StoredSet set, ArchiveReport archive) {
-    StoredBackup newest = set.bases().getLast();
+    StoredBackup newest = basesCoveredBy(archive, set).getLast();
     Instant observed = archive.lastObserved();
     if (archive.state() == State.UNCHECKED) {
       return new RecoveryWindow(
@@ -83,6 +84,12 @@ public record RecoveryWindow(
             .toList(),
         observed != null || archive.state() == State.UNKNOWN,
         observed);
+  }
+
+  /** An outdated report says nothing about the logs around later backups. */
+  private static List<StoredBackup> basesCoveredBy(ArchiveReport archive, StoredSet set) {
+    Instant observed = Objects.requireNonNullElse(archive.lastObserved(), Instant.MAX);
+    return set.bases().stream().filter(base -> !base.time().isAfter(observed)).toList();
   }
 
   /**

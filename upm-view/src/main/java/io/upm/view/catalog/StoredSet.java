@@ -75,8 +75,8 @@ public record StoredSet(
    * restore.
    */
   public Optional<StoredBackup> lastOfPreviousGeneration(StoredBackup backup) {
-    return backups.reversed().stream()
-        .filter(other -> other.startsSet() && other.time().isBefore(backup.time()))
+    return bases().reversed().stream()
+        .filter(other -> other.time().isBefore(backup.time()))
         .filter(other -> !other.generation().isEmpty() && !backup.generation().isEmpty())
         .filter(other -> !other.generation().equals(backup.generation()))
         .findFirst();

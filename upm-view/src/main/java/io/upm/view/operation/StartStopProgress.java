@@ -76,6 +76,10 @@ public final class StartStopProgress {
     return lost;
   }
 
+  public static boolean hasLostData(Unit unit) {
+    return dataClaim(unit.getStatus()).isPresent();
+  }
+
   private static Optional<String> dataClaim(@Nullable UnitStatus status) {
     return Optional.ofNullable(status)
         .filter(one ->

@@ -8,6 +8,7 @@ import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +42,7 @@ public final class LifecyclePlanner {
   /** Stops the primary last. */
   public static OperationPlan stop(Target target) {
     OperationPlan plan =
-        needingUnits(target).refuseIf(runningUnits(target) == 0, "It is stopped already.");
+        needingUnits(target).alreadyDoneIf(runningUnits(target) == 0, "It is stopped already.");
     target
         .replicasFirst()
         .forEach(unit -> plan.write(ObjectWrite.merge(unit, Patches.startup(false))));
@@ -51,7 +52,7 @@ public final class LifecyclePlanner {
   public static OperationPlan hibernate(Target target) {
     requireHibernationCanChange(target);
     return new OperationPlan()
-        .refuseIf(target.hibernates(), "It is hibernated already.")
+        .alreadyDoneIf(target.hibernates(), "It is hibernated already.")
         .warn(DISCONNECTS)
         .write(ObjectWrite.merge(target.set().orElseThrow(), Patches.hibernation(true)));
   }
@@ -62,9 +63,7 @@ public final class LifecyclePlanner {
    * @param acceptedLosses the units that may start without their data, each with its lost PVC
    */
   public static OperationPlan start(Target target, Map<String, String> acceptedLosses) {
-    boolean allRun = !target.hibernates() && runningUnits(target) == target.units().size();
-    var plan =
-        new OperationPlan().refuseIf(allRun && acceptedLosses.isEmpty(), "No unit is stopped.");
+    OperationPlan plan = checkStart(target);
     // The mark goes first, so that a move can't continue from a source that accepts writes again.
     target
         .set()
@@ -90,11 +89,22 @@ public final class LifecyclePlanner {
     return plan;
   }
 
-  public static OperationPlan setPaused(UnitSet set, boolean paused) {
+  /** Refuses a start only if no unit of the whole set is stopped, or has lost its data. */
+  public static OperationPlan checkStart(Target target) {
     return new OperationPlan()
-        .refuseIf(
-            set.getSpec().pause() == paused, paused ? "It is paused already." : "It is not paused.")
-        .write(ObjectWrite.merge(set, Patches.pause(paused)));
+        .alreadyDoneIf(
+            !target.hibernates()
+                && runningUnits(target) == target.units().size()
+                && target.units().stream().noneMatch(StartStopProgress::hasLostData),
+            "No unit is stopped.");
+  }
+
+  public static OperationPlan setPaused(UnitSet set, boolean paused) {
+    var plan = new OperationPlan();
+    return set.getSpec().pause() == paused
+        ? plan.refuse(
+            OperationPlan.Reason.STATE, paused ? "It is paused already." : "It is not paused.")
+        : plan.write(ObjectWrite.merge(set, Patches.pause(paused)));
   }
 
   /** Plans one of the plugin's own actions. */
@@ -106,7 +116,7 @@ public final class LifecyclePlanner {
     return destructive ? plan.losesDataOf(call.getSpec().targetUnit()) : plan;
   }
 
-  private static OperationPlan needingUnits(Target target) {
+  public static OperationPlan needingUnits(Target target) {
     return new OperationPlan().refuseIf(target.units().isEmpty(), "It has no units yet.");
   }
 

@@ -29,6 +29,7 @@ public final class OperationPlan {
   private final List<Risk> statedRisks = new ArrayList<>();
   private final List<ObjectWrite> writes = new ArrayList<>();
   private Optional<String> dataLoss = Optional.empty();
+  private boolean alreadyDone;
 
   OperationPlan refuse(Reason reason, String message) {
     refusals.add(new Refusal(reason, message));
@@ -37,6 +38,16 @@ public final class OperationPlan {
 
   OperationPlan refuseIf(boolean applies, String message) {
     return applies ? refuse(Reason.STATE, message) : this;
+  }
+
+  /** Refuses a request for the state that the objects have already. */
+  OperationPlan alreadyDoneIf(boolean applies, String message) {
+    alreadyDone |= applies;
+    return refuseIf(applies, message);
+  }
+
+  public boolean changesNothing() {
+    return alreadyDone || writes.isEmpty();
   }
 
   OperationPlan warn(String warning) {
@@ -67,7 +78,7 @@ public final class OperationPlan {
     var all = new ArrayList<>(refusals);
     for (ObjectWrite write : writes) {
       GitOpsTools.reverting(write.before(), write.after())
-          .filter(_ -> all.stream().allMatch(one -> one.reason() == Reason.STATE))
+          .filter(_ -> !alreadyDone && all.stream().allMatch(one -> one.reason() == Reason.STATE))
           .map(tool -> GitOpsTools.refusal(tool, write.name()))
           .ifPresent(message -> all.add(new Refusal(Reason.MANAGED_EXTERNALLY, message)));
     }

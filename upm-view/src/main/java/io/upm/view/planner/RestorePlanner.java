@@ -91,6 +91,9 @@ public final class RestorePlanner {
     if (request.manifest().isEmpty()) {
       warnOfInheritance(plan, spec);
     }
+    if (stored.isPresent() && source.bucket().isPresent()) {
+      listUnauthenticated(plan);
+    }
     if (!spec.has("backup") && failed.map(set -> set.getSpec().backup()).isEmpty()) {
       plan.warn("The new database has no scheduled backups." + backupAdvice());
     }
@@ -172,7 +175,8 @@ public final class RestorePlanner {
     return source.set().name().equals(target.name());
   }
 
-  private boolean knowsPolicies() {
+  /** Whether the original's policies are recorded, and need not be estimated. */
+  public boolean knowsPolicies() {
     return definition.filter(SetDefinition::recordsPolicies).isPresent();
   }
 
@@ -313,25 +317,52 @@ public final class RestorePlanner {
                           + spec.at("/backup/keepFor").asText(SetBackupSpec.DEFAULT_KEEP_FOR)
                       : ""));
     }
-    if (stored.isPresent()
-        && source.bucket().isPresent()
-        && !source.choice().base().authenticated()) {
-      listUnauthenticated(plan);
+  }
+
+  private void listUnauthenticated(OperationPlan plan) {
+    ObjectNode policies = originalSpec().retain(SpecFields.POLICIES);
+    if (request.manifest().isEmpty()) {
+      ObjectNode settings =
+          originalSpec()
+              .retain(Stream.concat(SpecFields.POD.names().stream(), Stream.of("proxy")).toList());
+      if (!settings.isEmpty()) {
+        warnIfUnauthenticated(plan, source.choice().base(), "Pod settings", settings);
+      }
+    } else if (request.continueBackups() && !request.manifest().get().path("spec").has("backup")) {
+      policies =
+          policies.get("backup") instanceof ObjectNode backup
+              ? backup.retain("keepFor")
+              : policies.removeAll();
+    } else {
+      return;
+    }
+    // An empty list matters too, because the policies may have been removed.
+    if (!policies.isEmpty() || (isReplacement() && knowsPolicies())) {
+      warnIfUnauthenticated(plan, source.policySource(target.cluster()), "policies", policies);
     }
   }
 
   /** With an encryption key the user expects that the bucket can't choose them, so it is a risk. */
-  private void listUnauthenticated(OperationPlan plan) {
-    JsonNode taken = originalSpec();
-    Stream.concat(SpecFields.POD.names().stream(), Stream.of("proxy"))
-        .filter(taken::has)
-        .map(field -> field + ": " + taken.get(field))
-        .reduce((first, next) -> first + "; " + next)
-        .map(settings ->
-            "The manifest of backup %s is not authenticated, so anyone who can write to the bucket could have chosen these Pod settings: %s"
-                .formatted(source.choice().base().id(), settings))
-        .ifPresent(
-            encrypts() ? message -> plan.risk(Risk.Kind.WIDENS_ACCESS, message) : plan::warn);
+  private void warnIfUnauthenticated(
+      OperationPlan plan, StoredBackup backup, String subject, JsonNode fields) {
+    if (backup.authenticated()) {
+      return;
+    }
+    String message =
+        "The manifest of backup %s is not authenticated, so anyone who can write to the bucket could have chosen these %s: %s"
+            .formatted(
+                backup.id(),
+                subject,
+                fields
+                    .propertyStream()
+                    .map(field -> field.getKey() + ": " + field.getValue())
+                    .reduce((first, next) -> first + "; " + next)
+                    .orElse("none"));
+    if (encrypts()) {
+      plan.risk(Risk.Kind.WIDENS_ACCESS, message);
+    } else {
+      plan.warn(message);
+    }
   }
 
   private boolean encrypts() {

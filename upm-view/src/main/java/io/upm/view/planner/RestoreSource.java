@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a restore starts from, and what is known of the set that was backed up.
@@ -35,15 +36,20 @@ public record RestoreSource(
    * must not undo a longer retention or a stricter network policy.
    */
   Optional<SetDefinition> storedDefinition(NamespaceReader cluster) {
-    StoredBackup base = choice.base();
     Optional<SetDefinition> newest =
-        ofSameDatabase().reversed().stream()
-            .filter(backup -> backup.authenticated() || !base.authenticated())
-            .findFirst()
-            .flatMap(backup -> definitionOf(cluster, backup))
-            .filter(SetDefinition::recordsPolicies);
-    return definitionOf(cluster, base)
+        definitionOf(cluster, policySource(cluster)).filter(SetDefinition::recordsPolicies);
+    return definitionOf(cluster, choice.base())
         .map(stored -> newest.map(stored::withPoliciesOf).orElse(stored));
+  }
+
+  /** Returns the backup whose policies a replacement gets. */
+  StoredBackup policySource(NamespaceReader cluster) {
+    return ofSameDatabase(cluster)
+        .filter(backup -> backup.authenticated() || !choice.base().authenticated())
+        .findFirst()
+        .filter(backup ->
+            definitionOf(cluster, backup).filter(SetDefinition::recordsPolicies).isPresent())
+        .orElse(choice.base());
   }
 
   /** In the cluster, it is on the call that took the backup, and later on the Backup. */
@@ -67,7 +73,7 @@ public record RestoreSource(
     Map<String, String> scheduled =
         Map.of(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(set.name()));
     Set<String> locations =
-        ofSameDatabase().stream().map(StoredBackup::location).collect(Collectors.toSet());
+        ofSameDatabase(cluster).map(StoredBackup::location).collect(Collectors.toSet());
     return NamespaceReader.ifReadable(() -> cluster.list(Backup.class, scheduled))
         .map(all ->
             all.stream()
@@ -83,7 +89,7 @@ public record RestoreSource(
    * retention keeps one backup before its window.
    */
   Optional<String> evidentRetention() {
-    List<StoredBackup> backups = set.backups().stream().filter(StoredBackup::startsSet).toList();
+    List<StoredBackup> backups = set.bases();
     Instant newest = backups.getLast().time();
     return backups.stream()
         .skip(1)
@@ -92,10 +98,18 @@ public record RestoreSource(
         .map(_ -> (Duration.between(backups.getFirst().time(), newest).toDays() + 1) + "d");
   }
 
-  private List<StoredBackup> ofSameDatabase() {
-    return set.backups().stream()
-        .filter(
-            backup -> backup.startsSet() && backup.generation().equals(choice.base().generation()))
-        .toList();
+  /**
+   * Returns the newest backup first. Not every engine records a generation, so a set that was
+   * created after the base backup counts as another database too.
+   */
+  private Stream<StoredBackup> ofSameDatabase(NamespaceReader cluster) {
+    StoredBackup base = choice.base();
+    return set.bases().reversed().stream()
+        .filter(backup -> backup.generation().equals(base.generation()))
+        .dropWhile(backup ->
+            !backup.equals(base)
+                && definitionOf(cluster, backup)
+                    .filter(later -> later.wasCreatedAfter(base.time()))
+                    .isPresent());
   }
 }

@@ -61,7 +61,7 @@ public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress p
   public OperationPlan setFenced(String unit, boolean fenced) {
     OperationPlan plan = edit(TopologyEdit.fencing(progress.topology(), unit, fenced));
     pause().ifPresent(plan::warn);
-    return plan.refuseIf(
+    return plan.alreadyDoneIf(
         StatusAssembly.fencedNodes(progress.topology()).contains(unit) == fenced,
         unit + (fenced ? " is fenced already." : " is not fenced."));
   }

@@ -27,6 +27,7 @@ import io.upm.view.catalog.StoredSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -184,11 +185,15 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
 
   private ApiReply content(ApiCall call) {
     var items = new ArrayList<StoredItem>();
+    var unusable = new ArrayList<String>();
     for (StoredSet set :
         new StoreBucket(buckets, fleet.of(call), call.path("project"), call.path("id"))
             .read(/* selector= */ "")) {
       List<StoredBackup> bases = set.bases();
-      if (!bases.isEmpty()) {
+      List<String> warnings = set.skipped().stream().map(StoredSet.Skipped::message).toList();
+      if (bases.isEmpty()) {
+        unusable.addAll(warnings);
+      } else {
         Optional<RecoveryWindow> window = RecoveryWindow.of(set);
         items.add(
             new StoredItem(
@@ -198,10 +203,10 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
                 bases.getLast().time(),
                 window.isPresent(),
                 window.orElse(null),
-                set.skipped().stream().map(StoredSet.Skipped::message).toList()));
+                warnings));
       }
     }
-    return ApiReply.items(items);
+    return ApiReply.ok(Map.of("items", items, "warnings", unusable));
   }
 
   /** The Secret is changed in place, because another one would replace the Pods that mount it. */

@@ -12,8 +12,10 @@ import io.upm.view.backup.LogFlush;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The Backup objects of one UnitSet, in the form that {@code upm restore} reads from a bucket. It
@@ -30,7 +32,7 @@ public record SetBackups(
     Optional<EngineSpec> engine) {
   public StoredSet storedSet() {
     StoredSet stored = CatalogCodec.fromObjects(project, name, objects, units);
-    return hasLogArchive() ? stored.withLogArchive() : stored;
+    return hasLogArchive(stored) ? stored.withLogArchive() : stored;
   }
 
   /** Scheduled log backups reach the present, because a restore takes one more first. */
@@ -44,33 +46,32 @@ public record SetBackups(
 
   /**
    * Whether agents have archived logs by themselves. For a deleted set, only its scheduled backups
-   * tell that it had {@code spec.backup}.
+   * tell that it had {@code spec.backup}. That also holds if a newer set has its name, such as a
+   * replacement whose restore has failed.
    */
-  private boolean hasLogArchive() {
-    return engine.stream()
-            .flatMap(one -> one.modes().stream())
-            .anyMatch(EngineSpec.Mode::archivesLogs)
-        && live.map(set ->
-                Optional.ofNullable(set.getSpec().backup())
-                    .filter(SetBackupSpec::archivesLogs)
-                    .isPresent())
-            .orElseGet(() ->
-                objects.stream()
-                    .anyMatch(backup ->
-                        Names.backupSchedule(name)
-                            .equals(
-                                backup
-                                    .getMetadata()
-                                    .getLabels()
-                                    .get(Names.LABEL_BACKUP_SCHEDULE))));
+  private boolean hasLogArchive(StoredSet stored) {
+    boolean archivesNow =
+        live.map(set -> set.getSpec().backup()).filter(SetBackupSpec::archivesLogs).isPresent();
+    boolean originalIsGone =
+        live.map(set -> Instant.parse(set.getMetadata().getCreationTimestamp()))
+            .filter(
+                created -> stored.bases().stream().anyMatch(base -> base.time().isAfter(created)))
+            .isEmpty();
+    boolean wasScheduled =
+        objects.stream()
+            .map(backup -> backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE))
+            .anyMatch(Names.backupSchedule(name)::equals);
+    return modes().anyMatch(EngineSpec.Mode::archivesLogs)
+        && (archivesNow || (originalIsGone && wasScheduled));
+  }
+
+  private Stream<EngineSpec.Mode> modes() {
+    return engine.stream().flatMap(one -> one.modes().stream());
   }
 
   /** Returns the store in which the running set can archive its newest logs on request. */
   public Optional<String> flushableStore() {
-    boolean hasLogs =
-        engine.stream()
-            .flatMap(one -> one.modes().stream())
-            .anyMatch(mode -> mode.archivesLogs() || mode.logAction() != null);
+    boolean hasLogs = modes().anyMatch(mode -> mode.archivesLogs() || mode.logAction() != null);
     return live.filter(_ -> hasLogs)
         .flatMap(set ->
             Optional.ofNullable(set.getSpec().backup())

@@ -34,7 +34,9 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
                 "Restarts one unit even if others are unavailable, or its cluster needs it.")
             .advanced();
     Optional<String> obstacle =
-        withoutUnits().or(() -> SetOperation.when(set.spec().hibernate(), "It is hibernated."));
+        LifecyclePlanner.needingUnits(wholeSet())
+            .obstacle()
+            .or(() -> SetOperation.when(set.spec().hibernate(), "It is hibernated."));
     return operation(
         "restart",
         "Restarts all units one by one with the primary last, or one unit.",
@@ -54,7 +56,6 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
   }
 
   private SetOperation stop() {
-
     return operation(
         "stop",
         "Stops the engine. Pods and volumes are kept.",
@@ -77,16 +78,11 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
         unitForm()
             .flag("acceptDataLoss", "Starts the units whose volumes were lost without their data.")
             .advanced();
-    boolean lostData =
-        SetOperation.refusalOf(() -> StartStopProgress.unitsWithLostData(wholeSet())).isEmpty();
-    boolean stopped =
-        set.spec().hibernate()
-            || snapshot.units().stream().anyMatch(unit -> !unit.getSpec().running());
     return operation(
         "start",
         "Starts stopped units, and ends hibernation.",
         form,
-        SetOperation.when(!stopped && !lostData, "No unit is stopped."),
+        LifecyclePlanner.checkStart(wholeSet()).obstacle(),
         fields -> {
           Target target = target(fields);
           boolean acceptDataLoss = fields.flag("acceptDataLoss").orElse(false);
@@ -175,10 +171,6 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
   private OperationForm unitForm() {
     return new OperationForm()
         .choice("unit", SetOperation.unitNames(snapshot), "Only this unit. Defaults to all units.");
-  }
-
-  private Optional<String> withoutUnits() {
-    return SetOperation.when(snapshot.units().isEmpty(), "It has no units yet.");
   }
 
   private Target target(RequestFields fields) {

@@ -17,10 +17,8 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.planner.CreatePlanner;
-import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.RestorePlanner;
 import io.upm.view.planner.RestoreSource;
 import io.upm.view.planner.RestoreTarget;
@@ -94,7 +92,7 @@ public final class RestoreRequest {
     }
     SetBackups backups = SetBackups.read(cluster, engines, project, from);
     StoredSet stored = backups.storedSet();
-    if (stored.backups().stream().noneMatch(StoredBackup::startsSet)) {
+    if (stored.bases().isEmpty()) {
       throw ApiProblem.invalid(
           "from",
           "%s has no finished backup in project %s. To restore from a bucket, name its store."
@@ -177,7 +175,8 @@ public final class RestoreRequest {
     return describe(source, store, Optional.of(copiesDeclared()));
   }
 
-  private OperationPlan plan(RestoreSource source, String store, Optional<Boolean> copyDeclared) {
+  private RestorePlanner planner(
+      RestoreSource source, String store, Optional<Boolean> copyDeclared) {
     var request =
         new RestorePlanner.Request(
             store,
@@ -205,15 +204,19 @@ public final class RestoreRequest {
               "continueBackups", reason + " Schedule backups after the restore.");
         });
     var _ = KubernetesErrors.forField("copyDeclared", planner::declared);
-    return planner.plan(failed);
+    return planner;
   }
 
   private PlannedChange describe(
       RestoreSource source, String store, Optional<Boolean> copyDeclared) {
-    return new PlannedChange(cluster, "unitset.restore", project, name)
-        .following(plan(source, store, copyDeclared))
-        // The plans of 0.3.0 lack it, and must keep their approvals.
-        .varies("spec.backup.keepFor")
+    RestorePlanner planner = planner(source, store, copyDeclared);
+    var change = new PlannedChange(cluster, "unitset.restore", project, name);
+    if (!planner.knowsPolicies()) {
+      // The plans of 0.3.0 lack it, and must keep their approvals.
+      change.varies("spec.backup.keepFor");
+    }
+    return change
+        .following(planner.plan(failed))
         .takingTime()
         .blame("metadata.name", "name")
         .blame("spec.units", "units")

@@ -89,8 +89,27 @@ class ReleasedPlansIT {
                 hub,
                 "switch-over-to-standby",
                 "'targetCluster':'local','targetProject':'sandbox'"));
+        assertApprovalCoversRecordedRetention(cluster.server(), hub);
       }
     }
+  }
+
+  private static void assertApprovalCoversRecordedRetention(
+      DirectApiServer server, RunHarness hub) {
+    String path = SHOP.formatted("v1alpha1", "backups/ledger");
+    ObjectNode backup = server.get(path).orThrow().deepCopy();
+    backup
+        .withObject("/metadata/annotations")
+        .put(
+            Names.ANNOTATION_DEFINITION,
+            "{'name':'ledger','spec':{},'notKept':[]}".replace('\'', '"'));
+    server.put(path, backup).orThrow();
+    assertThat(
+            changes(
+                hub,
+                "shop",
+                "POST restores {'name':'ledger','from':'ledger','continueBackups':true}"))
+        .containsPattern("spec.backup.keepFor: .*90d");
   }
 
   private static void assertPinned(String file, String... plans) {

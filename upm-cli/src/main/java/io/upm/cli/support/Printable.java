@@ -1,4 +1,4 @@
-package io.upm.cli.text;
+package io.upm.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -29,7 +29,7 @@ public final class Printable {
   }
 
   /** Returns a copy of a reply in which each string is one printable line. */
-  static JsonNode tree(JsonNode node) {
+  public static JsonNode tree(JsonNode node) {
     if (node.isArray()) {
       return JsonNodeFactory.instance
           .arrayNode()
@@ -44,7 +44,7 @@ public final class Printable {
   }
 
   /** Returns the text's lines. The caller indents or marks them. */
-  static List<String> lines(String text) {
+  public static List<String> lines(String text) {
     return text.stripTrailing().lines().map(Printable::line).toList();
   }
 
