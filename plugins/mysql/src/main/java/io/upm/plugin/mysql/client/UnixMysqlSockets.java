@@ -6,7 +6,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -26,6 +29,12 @@ public final class UnixMysqlSockets extends StandardSocketFactory {
     SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(PATH.get()));
     rawSocket =
         new Socket() {
+          // The driver needs an address to describe the connection.
+          @Override
+          public SocketAddress getRemoteSocketAddress() {
+            return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+          }
+
           @Override
           public InputStream getInputStream() {
             return Channels.newInputStream(channel);
