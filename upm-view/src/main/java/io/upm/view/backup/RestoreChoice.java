@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
@@ -103,11 +104,23 @@ public record RestoreChoice(StoredBackup base, String until) {
 
   /** The end of log backups is fixed here, so that all units of the new set restore the same. */
   private static RestoreChoice latest(StoredSet set, StoredBackup base) {
+    Optional<StoredSet.Skipped> head = skippedHead(set);
+    if (head.isPresent() && !set.logArchive()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "The end of the archived logs is unknown: %s You can still restore to a time with --until, or the backup alone with: --backup %s"
+              .formatted(head.get().message(), base.id()));
+    }
     return new RestoreChoice(
         base,
         set.logArchive()
             ? LATEST
             : set.logsUntil().filter(base.time()::isBefore).map(Instant::toString).orElse(""));
+  }
+
+  /** Only the latest state needs the head. The plugin finds a time in the archive's index. */
+  private static Optional<StoredSet.Skipped> skippedHead(StoredSet set) {
+    return set.skipped().stream().filter(one -> one.id().equals(CatalogKeys.LOG_HEAD)).findFirst();
   }
 
   private static RestoreChoice atTime(
@@ -125,7 +138,9 @@ public record RestoreChoice(StoredBackup base, String until) {
                     time,
                     "backup %s is the earliest, and ended at %s."
                         .formatted(bases.getFirst().id(), bases.getFirst().time())));
-    if (set.logArchive() || set.logsUntil().filter(end -> !end.isBefore(time)).isPresent()) {
+    if (set.logArchive()
+        || skippedHead(set).isPresent()
+        || set.logsUntil().filter(end -> !end.isBefore(time)).isPresent()) {
       return new RestoreChoice(base, time.toString());
     }
     throw refusal(

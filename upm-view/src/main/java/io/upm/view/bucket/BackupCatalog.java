@@ -141,7 +141,7 @@ public final class BackupCatalog {
   private Optional<StoredBackup> backup(String setPrefix, String id, Set<Skipped> skipped) {
     String folder = setPrefix + id + "/";
     Optional<JsonNode> manifest =
-        bucket.read(folder + BackupManifest.NAME).map(CatalogCodec::parse);
+        bucket.readManifest(folder + BackupManifest.NAME).map(CatalogCodec::parse);
     if (manifest.isEmpty()) {
       return Optional.empty();
     }

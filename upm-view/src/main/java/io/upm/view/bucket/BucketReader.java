@@ -12,6 +12,7 @@ import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.BufferOverflowException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -264,6 +265,18 @@ public final class BucketReader implements AutoCloseable {
     return read(key, Optional.empty());
   }
 
+  /** Returns no bytes for an object that is too large to be a manifest. */
+  Optional<byte[]> readManifest(String key) {
+    try {
+      return read(key);
+    } catch (ViewException e) {
+      if (e.getCause() instanceof BufferOverflowException) {
+        return Optional.of(new byte[0]);
+      }
+      throw e;
+    }
+  }
+
   private Optional<byte[]> readStart(String url) {
     return read(
         url.substring(location("").length()),
@@ -345,9 +358,12 @@ public final class BucketReader implements AutoCloseable {
     } catch (ExecutionException e) {
       // Java has no exception of its own for this limit.
       if (String.valueOf(e.getMessage()).contains("exceeds capacity")) {
-        throw failure(
-            "an answer of the object store is larger than %d MiB."
-                .formatted(limits.maxBodyBytes() >> 20));
+        ViewException tooLarge =
+            failure(
+                "an answer of the object store is larger than %d MiB."
+                    .formatted(limits.maxBodyBytes() >> 20));
+        tooLarge.initCause(new BufferOverflowException());
+        throw tooLarge;
       }
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
     } finally {

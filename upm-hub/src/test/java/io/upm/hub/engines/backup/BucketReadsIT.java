@@ -94,10 +94,10 @@ class BucketReadsIT {
 
   @Test
   void limitsEachManifestAndTheirSum() {
-    listing = FOLDER.repeat(100);
-    manifest = " ".repeat(3 << 20);
+    listing = " ".repeat(3 << 20);
     assertRefused("larger than 2 MiB");
 
+    listing = FOLDER.repeat(100);
     manifest = "[" + "{},".repeat(500_000) + "{}]";
     assertRefused("more than 100000 elements");
 

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
  * standbys pass unchanged, because the set's spec decides which of them count.
  */
 public final class AuthenticatedStore implements ObjectStore {
+  private static final String ALLOW_UNENCRYPTED_LOGS = "allowUnencryptedLogs";
   private static final Pattern STANDBY_RECORD =
       Pattern.compile("(.*/)?[-a-z0-9.]+_standby/(source(/[a-z]+)?|(claims|standbys)/[^/]+)/");
 
@@ -76,6 +77,15 @@ public final class AuthenticatedStore implements ObjectStore {
         ? new AuthenticatedStore(
             lenient.store, lenient.bucket, lenient.context, lenient.required, Optional.of(advice))
         : store;
+  }
+
+  ObjectStore forLogsAfter(Place authenticatedBackup) {
+    return ManifestAuthentication.isTrue(ALLOW_UNENCRYPTED_LOGS, context)
+        ? this
+        : refusingPlainData(
+            this,
+            "Backup %s is encrypted, so this log may be forged. If the set really archived it without encryption, add the key %s with the value true to the object store's Secret, and try again."
+                .formatted(authenticatedBackup, ALLOW_UNENCRYPTED_LOGS));
   }
 
   private ObjectStore storeForUpload(Encoding encoding) {

@@ -122,6 +122,16 @@ public record FoundBackup(
     return this;
   }
 
+  /**
+   * Returns the store for the logs that continue this backup. Any writer of the bucket can add
+   * plain logs, so they continue an authenticated backup only if the Secret allows that.
+   */
+  public ObjectStore storeForLogs() {
+    return isAuthenticated() && store instanceof AuthenticatedStore verifying
+        ? verifying.forLogsAfter(place)
+        : store;
+  }
+
   /** The encrypted objects show whether a manifest without a MAC ever had one. */
   private ObjectStore storeForReading() {
     try {

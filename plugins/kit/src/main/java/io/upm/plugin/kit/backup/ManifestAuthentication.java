@@ -62,6 +62,9 @@ public final class ManifestAuthentication {
   }
 
   static boolean isTrue(String secret, ActionContext context) {
-    return context.secret(secret).filter(value -> value.reveal().equals("true")).isPresent();
+    return context
+        .secret(secret)
+        .filter(value -> value.reveal().strip().equalsIgnoreCase("true"))
+        .isPresent();
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * @param inUse whether a server or a running backup may still use the archive of a generation
  */
 public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUse, Instant now) {
-  private static final String GENERATION_PATTERN = "\\d+(-\\p{XDigit}+)?";
+  private static final String GENERATION_PATTERN = "\\d+(-\\p{XDigit}+){0,2}";
 
   /**
    * Prunes the archive that a removed backup belonged to.

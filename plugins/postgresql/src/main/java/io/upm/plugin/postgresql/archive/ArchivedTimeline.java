@@ -34,9 +34,25 @@ public final class ArchivedTimeline {
     boolean noAgentHasReported =
         !managed.isEmpty()
             && managed.stream().allMatch(node -> node.health().filter(Health::alive).isEmpty());
-    return facts.contains(READING) || noAgentHasReported
+    // One answer is enough, because a rollout to another BackupStore stops after one unit while
+    // there is no primary.
+    boolean isUnread =
+        facts.contains(READING)
+            && managed.stream().noneMatch(ArchivedTimeline::hasReadArchiveOfSet);
+    return isUnread || noAgentHasReported
         ? OptionalInt.empty()
-        : OptionalInt.of(facts.stream().mapToInt(Integer::parseInt).max().orElse(0));
+        : OptionalInt.of(
+            facts.stream()
+                .filter(fact -> !fact.equals(READING))
+                .mapToInt(Integer::parseInt)
+                .max()
+                .orElse(0));
+  }
+
+  /** A unit that was never in sync may have other data, and thus another archive. */
+  private static boolean hasReadArchiveOfSet(Node node) {
+    return node.fact(FACT).filter(fact -> !fact.equals(READING)).isPresent()
+        && node.fact("standing").filter(marker -> marker.startsWith("whole:")).isPresent();
   }
 
   void readOnce(LogArchiveSettings settings, Path data) {

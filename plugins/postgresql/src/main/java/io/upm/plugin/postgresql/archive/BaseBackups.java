@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.records.catalog.CatalogKeys;
-import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.util.List;
@@ -39,16 +39,8 @@ public final class BaseBackups {
         set,
         generation,
         store,
-        prefix -> {
-          try {
-            return store.manifest(prefix);
-          } catch (PluginException e) {
-            if (e.kind() != PluginException.Kind.USER) {
-              throw e;
-            }
-            return Optional.empty();
-          }
-        });
+        prefix ->
+            new RefusedManifests().skipping(() -> store.manifest(prefix)).flatMap(found -> found));
   }
 
   private static Stream<Entry> read(

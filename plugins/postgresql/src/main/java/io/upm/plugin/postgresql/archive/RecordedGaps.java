@@ -1,11 +1,12 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
-import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +25,7 @@ record RecordedGaps(Place folder, ObjectStore store) {
 
   /** Records that WAL is missing after the newest backup. */
   void mark(BaseBackups.Entry newest) {
-    if (store.manifest(prefixOf(newest)).isEmpty()) {
+    if (store.list(prefixOf(newest)).isEmpty()) {
       store.publish(prefixOf(newest), newest.manifest());
     }
   }
@@ -51,18 +52,30 @@ record RecordedGaps(Place folder, ObjectStore store) {
     }
     var times = new TreeSet<Instant>(backups.map(backup -> backup.point().time()).toList());
     return marks.stream()
-        .flatMap(mark -> store.manifest(folder.below(mark).prefix()).stream())
-        .filter(marked -> times.floor(endOf(marked)) != null && times.higher(endOf(marked)) != null)
-        .map(marked ->
-            new Gap(
-                Instant.parse(
-                    marked.position().getOrDefault(CatalogKeys.COMPLETE_UNTIL, marked.began())),
-                Objects.requireNonNull(times.higher(endOf(marked)))))
+        .filter(mark -> mark.matches("\\d{1,15}"))
+        .filter(mark -> times.floor(endOf(mark)) != null && times.higher(endOf(mark)) != null)
+        .map(mark -> new Gap(startOfGap(mark), Objects.requireNonNull(times.higher(endOf(mark)))))
         .toList();
   }
 
-  private static Instant endOf(BackupManifest backup) {
-    return BasePoint.of(backup.position()).time();
+  /** A mark's name is the millisecond in which its backup ended. */
+  private static Instant endOf(String mark) {
+    return Instant.ofEpochMilli(Long.parseLong(mark) + 1).minusNanos(1);
+  }
+
+  /** The gap of a damaged mark starts at its backup's end. */
+  private Instant startOfGap(String mark) {
+    Instant backupEnd = Instant.ofEpochMilli(Long.parseLong(mark));
+    try {
+      return new RefusedManifests()
+          .skipping(() -> store.manifest(folder.below(mark).prefix()))
+          .flatMap(found -> found)
+          .map(marked -> marked.position().getOrDefault(CatalogKeys.COMPLETE_UNTIL, marked.began()))
+          .map(Instant::parse)
+          .orElse(backupEnd);
+    } catch (DateTimeException e) {
+      return backupEnd;
+    }
   }
 
   private String prefixOf(BaseBackups.Entry backup) {

@@ -36,8 +36,14 @@ final class RollbackGuard {
     if (generation.equals(checkedGeneration) || local.writtenSegments().isEmpty()) {
       return;
     }
-    newestArchived = archive(settings, generation).newestFile();
-    if (newestArchived.compareTo(local.writtenSegments().getLast()) >= 0
+    String current = local.writtenSegments().getLast();
+    String firstUnarchived =
+        ready.names().stream()
+            .filter(name -> name.matches(LocalWal.SEGMENT))
+            .min(String::compareTo)
+            .orElse(current);
+    newestArchived = archive(settings, generation).newestVerifiedFile(firstUnarchived);
+    if (newestArchived.compareTo(current) >= 0
         && !ready.names().contains(newestArchived)
         && newestArchived.compareTo(local.newestDone()) > 0) {
       branch(ready, generation);

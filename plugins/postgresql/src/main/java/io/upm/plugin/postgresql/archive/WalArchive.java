@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.archive;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
@@ -47,6 +48,12 @@ public final class WalArchive {
   private static final String TIMELINES = "timelines";
   private static final String PRIMARY_TIMELINES = "opened";
   private static final String KEYS = "keys";
+
+  // The patterns of folder names. Other folders were not written by UPM, and are ignored.
+  private static final String TIMELINE = "[0-7][0-9A-F]{7}";
+  private static final String GROUP = TIMELINE + "[0-9A-F]{8}";
+  private static final String FILE = GROUP + "[0-9A-F]{8}[.\\w]*-.{16}";
+  private static final String HISTORY_FILE = TIMELINE + "\\.history(-.{16})?";
 
   private final Place place;
   private final ObjectStore store;
@@ -107,7 +114,7 @@ public final class WalArchive {
    */
   public WalReplayPath replayPath(BasePoint base, Instant target) {
     WalReplayPath path = replayPath(base);
-    List<String> names = published(place.below(PRIMARY_TIMELINES), "");
+    List<String> names = matching(PRIMARY_TIMELINES, HISTORY_FILE);
     for (int index = names.size() - 1;
         index >= 0 && LocalWal.timeline(names.get(index)) > base.timeline();
         index--) {
@@ -133,11 +140,33 @@ public final class WalArchive {
 
   /** Returns the highest name of the WAL files, or an empty string. */
   String newestFile() {
-    return published(place.below(CatalogKeys.INDEX), "").reversed().stream()
-        .flatMap(group -> published(place.below(group), "").reversed().stream().limit(1))
-        .map(folder -> folder.substring(0, folder.indexOf('-')))
+    return newestFolders(/* first= */ "").map(WalArchive::nameOf).findFirst().orElse("");
+  }
+
+  /**
+   * Like {@link #newestFile}, but skips refused manifests, and reads none before the first name.
+   */
+  String newestVerifiedFile(String first) {
+    return newestFolders(first)
+        .filter(folder -> isAccepted(group(folder).below(folder), store))
+        .map(WalArchive::nameOf)
         .findFirst()
         .orElse("");
+  }
+
+  private Stream<String> newestFolders(String first) {
+    return groups().reversed().stream()
+        .filter(group -> group.compareTo(first) >= 0 || first.startsWith(group))
+        .flatMap(group -> filesOf(group).reversed().stream())
+        .filter(folder -> folder.compareTo(first) >= 0);
+  }
+
+  private static String nameOf(String folder) {
+    return folder.substring(0, folder.indexOf('-'));
+  }
+
+  private static boolean isAccepted(Place folder, ObjectStore store) {
+    return new RefusedManifests().skipping(() -> manifest(folder, store)).isPresent();
   }
 
   /**
@@ -166,11 +195,23 @@ public final class WalArchive {
    * file.
    */
   public long highestTimeline() {
-    return Math.max(highestTimeline(TIMELINES), highestTimeline(CatalogKeys.INDEX));
+    return Math.max(
+        highestIntactTimeline(TIMELINES, HISTORY_FILE),
+        highestIntactTimeline(CatalogKeys.INDEX, GROUP));
+  }
+
+  /** A timeline of 0.3.0 stays taken, although its manifests have no MAC. */
+  private long highestIntactTimeline(String folder, String pattern) {
+    ObjectStore lenient = AuthenticatedStore.forHousekeeping(store);
+    return matching(folder, pattern).reversed().stream()
+        .filter(name -> isAccepted(place.below(folder).below(name), lenient))
+        .mapToLong(LocalWal::timeline)
+        .findFirst()
+        .orElse(0);
   }
 
   private long highestTimeline(String folder) {
-    return published(place.below(folder), "").stream()
+    return matching(folder, HISTORY_FILE).stream()
         .mapToLong(name -> Long.parseLong(name, 0, 8, 16))
         .max()
         .orElse(0);
@@ -182,7 +223,7 @@ public final class WalArchive {
     if (timeline <= base.timeline()) {
       return List.of();
     }
-    return published(place.below(TIMELINES), "").stream()
+    return matching(TIMELINES, HISTORY_FILE).stream()
         .filter(folder -> Long.parseLong(folder, 0, 8, 16) == timeline)
         .map(folder -> {
           String text = manifest(place.below(TIMELINES).below(folder)).position().get(HISTORY);
@@ -224,8 +265,7 @@ public final class WalArchive {
   }
 
   boolean isEmpty() {
-    return published(place.below(CatalogKeys.INDEX), "").isEmpty()
-        && highestTimeline(TIMELINES) == 0;
+    return groups().isEmpty() && highestTimeline(TIMELINES) == 0;
   }
 
   /**
@@ -233,14 +273,12 @@ public final class WalArchive {
    * entry.
    */
   public Optional<Instant> lastWrite() {
-    return published(place.below(CatalogKeys.INDEX), "").reversed().stream()
+    return groups().reversed().stream()
         .limit(1)
         .flatMap(group ->
             Stream.concat(
                 Stream.of(place.below(CatalogKeys.INDEX).below(group)),
-                published(place.below(group), "").reversed().stream()
-                    .limit(1)
-                    .map(place.below(group)::below)))
+                filesOf(group).reversed().stream().limit(1).map(place.below(group)::below)))
         .map(folder -> Instant.parse(manifest(folder).ended()))
         .max(Comparator.naturalOrder());
   }
@@ -256,7 +294,7 @@ public final class WalArchive {
 
   /** Removes the groups that end before a position. */
   public void removeBefore(long lsn) {
-    for (String group : published(place.below(CatalogKeys.INDEX), "")) {
+    for (String group : groups()) {
       if (Long.parseLong(group, 8, GROUP_DIGITS, 16) < lsn >>> 32) {
         store.remove(place.below(group).prefix());
         store.remove(place.below(CatalogKeys.INDEX).below(group).prefix());
@@ -341,7 +379,22 @@ public final class WalArchive {
             .map(key -> key.substring(group.prefix().length()).replaceFirst("\\.\\w+$", ""))
             .collect(Collectors.toSet());
     return BaseBackups.foldersWithManifest(group, keys).stream()
+        .filter(folder -> folder.matches(FILE + "|" + HISTORY_FILE))
         .filter(folder -> stored.contains(folder.replaceFirst("-.*", "")))
+        .toList();
+  }
+
+  private List<String> groups() {
+    return matching(CatalogKeys.INDEX, GROUP);
+  }
+
+  private List<String> filesOf(String group) {
+    return matching(group, FILE).stream().filter(folder -> folder.startsWith(group)).toList();
+  }
+
+  private List<String> matching(String folder, String pattern) {
+    return published(place.below(folder), "").stream()
+        .filter(name -> name.matches(pattern))
         .toList();
   }
 

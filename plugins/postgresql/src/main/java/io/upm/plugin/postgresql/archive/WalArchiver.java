@@ -71,6 +71,9 @@ public final class WalArchiver implements AutoCloseable {
 
   private volatile List<Gap> earlierGaps = List.of();
 
+  /** Whether the last round failed before its audit. */
+  private volatile boolean hasUploadFailed;
+
   /** When the segment that is being uploaded was completed; null if there is none. */
   private volatile @Nullable Instant pendingSince;
 
@@ -97,13 +100,19 @@ public final class WalArchiver implements AutoCloseable {
 
   private Duration archiveAndAudit(LogArchiveSettings settings) {
     ReadyWal ready = ReadyWal.of(settings.instance());
-    if (ready.isStandby()) {
-      archivedTimeline.readOnce(settings, ready.data());
-    }
     boolean complete = true;
-    for (ReadyWal each : ReadyWal.all(settings.instance())) {
-      complete &= uploadAll(settings, each);
+    try {
+      if (ready.isStandby()) {
+        archivedTimeline.readOnce(settings, ready.data());
+      }
+      for (ReadyWal each : ReadyWal.all(settings.instance())) {
+        complete &= uploadAll(settings, each);
+      }
+    } catch (RuntimeException e) {
+      hasUploadFailed = true;
+      throw e;
     }
+    hasUploadFailed = false;
     pendingSince = null;
     if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
       forgetAudit();
@@ -207,7 +216,12 @@ public final class WalArchiver implements AutoCloseable {
   /** Returns why the last attempt failed; empty if it didn't. */
   String lastFailure() {
     String reason = archiver.lastFailure();
-    return reason.isEmpty() ? "" : "WAL can't be archived, and is filling the volume: " + reason;
+    if (reason.isEmpty()) {
+      return "";
+    }
+    return hasUploadFailed
+        ? "WAL can't be archived, and is filling the volume: " + reason
+        : "The WAL archive can't be checked: " + reason;
   }
 
   /** Adds how far the data can be restored, and {@link #FACT} if something is wrong. */

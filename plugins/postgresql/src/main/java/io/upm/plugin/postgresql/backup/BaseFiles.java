@@ -76,8 +76,8 @@ public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     return BasePoint.of(backup.manifest().position());
   }
 
-  WalArchive archive() {
-    return new WalArchive(backup.place().parent(), point().generation(), backup.store());
+  public WalArchive archive() {
+    return new WalArchive(backup.place().parent(), point().generation(), backup.storeForLogs());
   }
 
   /** An incremental backup needs space for its two parts and for the combined result. */

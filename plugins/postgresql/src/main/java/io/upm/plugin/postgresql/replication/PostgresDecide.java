@@ -166,13 +166,15 @@ record PostgresDecide(PostgresSituation situation) {
     Memory memory = situation.memoryWithIdentityOf(best);
     if (!best.isPrimary() && !best.isEmpty()) {
       OptionalInt archived = situation.archivedTimeline();
-      if (archived.isEmpty()) {
+      // A standby set has counted the timelines when it stopped following, and a forced promotion
+      // must work without the bucket.
+      if (archived.isEmpty() && situation.memory().fact(PostgresSituation.WAS_STANDBY).isEmpty()) {
         return situation.waitFor(
             "the agents have reported the timelines of the WAL archive",
             "check that the runtime can reach the agents, and that they can reach the bucket."
                 + " If the bucket is lost, set spec.backup.store of the UnitSet to another BackupStore");
       }
-      if (archived.getAsInt() > Math.max(situation.timeline(), best.wal().timeline())) {
+      if (archived.orElse(0) > Math.max(situation.timeline(), best.wal().timeline())) {
         memory = memory.with(PostgresSituation.TIMELINE, Integer.toString(archived.getAsInt()));
       }
     }

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests archives with more WAL than a test could write. Only their manifests are read. */
 class WalArchiveTest {
@@ -164,10 +166,11 @@ class WalArchiveTest {
     assertThat(from("0/3000028").gap()).isEmpty();
   }
 
-  @Test
-  void archiveWithoutABackupIsRemovedOnlyOnceItIsNoLongerInUse() {
+  @ParameterizedTest
+  @ValueSource(strings = {"7-ab", "7-ab-cd"})
+  void archiveWithoutABackupIsRemovedOnlyOnceItIsNoLongerInUse(String generation) {
     var set = Place.of("set", "s3://backups/shop/pg/");
-    var base = new BasePoint("7-ab", 1, 0, Instant.EPOCH, 16 << 20);
+    var base = new BasePoint(generation, 1, 0, Instant.EPOCH, 16 << 20);
     BackupManifest backup = archive("000000010000000000000003", "a", base.position());
     var serving = new WalArchive(set, base.generation(), store());
     serving.publish("000000010000000000000003", backup);

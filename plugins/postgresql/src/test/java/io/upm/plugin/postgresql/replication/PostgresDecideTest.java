@@ -3,22 +3,28 @@ package io.upm.plugin.postgresql.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.archive.ArchivedTimeline;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Promotion;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Decision.WaitFor;
+import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -197,5 +203,57 @@ class PostgresDecideTest {
         .startsWith("upm_a_b")
         .doesNotHaveDuplicates()
         .allMatch(slot -> slot.matches("[a-z0-9_]{1,63}"));
+  }
+
+  @Test
+  void aPromotedStandbySetDoesNotWaitForItsBucket() {
+    assertThat(electWithoutBucket(Memory.EMPTY))
+        .isInstanceOf(WaitFor.class)
+        .asString()
+        .contains("timelines of the WAL archive");
+
+    Memory released = Memory.EMPTY.with(FirstElection.facts(primary.system, 2, Set.of()));
+    assertThat(electWithoutBucket(released)).isInstanceOf(Remember.class);
+  }
+
+  private Decision electWithoutBucket(Memory memory) {
+    primary.primary = false;
+    primary.replayed = 1;
+    isolated = true;
+    Instant now = Instant.EPOCH.plusSeconds(60);
+    var seen =
+        new PostgresObservation(
+            now,
+            Map.of(
+                "a", Reading.of(primary.state(now), now), "b", Reading.of(other.state(now), now)),
+            Set.of("a", "b"),
+            Set.of(),
+            Map.of(),
+            ReplicationTrust.NONE,
+            OptionalInt.empty(),
+            Set.of(),
+            Map.of());
+    Decision next = new PostgresReplication().decide(spec(), seen, memory);
+    return next instanceof Remember remember && remember.memory().source().isEmpty()
+        ? electWithoutBucket(remember.memory())
+        : next;
+  }
+
+  @Test
+  void oneUnitWithTheDataAndAnotherStoreEndsTheWaitForTheBucket() {
+    Node waiting = node("a", StandbyStart.inSyncMarker("a"), "reading");
+
+    assertThat(ArchivedTimeline.reportedBy(List.of(waiting, node("b", StandbyStart.EMPTY, "0"))))
+        .isEmpty();
+    assertThat(
+            ArchivedTimeline.reportedBy(
+                List.of(waiting, node("b", StandbyStart.inSyncMarker("b"), "3"))))
+        .hasValue(3);
+  }
+
+  private static Node node(String name, String marker, String timeline) {
+    Health health =
+        Health.notReady("").withFact("standing", marker).withFact("archivedTimeline", timeline);
+    return new Node(new Endpoint(name, name, 1), /* managed= */ true, Optional.of(health));
   }
 }

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The stored backups of one UnitSet. The object store's listing is the only catalog. */
 public final class BackupArchive {
@@ -119,11 +119,12 @@ public final class BackupArchive {
             .isPresent();
   }
 
+  /** A refused backup can't be restored, so it counts as missing. */
   private Optional<ArchivedBackup> lastBefore(
       ArchivedBackup backup, Predicate<ArchivedBackup> kind) {
     return locations.reversed().stream()
         .filter(place -> place.prefix().compareTo(backup.place().prefix()) < 0)
-        .map(this::read)
+        .flatMap(place -> new RefusedManifests().skipping(() -> read(place)).stream())
         .filter(kind)
         .findFirst();
   }
@@ -151,13 +152,14 @@ public final class BackupArchive {
       String text,
       Optional<ArchivedBackup> archiveEnd) {
     List<ArchivedBackup> later = new ArrayList<>();
-    var damaged = new ArrayList<PluginException>();
-    List<ArchivedBackup> earlier = earlierBinlogBackups(full, damaged);
+    // A chain checks its transactions itself, so only a restore that needs a refused backup fails.
+    var refused = new RefusedManifests();
+    List<ArchivedBackup> earlier = earlierBinlogBackups(full, refused);
     for (Place place : locations) {
       if (place.prefix().compareTo(full.place().prefix()) <= 0) {
         continue;
       }
-      ArchivedBackup one = readUnlessDamaged(place, damaged);
+      ArchivedBackup one = refused.skipping(() -> read(place)).orElse(null);
       if (one == null) {
         continue;
       }
@@ -170,8 +172,8 @@ public final class BackupArchive {
       }
     }
     BackupChain chain = chain(full, later, earlier);
-    if (!damaged.isEmpty() && chain.routeTo(until).isEmpty()) {
-      throw damaged.getLast();
+    if (refused.last().isPresent() && chain.routeTo(until).isEmpty()) {
+      throw refused.last().get();
     }
     BackupChain longest =
         archiveEnd
@@ -200,14 +202,13 @@ public final class BackupArchive {
    * A full backup may come from a lagging replica, so binary logs archived shortly before it may
    * contain later transactions.
    */
-  private List<ArchivedBackup> earlierBinlogBackups(
-      ArchivedBackup full, List<PluginException> damaged) {
+  private List<ArchivedBackup> earlierBinlogBackups(ArchivedBackup full, RefusedManifests refused) {
     var found = new ArrayList<ArchivedBackup>();
     for (Place place : locations.reversed()) {
       if (place.prefix().compareTo(full.place().prefix()) >= 0) {
         continue;
       }
-      ArchivedBackup one = readUnlessDamaged(place, damaged);
+      ArchivedBackup one = refused.skipping(() -> read(place)).orElse(null);
       if (one == null) {
         continue;
       }
@@ -243,19 +244,6 @@ public final class BackupArchive {
           });
     }
     return route;
-  }
-
-  /** A chain checks its transactions itself, so only a restore that needs this backup fails. */
-  private @Nullable ArchivedBackup readUnlessDamaged(Place place, List<PluginException> damaged) {
-    try {
-      return read(place);
-    } catch (PluginException e) {
-      if (e.kind() != PluginException.Kind.USER) {
-        throw e;
-      }
-      damaged.add(e);
-      return null;
-    }
   }
 
   private ArchivedBackup read(Place place) {

@@ -1,7 +1,9 @@
 package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.records.catalog.ArchiveReport.Gap;
@@ -76,6 +78,26 @@ record BinlogArchive(Place set, ObjectStore store) {
     return find(set.below(CatalogKeys.LOG_HEAD));
   }
 
+  /**
+   * Returns the head that an archiver may continue. One that the BackupStore refuses only for a
+   * missing MAC or key counts as absent. A damaged or changed one throws.
+   */
+  Optional<ArchivedBackup> trustedHead() {
+    try {
+      return head();
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER || unverifiedHead().isEmpty()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the head, even if the BackupStore requires a MAC that it lacks. */
+  Optional<ArchivedBackup> unverifiedHead() {
+    return new BinlogArchive(set, AuthenticatedStore.forHousekeeping(store)).head();
+  }
+
   Place newLink(String generation, long sequence, Instant now) {
     return root()
         .below(generation)
@@ -123,14 +145,16 @@ record BinlogArchive(Place set, ObjectStore store) {
    * Returns the heads of the generations that may contain a target, newest first. A time belongs to
    * only one.
    */
-  List<ArchivedBackup> headsFor(BinlogRecoveryTarget target) {
+  List<ArchivedBackup> headsFor(BinlogRecoveryTarget target, RefusedManifests refused) {
     var lastDays = new TreeMap<String, Day>();
     days().forEach(day -> lastDays.put(day.generation(), day));
     Stream<Day> candidates =
         target instanceof BinlogRecoveryTarget.Time(var time)
             ? Stream.ofNullable(lastDays.floorEntry(generationFrom(time))).map(Map.Entry::getValue)
             : lastDays.reversed().values().stream();
-    return candidates.map(day -> read(index().below(day.folder()))).toList();
+    return candidates
+        .flatMap(day -> refused.skipping(() -> read(index().below(day.folder()))).stream())
+        .toList();
   }
 
   /**
@@ -171,8 +195,9 @@ record BinlogArchive(Place set, ObjectStore store) {
   /** Returns the links from the first one that a server lacks to the end of that link's day. */
   List<Place> nextLinks(GtidSet executed, ArchivedBackup head) {
     var unapplied = new ArrayDeque<Day>();
+    var refused = new RefusedManifests();
     for (Day day : days().reversed()) {
-      GtidSet reached = read(index().below(day.folder())).gtids();
+      GtidSet reached = gtidsOrNone(index().below(day.folder()), refused);
       if (executed.contains(reached)) {
         break;
       }
@@ -180,29 +205,44 @@ record BinlogArchive(Place set, ObjectStore store) {
         unapplied.addFirst(day);
       }
     }
-    return unapplied.stream()
-        .map(day -> withoutApplied(linksOf(day), executed))
-        .filter(links -> !links.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+    List<Place> next =
+        unapplied.stream()
+            .map(day -> withoutApplied(linksOf(day), executed, refused))
+            .filter(links -> !links.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    if (refused.last().isPresent()
+        && (next.isEmpty() || !executed.contains(read(next.getFirst()).baseGtids()))) {
+      throw refused.last().get();
+    }
+    return next;
+  }
+
+  /** A search towards older links ends at a refused manifest. */
+  private GtidSet gtidsOrNone(Place place, RefusedManifests refused) {
+    return refused.skipping(() -> read(place).gtids()).orElse(GtidSet.EMPTY);
   }
 
   /**
    * Searches from the end in growing steps, because a standby usually lacks only the last link. The
    * result may start with applied ones.
    */
-  private List<Place> withoutApplied(List<Place> links, GtidSet executed) {
+  private List<Place> withoutApplied(
+      List<Place> links, GtidSet executed, RefusedManifests refused) {
     int distance = 1;
     while (distance <= links.size()
-        && !executed.contains(read(links.get(links.size() - distance)).gtids())) {
+        && !executed.contains(gtidsOrNone(links.get(links.size() - distance), refused))) {
       distance *= 2;
     }
-    return links.subList(Math.max(0, links.size() - distance + 1), links.size());
+    List<Place> rest = links.subList(Math.max(0, links.size() - distance + 1), links.size());
+    return refused.last().isEmpty()
+        ? rest
+        : rest.stream().dropWhile(link -> executed.contains(gtidsOrNone(link, refused))).toList();
   }
 
   /**
    * Whether the links lead from a full backup to the head. Reads only the manifests next to missing
-   * numbers.
+   * numbers. A refused one counts as missing.
    */
   boolean isComplete(ArchivedBackup full, ArchivedBackup head) {
     if (full.gtids().contains(head.gtids())) {
@@ -210,8 +250,14 @@ record BinlogArchive(Place set, ObjectStore store) {
     }
     long previous = -1;
     for (Place link : linksAfter(full, head)) {
-      if (sequenceOf(link) > previous + 1 && !full.gtids().contains(read(link).baseGtids())) {
-        return false;
+      if (sequenceOf(link) > previous + 1) {
+        Optional<ArchivedBackup> found = new RefusedManifests().skipping(() -> read(link));
+        if (found.isEmpty()) {
+          continue;
+        }
+        if (!full.gtids().contains(found.get().baseGtids())) {
+          return false;
+        }
       }
       previous = sequenceOf(link);
     }

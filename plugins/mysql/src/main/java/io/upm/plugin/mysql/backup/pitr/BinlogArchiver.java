@@ -140,7 +140,7 @@ public final class BinlogArchiver implements BackgroundWork {
             .run(
                 logs,
                 () ->
-                    head.or(() -> openArchive(settings).head())
+                    head.or(() -> openArchive(settings).trustedHead())
                         .map(ArchivedBackup::gtids)
                         .orElse(GtidSet.EMPTY));
       }

@@ -19,6 +19,7 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.StoredObject;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -86,14 +87,16 @@ final class BinlogUploader {
   }
 
   private Optional<ArchivedBackup> run(ServerLogs logs, boolean isDemoted) throws SQLException {
-    Optional<ArchivedBackup> stored = archive.head();
+    // Without a key, the next head would be refused too.
+    Optional<ArchivedBackup> stored =
+        encoding.keyId().isEmpty() ? archive.head() : archive.trustedHead();
     stored.ifPresent(onHead);
     Optional<ArchivedBackup> start = startAtPromotion(stored, logs);
     if (start.isEmpty()) {
       start =
           stored.isPresent() && continues(logs, stored.get())
               ? stored
-              : startGeneration(stored, logs);
+              : startGeneration(stored.or(this::refusedHead), logs);
     }
     if (start.isEmpty()) {
       return start;
@@ -116,6 +119,18 @@ final class BinlogUploader {
             : uploadAll(head, logs.flush(head.gtids()), now);
     attempts.hasLastSucceeded = true;
     return Optional.of(reached);
+  }
+
+  /**
+   * Anyone may have written it, so it supplies only its gaps and its end, which must be in the
+   * past.
+   */
+  private Optional<ArchivedBackup> refusedHead() {
+    try {
+      return archive.unverifiedHead().filter(head -> head.until().isBefore(clock.instant()));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
   }
 
   private boolean continues(ServerLogs logs, ArchivedBackup archived) throws SQLException {

@@ -3,8 +3,10 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.mysql.backup.MysqlRestoreRules;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +45,7 @@ public final class PointInTimePlan {
   }
 
   private static BinlogArchive archiveOf(FoundBackup full) {
-    return new BinlogArchive(full.place().parent(), full.store());
+    return new BinlogArchive(full.place().parent(), full.storeForLogs());
   }
 
   /** Returns the end of the archived logs, or empty if none is newer than the backup. */
@@ -70,22 +72,35 @@ public final class PointInTimePlan {
       FoundBackup full, BinlogRecoveryTarget until, String text, ActionContext context) {
     ArchivedBackup base = ArchivedBackup.of(full);
     var ends = new ArrayList<ArchivedBackup>();
-    for (ArchivedBackup head : archiveOf(full).headsFor(until)) {
+    var refused = new RefusedManifests();
+    for (ArchivedBackup head : archiveOf(full).headsFor(until, refused)) {
       var plan = new PointInTimePlan(full, until, context);
-      if (plan.followGeneration(base, head)) {
+      if (plan.followGeneration(base, head, refused)) {
         return plan;
       }
       ends.add(plan.tip);
     }
     var plan = new PointInTimePlan(full, until, context);
-    plan.add(
-        BackupArchive.open(full.place().parent(), full.store())
-            .route(base, until, text, ends.stream().findFirst()));
+    try {
+      plan.add(
+          BackupArchive.open(full.place().parent(), full.store())
+              .route(base, until, text, ends.stream().findFirst()));
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER || refused.last().isEmpty()) {
+        throw e;
+      }
+      throw PluginException.user(
+          "%s (%s)".formatted(refused.last().get().getMessage(), e.getMessage()), e);
+    }
     return plan;
   }
 
-  /** Adds links until the target is reached, and returns whether it was. */
-  private boolean followGeneration(ArchivedBackup full, ArchivedBackup head) {
+  /**
+   * Adds links until the target is reached, and returns whether it was. Refused links are skipped,
+   * and the GTID sets show whether one was needed.
+   */
+  private boolean followGeneration(
+      ArchivedBackup full, ArchivedBackup head, RefusedManifests refused) {
     boolean isAfterBackup =
         switch (until) {
           case BinlogRecoveryTarget.Time(var time) -> !time.isBefore(full.until());
@@ -95,12 +110,14 @@ public final class PointInTimePlan {
     try (var manifests = new ParallelTransfers<>(links.iterator(), PARALLEL_READS, archive::read)) {
       for (int done = 0; done < links.size(); done++) {
         context.progress(new ActionContext.Progress(done, links.size(), "finding the binary logs"));
-        ArchivedBackup link = manifests.next();
+        ArchivedBackup link = refused.skipping(manifests::next).orElse(null);
         // A source that was being replaced may have added a link that its successor doesn't
         // continue.
-        if (!head.gtids().contains(link.gtids())
+        if (link == null
+            || !head.gtids().contains(link.gtids())
             || !tip.gtids().contains(link.baseGtids())
-            || !link.gtids().contains(tip.gtids())) {
+            || !link.gtids().contains(tip.gtids())
+            || refused.skipping(() -> open(link)).isEmpty()) {
           continue;
         }
         addFilesOf(link);
@@ -126,7 +143,12 @@ public final class PointInTimePlan {
   }
 
   private void add(BackupChain.Route route) {
-    route.links().forEach(this::addFilesOf);
+    for (ArchivedBackup link : route.links()) {
+      boolean isNeeded = !route.full().gtids().contains(link.gtids());
+      if (isNeeded || new RefusedManifests().skipping(() -> open(link)).isPresent()) {
+        addFilesOf(link);
+      }
+    }
     tip = route.whole().isEmpty() ? route.full() : route.whole().getLast();
     partial = route.cut();
   }
