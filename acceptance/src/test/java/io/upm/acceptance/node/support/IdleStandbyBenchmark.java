@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The measurements of {@code bench/standby/requests}. No tier runs this class. */
 class IdleStandbyBenchmark {
   /** PostgreSQL archives a last log after its next timed checkpoint. */
-private static final Duration SETTLING_TIME = Duration.ofMinutes(7);
+  private static final Duration SETTLING_TIME = Duration.ofMinutes(7);
 
   /** This is a multiple of every polling interval. */
   private static final Duration PERIOD = Duration.ofMinutes(10);
@@ -31,7 +31,7 @@ private static final Duration SETTLING_TIME = Duration.ofMinutes(7);
       east.createSource(store);
       east.readWrite().prepare();
       west.createStandbyOf(east, store);
-      
+
       Thread.sleep(SETTLING_TIME);
       var _ = proxy.takeCounts();
       Thread.sleep(PERIOD);

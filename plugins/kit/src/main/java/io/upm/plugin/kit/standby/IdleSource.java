@@ -8,10 +8,11 @@ import java.util.function.Supplier;
 
 /**
  * Decides when a standby need not read its source's archive, which saves most requests of an idle
- * pair. That is while the source keeps reporting a state that the unit has already. The source archives a log some time after it has reported the change, so the checks go on at doubling intervals.
+ * pair. That is while the source keeps reporting a state that the unit has already. The source
+ * archives a log some time after it has reported the change, so the checks go on at doubling
+ * intervals.
  */
 final class IdleSource {
-  
 
   private static final Duration MAX_CHECK_INTERVAL = Duration.ofMinutes(10);
 

@@ -240,7 +240,8 @@ class StandbyAuthenticationTest {
   @Test
   void anIdlePairRarelyListsAndStillFindsNewLogsAndClaims() {
     pair();
-    run(600, east, west); requests.clear();
+    run(600, east, west);
+    requests.clear();
     west.archiveReads = 0;
     run(600, east, west);
     assertThat(requests.get("list")).isLessThanOrEqualTo(12);

@@ -42,7 +42,11 @@ record ImportedDefiners(List<Map<String, String>> objects) {
         new ArrayList<>(
             column(
                 target,
-                "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"));
+                "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"
+                    + " UNION SELECT CONCAT(user, '@', host) FROM mysql.global_grants"
+                    + " UNION SELECT CONCAT(to_user, '@', to_host) FROM mysql.role_edges"
+                    + " UNION SELECT CONCAT(user, '@', host) FROM mysql.db WHERE 'mysql' LIKE db"
+                    + " UNION SELECT CONCAT(user, '@', host) FROM mysql.tables_priv WHERE db = 'mysql'"));
     // The source shows other accounts only to a user who may read its mysql schema.
     gaining.removeAll(
         column(

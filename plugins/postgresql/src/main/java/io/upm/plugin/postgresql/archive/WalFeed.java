@@ -52,7 +52,8 @@ public final class WalFeed {
   private Optional<TimelineHistory> history = Optional.empty();
   private long wantedSegment = -1;
   private String missing = "";
-  private Instant lastGapCheck = Instant.EPOCH; private boolean isGap;
+  private Instant lastGapCheck = Instant.EPOCH;
+  private boolean isGap;
 
   /**
    * The result of a round.
@@ -240,12 +241,16 @@ public final class WalFeed {
     Instant now = agent.clock().instant();
     if (!name.equals(missing)) {
       missing = name;
-      lastGapCheck = now; isGap = false; }
-// This takes two listings, so a standby that only waits for the next file checks rarely.
-if (isGap || Duration.between(lastGapCheck, now).abs().compareTo(GAP_CONFIRMATION) > 0) {
-// The file may have been archived since the listing.
-isGap = archive.newestFile().compareTo(name) > 0 && !archive.has(name); lastGapCheck = now; }
-return Optional.of(name).filter(_ -> isGap);
+      lastGapCheck = now;
+      isGap = false;
+    }
+    // This takes two listings, so a standby that only waits for the next file checks rarely.
+    if (isGap || Duration.between(lastGapCheck, now).abs().compareTo(GAP_CONFIRMATION) > 0) {
+      // The file may have been archived since the listing.
+      isGap = archive.newestFile().compareTo(name) > 0 && !archive.has(name);
+      lastGapCheck = now;
+    }
+    return Optional.of(name).filter(_ -> isGap);
   }
 
   private boolean hasFetched() throws IOException {
