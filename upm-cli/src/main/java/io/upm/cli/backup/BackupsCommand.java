@@ -75,7 +75,7 @@ public final class BackupsCommand extends BaseCommand {
         case YAML -> out.print(Serialization.asYaml(sets));
         case TEXT ->
             (sets.isEmpty()
-                    ? List.of("%s has no backups.".formatted(store.getSpec().destination()))
+                    ? List.of("%s has no backups.".formatted(describe(store)))
                     : BackupText.lines(sets))
                 .forEach(out::println);
       }
@@ -89,9 +89,16 @@ public final class BackupsCommand extends BaseCommand {
         ExitCodes.NOT_FOUND,
         "%s has no backups of \"%s\". To list all, run: upm backups --store %s -n %s"
             .formatted(
-                store.getSpec().destination(),
+                describe(store),
                 selector,
                 store.getMetadata().getName(),
                 store.getMetadata().getNamespace()));
+  }
+
+  /** An empty view usually has the wrong time, so the message names it. */
+  private static String describe(BackupStore store) {
+    String time = store.getSpec().asOf();
+    return store.getSpec().destination()
+        + (time == null ? "" : " as of %s (spec.asOf)".formatted(time));
   }
 }

@@ -235,13 +235,20 @@ public final class RestorePlanner {
 
   /** The policy may come from a bucket, so it must not end the shell's quotes. */
   private String backupAdvice() {
-    return backupObstacle().isPresent()
-        ? ""
-        : " To change that, run: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":%s}'"
-            .formatted(
-                target.name(),
-                target.cluster().namespace(),
-                backupPolicy().toString().replace("'", "'\\''"));
+    if (request.store().isEmpty()) {
+      return "";
+    }
+    ObjectNode policy = backupPolicy();
+    boolean isReadOnly = backupObstacle().isPresent();
+    if (isReadOnly) {
+      policy.withObjectProperty("backup").put("store", "STORE");
+    }
+    return " To change that, run%s: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":%s}'"
+        .formatted(
+            isReadOnly ? " with a writable STORE" : "",
+            target.name(),
+            target.cluster().namespace(),
+            policy.toString().replace("'", "'\\''"));
   }
 
   /** Returns the fields that a second attempt changes. */
@@ -301,7 +308,7 @@ public final class RestorePlanner {
     definition.flatMap(SetDefinition::omissions).ifPresent(plan::warn);
     plan.warnIf(
         stored.isPresent(),
-        "Its parameters and declared users are those of the backup. Repeat any later changes to them.");
+        "Its parameters, policies and declared users are those of the backup. Repeat any later changes to them.");
     if (isReplacement()) {
       List<String> lost = definition.map(SetDefinition::fieldsNotKept).orElse(List.of());
       plan.warnIf(

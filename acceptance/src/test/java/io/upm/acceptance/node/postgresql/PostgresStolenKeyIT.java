@@ -47,16 +47,21 @@ class PostgresStolenKeyIT {
 
       assertThat(upm.runInProcess("backups", "--store", "s3-before").expect(0).out())
           .contains("Z-orders-0");
-      upm.runInProcess(
-              "restore",
-              "copy",
-              "--from",
-              "orders",
-              "--store",
-              "s3-before",
-              "--until",
-              target.toString())
-          .expect(0);
+      assertThat(upm.runInProcess("backups", "other", "--store", "s3-before").err())
+          .containsIgnoringWhitespaces("(spec.asOf) has no backups");
+      Tool.Result restored =
+          upm.runInProcess(
+                  "restore",
+                  "copy",
+                  "--from",
+                  "orders",
+                  "--store",
+                  "s3-before",
+                  "--until",
+                  target.toString())
+              .expect(0);
+      assertThat(restored.err())
+          .containsIgnoringWhitespaces("with a writable STORE: kubectl patch unitset copy");
       assertThat(sql(cluster, "copy", "SELECT sum(n) FROM t")).isEqualTo("1");
     }
   }

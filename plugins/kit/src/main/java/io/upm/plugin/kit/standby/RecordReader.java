@@ -115,7 +115,7 @@ final class RecordReader {
   }
 
   private String unauthenticated(Place folder) {
-    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. If the other set has another key, add it as %s. If it has none or runs UPM 0.3.0, %s. Otherwise delete the record, and replace the bucket's access key."
+    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. Unless your standby or source wrote it, delete it, and replace the bucket's access key. If that set has another key, add it as %s. If it has none or runs UPM 0.3.0, %s."
         .formatted(
             folder,
             Place.PREVIOUS_KEYS,
