@@ -18,10 +18,10 @@ public final class LogLiterals {
       Pattern.compile(
           "\\[?\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d|\\d+:[A-Z] \\d\\d \\w{3} \\d{4} |launcher: ");
 
-  /** How PostgreSQL's own messages about its state begin. */
+  /** How a server's own messages about its state begin. */
   private static final String SERVER_MESSAGES =
       """
-      starting PostgreSQL|listening on (?:IPv|Unix)|database system (?:is|was)|shutting down$|aborting any active transactions
+      starting .+, compiled by |listening on (?:IPv|Unix)|database system (?:is|was)|shutting down$|aborting any active transactions
       received (?:SIGHUP|promote request|\\w+ shutdown request)|(?:checkpoint|restartpoint) (?:starting|complete):|checkpoints are occurring
       entering standby mode|redo (?:starts at|done at|is not required)|consistent recovery state|recovery restart point|archive recovery complete
       started streaming WAL|restarted WAL streaming|waiting for WAL|replication terminated by primary|selected new timeline|invalid record length
@@ -35,7 +35,7 @@ public final class LogLiterals {
           # Labels of texts that a client or its code has written.
             \\b(?:ERROR|WARNING|NOTICE|INFO|DETAIL|HINT|CONTEXT|QUERY|STATEMENT|AUDIT|Detail|statement|plan|\\w*Exception):\\s*
           | \\b(?:execute|parse|bind)\\s
-          # PostgreSQL's functions can write at these levels too, so only the server's known messages pass.
+          # Users' functions can write at these levels too, so only the server's known messages pass.
           | \\b(?:LOG|DEBUG):\\s++(?!%s)
           # An action's failure may quote an engine's error.
           | \\sagent\\sOperations:\\s

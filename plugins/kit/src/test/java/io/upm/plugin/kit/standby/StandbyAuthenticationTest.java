@@ -288,6 +288,9 @@ class StandbyAuthenticationTest {
   }
 
   private FoundBackup openPlainLog() {
+    // An idle unit gets no store in most rounds.
+    west.restartAgent();
+    west.runRound();
     Upstream source = west.followed.orElseThrow();
     return FoundBackup.of(
         source.folder().below("log"),
