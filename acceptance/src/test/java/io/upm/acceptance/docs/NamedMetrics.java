@@ -41,8 +41,8 @@ public final class NamedMetrics {
   /** Returns the metrics of one engine, and those that belong to no engine. */
   public static List<String> servedWith(String engine) throws IOException {
     return named().stream()
-        // Only a standby has this one, so StandbyScenario checks it.
-        .filter(name -> !name.equals("upm_standby_lag_seconds"))
+        // These exist only for a standby, or while a set refuses a record.
+        .filter(name -> !name.startsWith("upm_standby_"))
         .filter(name ->
             name.startsWith(engine + "_")
                 || !name.matches(
