@@ -23,10 +23,24 @@ public record StandbyOfSpec(
     @Size(min = 1, max = 16)
         @JsonPropertyDescription(
             "How far the standby stays behind, such as 30m or 1d, and at most 7d. It can't be combined with address.")
-        @Nullable String delay) {
+        @Nullable String delay,
+    @JsonPropertyDescription(
+            "If true, the standby applies no more logs. This overrides delay and until.")
+        @Nullable Boolean hold,
+    @Size(min = 1, max = 48)
+        @JsonPropertyDescription(
+            "The standby applies the commits up to this time, and stays there, for example 2027-01-02T15:04:05Z. Once the time is past, it overrides delay.")
+        @Nullable String until,
+    @JsonPropertyDescription(
+            "If true, the standby becomes an independent writable set, which changes nothing for the source. It stays that when the field is removed. False makes it a standby again, and moves its data aside.")
+        @Nullable Boolean detach) {
   private static final Pattern ADDRESS =
       Pattern.compile("(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::([1-9]\\d{0,4}))?");
   private static final int MAX_PORT = 65_535;
+
+  public StandbyOfSpec(String source, @Nullable String address, @Nullable String delay) {
+    this(source, address, delay, null, null, null);
+  }
 
   /** Returns the source without blanks and repeated slashes, and with a final slash. */
   public String sourceFolder() {

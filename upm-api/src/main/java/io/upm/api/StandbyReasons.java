@@ -32,5 +32,11 @@ public final class StandbyReasons {
   /** False: the set has or had standbys, and ignores a record that may be from one of them. */
   public static final String STANDBY_REFUSED = "StandbyRefused";
 
+  /** True: the set is applying the logs that are due, before it becomes independent. */
+  public static final String DETACHING = "Detaching";
+
+  /** False: the set was a standby, and now accepts writes independently of its source. */
+  public static final String DETACHED = "Detached";
+
   private StandbyReasons() {}
 }

@@ -10,4 +10,8 @@ import java.util.Optional;
  * @param dataUntil the time up to which the unit has every commit, if that is known
  */
 public record FollowedSource(
-    String folder, long epoch, boolean isStreaming, Optional<Instant> dataUntil) {}
+    String folder,
+    long epoch,
+    boolean isStreaming,
+    Optional<Instant> dataUntil,
+    FollowerStatus follower) {}

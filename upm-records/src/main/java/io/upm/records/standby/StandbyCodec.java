@@ -20,6 +20,14 @@ import java.util.stream.Stream;
  */
 public final class StandbyCodec {
   private static final String ALLOW_SETTING = StandbyProtocol.SETTINGS + "allow";
+  private static final String SET_ID_SETTING = StandbyProtocol.SETTINGS + "id";
+  private static final String UNTIL_SETTING = StandbyProtocol.SETTINGS + "until";
+  private static final String DETACH_SETTING = StandbyProtocol.SETTINGS + "detach";
+  private static final String SUCCESSOR_ID = "standby.successorId";
+  private static final String DETACHED_FROM = "standby.detachedFrom";
+  private static final String SOURCE_LIVENESS = "sourceLiveness";
+  private static final String UNTIL = "applyUntil";
+  private static final String TARGET = "applyTarget";
   private static final String REFUSAL = "standby.refusal";
   private static final Set<String> FACTS =
       Set.of(
@@ -28,10 +36,15 @@ public final class StandbyCodec {
           StandbyProtocol.PEER,
           StandbyProtocol.NEXT_EPOCH,
           StandbyProtocol.NOTICE,
+          SUCCESSOR_ID,
+          DETACHED_FROM,
           REFUSAL);
   private static final String CLAIM_EPOCH = "claimEpoch";
   private static final String CLAIM_PRIMARY = "claimPrimary";
   private static final String CLAIM_POSITION = "claimPosition";
+  private static final String CLAIM_SET_ID = "claimSetId";
+  private static final String CLAIM_PREDECESSOR = "claimPredecessor";
+  private static final String CLAIM_DETACHED_FROM = "claimDetachedFrom";
   private static final String STATUS_SOURCE = "standbyOf";
   private static final String STATUS_EPOCH = "standbyEpoch";
 
@@ -45,20 +58,38 @@ public final class StandbyCodec {
   }
 
   public static Map<String, String> encodeSettings(StandbySettings settings) {
-    return Map.of(
-        StandbyProtocol.SOURCE_SETTING,
-        settings.source(),
-        StandbyProtocol.ADDRESS_SETTING,
-        settings.address(),
-        StandbyProtocol.DELAY_SETTING,
-        Long.toString(settings.delay().toSeconds()));
+    var values =
+        new HashMap<>(
+            Map.of(
+                StandbyProtocol.SOURCE_SETTING,
+                settings.source(),
+                StandbyProtocol.ADDRESS_SETTING,
+                settings.address(),
+                StandbyProtocol.DELAY_SETTING,
+                Long.toString(settings.delay().toSeconds())));
+    put(values, UNTIL_SETTING, settings.until());
+    put(values, DETACH_SETTING, settings.detach());
+    return values;
   }
 
   public static Optional<StandbySettings> decodeSettings(Map<String, String> values) {
     return text(values, StandbyProtocol.SOURCE_SETTING)
         .map(source ->
             new StandbySettings(
-                source, values.getOrDefault(StandbyProtocol.ADDRESS_SETTING, ""), delay(values)));
+                source,
+                values.getOrDefault(StandbyProtocol.ADDRESS_SETTING, ""),
+                delay(values),
+                text(values, UNTIL_SETTING).map(Instant::parse),
+                text(values, DETACH_SETTING).map(Boolean::valueOf)));
+  }
+
+  /** Returns the setting with the UID of the UnitSet. */
+  public static Map<String, String> encodeSetId(String id) {
+    return Map.of(SET_ID_SETTING, id);
+  }
+
+  public static Optional<String> decodeSetId(Map<String, String> settings) {
+    return text(settings, SET_ID_SETTING);
   }
 
   public static Map<String, String> encodeAllowed(AllowedStandbys allowed) {
@@ -74,6 +105,9 @@ public final class StandbyCodec {
         new HashMap<>(
             Map.of(CLAIM_EPOCH, Long.toString(claim.epoch()), CLAIM_PRIMARY, claim.primary()));
     put(values, CLAIM_POSITION, claim.finalPosition());
+    put(values, CLAIM_SET_ID, claim.setId());
+    put(values, CLAIM_PREDECESSOR, claim.predecessor());
+    put(values, CLAIM_DETACHED_FROM, claim.detachedFrom());
     return values;
   }
 
@@ -83,7 +117,10 @@ public final class StandbyCodec {
             new PrimaryClaim(
                 epoch,
                 values.getOrDefault(CLAIM_PRIMARY, ""),
-                Optional.ofNullable(values.get(CLAIM_POSITION))));
+                Optional.ofNullable(values.get(CLAIM_POSITION)),
+                text(values, CLAIM_SET_ID),
+                text(values, CLAIM_PREDECESSOR),
+                text(values, CLAIM_DETACHED_FROM)));
   }
 
   public static Map<String, String> encodePoll(RuntimePoll poll) {
@@ -96,6 +133,7 @@ public final class StandbyCodec {
     put(values, StandbyProtocol.HANDOVER_EPOCH, poll.handover().map(PrimaryClaim::epoch));
     put(values, StandbyProtocol.PEER, poll.handover().map(PrimaryClaim::primary));
     put(values, StandbyProtocol.POSITION, poll.handover().flatMap(PrimaryClaim::finalPosition));
+    put(values, SUCCESSOR_ID, poll.handover().flatMap(PrimaryClaim::setId));
     return values;
   }
 
@@ -114,9 +152,10 @@ public final class StandbyCodec {
     return number(values, StandbyProtocol.HANDOVER_EPOCH)
         .map(epoch ->
             new PrimaryClaim(
-                epoch,
-                text(values, StandbyProtocol.PEER).orElseThrow(),
-                Optional.of(decodeFinalPosition(values))));
+                    epoch,
+                    text(values, StandbyProtocol.PEER).orElseThrow(),
+                    Optional.of(decodeFinalPosition(values)))
+                .withSetId(text(values, SUCCESSOR_ID)));
   }
 
   /** Returns the result of a demotion. */
@@ -138,6 +177,9 @@ public final class StandbyCodec {
     put(values, StandbyProtocol.NEXT_EPOCH, reply.nextEpoch());
     put(values, StandbyProtocol.NOTICE, reply.notice());
     put(values, REFUSAL, reply.refusal());
+    put(values, SUCCESSOR_ID, reply.successorId());
+    put(values, DETACHED_FROM, reply.detachedFrom());
+    values.putAll(encodeFollower(reply.follower()));
     put(values, StandbyProtocol.PROBLEM, reply.problem());
     put(values, StandbyProtocol.POSITION, reply.position());
     put(values, StandbyProtocol.DATA_UNTIL, reply.dataUntil().map(Instant::getEpochSecond));
@@ -195,6 +237,9 @@ public final class StandbyCodec {
         number(values, StandbyProtocol.NEXT_EPOCH),
         text(values, StandbyProtocol.NOTICE),
         text(values, REFUSAL),
+        text(values, SUCCESSOR_ID),
+        text(values, DETACHED_FROM),
+        decodeFollower(values),
         text(values, StandbyProtocol.PROBLEM),
         Optional.ofNullable(values.get(StandbyProtocol.POSITION)),
         number(values, StandbyProtocol.DATA_UNTIL).map(Instant::ofEpochSecond),
@@ -234,6 +279,7 @@ public final class StandbyCodec {
     source
         .dataUntil()
         .ifPresent(time -> fields.put(StandbyProtocol.DATA_UNTIL, time.getEpochSecond()));
+    fields.putAll(encodeFollower(source.follower()));
     return fields;
   }
 
@@ -245,7 +291,25 @@ public final class StandbyCodec {
                 folder,
                 number(fields, STATUS_EPOCH).orElse(0L),
                 Boolean.parseBoolean(fields.get(StandbyProtocol.STREAMING)),
-                number(fields, StandbyProtocol.DATA_UNTIL).map(Instant::ofEpochSecond)));
+                number(fields, StandbyProtocol.DATA_UNTIL).map(Instant::ofEpochSecond),
+                decodeFollower(fields)));
+  }
+
+  private static Map<String, String> encodeFollower(FollowerStatus follower) {
+    var values = new HashMap<String, String>();
+    if (follower.source() != FollowerStatus.Liveness.UNKNOWN) {
+      values.put(SOURCE_LIVENESS, word(follower.source()));
+    }
+    put(values, UNTIL, follower.until());
+    put(values, TARGET, follower.until().map(_ -> word(follower.target())));
+    return values;
+  }
+
+  private static FollowerStatus decodeFollower(Map<String, String> values) {
+    return new FollowerStatus(
+        constant(values, SOURCE_LIVENESS, FollowerStatus.Liveness.UNKNOWN),
+        text(values, UNTIL).map(Instant::parse),
+        constant(values, TARGET, FollowerStatus.Target.NOT_REACHED));
   }
 
   /** Returns the values whose keys have a prefix, without it. */

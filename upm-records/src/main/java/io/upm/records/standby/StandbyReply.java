@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an agent reports about its unit's part in a standby. The first six components are also in
+ * What an agent reports about its unit's part in a standby. The first eight components are also in
  * its health facts.
  *
  * @param epoch rises whenever another set becomes the primary
@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param nextEpoch the epoch of the handover, once the successor of a leaving primary is ready
  * @param notice a message that doesn't affect readiness, such as what a switchover awaits
  * @param refusal which record in the bucket the unit ignores, and why
+ * @param successorId the id of the set that is ready for the handover
+ * @param detachedFrom the folder of the source from which the set was detached
  * @param problem why the unit doesn't follow, and what the user can do
  * @param position the unit's log position, once it follows
  * @param dataUntil the time up to which it has every commit
@@ -27,6 +29,9 @@ public record StandbyReply(
     Optional<Long> nextEpoch,
     Optional<String> notice,
     Optional<String> refusal,
+    Optional<String> successorId,
+    Optional<String> detachedFrom,
+    FollowerStatus follower,
     Optional<String> problem,
     Optional<String> position,
     Optional<Instant> dataUntil,
@@ -60,14 +65,18 @@ public record StandbyReply(
     RESEEDABLE
   }
 
-  /** How far a standby is in taking over. The last two mean that the promotion has begun. */
+  /** How far a standby is in taking over. The last three mean that the promotion has begun. */
   public enum Promotion {
     NONE,
     REQUESTED,
     /** The source's spec names this set. */
     AGREED,
+    /** The set becomes independent, and takes over nothing. */
+    DETACHING,
     PLANNED,
-    FORCED
+    FORCED,
+    /** A fenced set takes over with its own data. */
+    RESUMING
   }
 
   /**
@@ -87,6 +96,9 @@ public record StandbyReply(
     public Optional<Long> nextEpoch = Optional.empty();
     public Optional<String> notice = Optional.empty();
     public Optional<String> refusal = Optional.empty();
+    public Optional<String> successorId = Optional.empty();
+    public Optional<String> detachedFrom = Optional.empty();
+    public FollowerStatus follower = FollowerStatus.NONE;
     public Optional<String> problem = Optional.empty();
     public Optional<String> position = Optional.empty();
     public Optional<Instant> dataUntil = Optional.empty();
@@ -106,6 +118,9 @@ public record StandbyReply(
           nextEpoch,
           notice,
           refusal,
+          successorId,
+          detachedFrom,
+          follower,
           problem,
           position,
           dataUntil,
@@ -127,6 +142,9 @@ public record StandbyReply(
     draft.nextEpoch = nextEpoch;
     draft.notice = notice;
     draft.refusal = refusal;
+    draft.successorId = successorId;
+    draft.detachedFrom = detachedFrom;
+    draft.follower = follower;
     draft.problem = problem;
     draft.position = position;
     draft.dataUntil = dataUntil;

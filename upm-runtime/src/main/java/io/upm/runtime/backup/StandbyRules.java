@@ -52,6 +52,13 @@ public final class StandbyRules {
               address,
               "use HOST or HOST:PORT, with an IPv6 address in brackets"));
     }
+    if (field.until() != null && new StandbyValues(field).until().isEmpty()) {
+      problems.add(
+          new Problem(
+              "spec.standbyOf.until",
+              field.until(),
+              "use a date and a time with a zone, such as 2027-01-02T15:04:05Z"));
+    }
     Optional<Duration> delay =
         new StandbyValues(field).delay().filter(time -> time.compareTo(MAX_DELAY) <= 0);
     if (delay.isEmpty() || (delay.get().isPositive() && !address.isEmpty())) {

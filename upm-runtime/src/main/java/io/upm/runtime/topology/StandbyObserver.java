@@ -107,7 +107,7 @@ final class StandbyObserver {
             object.key(),
             standby.units().stream().anyMatch(unit -> unit.reply().refusal().isPresent()));
     isChanging = standby.isChanging();
-    isRequesting = standby.isPromotionRequested();
+    isRequesting = standby.isPromotionRequested() || standby.isDetaching();
     return new ReconcileResult(
         spec,
         nodes,

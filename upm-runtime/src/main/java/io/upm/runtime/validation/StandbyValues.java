@@ -5,6 +5,9 @@ import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
 import io.upm.runtime.kube.DurationParser;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +20,11 @@ public record StandbyValues(StandbyOfSpec field) {
     var values = new StandbyValues(field);
     return StandbyCodec.encodeSettings(
         new StandbySettings(
-            field.sourceFolder(), values.address(), values.delay().orElse(Duration.ZERO)));
+            field.sourceFolder(),
+            values.address(),
+            values.delay().orElse(Duration.ZERO),
+            Objects.equals(field.hold(), true) ? Optional.of(StandbySettings.HOLD) : values.until(),
+            Optional.ofNullable(field.detach())));
   }
 
   public String address() {
@@ -27,5 +34,30 @@ public record StandbyValues(StandbyOfSpec field) {
   /** Returns empty if the delay is malformed. */
   public Optional<Duration> delay() {
     return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
+  }
+
+  /**
+   * Returns empty if the time is absent or malformed. It needs a zone, because a guess could apply
+   * the mistake that the user wants to avoid.
+   */
+  public Optional<Instant> until() {
+    String typed =
+        Objects.requireNonNullElse(field.until(), "")
+            .replaceAll("[\"']", "")
+            .replaceAll("\\p{Pd}", "-")
+            .strip()
+            .toUpperCase(Locale.ROOT);
+    String clean =
+        typed
+            .replaceFirst("^([\\d-]{10})\\s+", "$1T")
+            .replaceAll("\\s", "")
+            .replaceFirst("(UTC|GMT)$", "Z")
+            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
+    try {
+      return Optional.of(OffsetDateTime.parse(clean).toInstant())
+          .filter(StandbySettings.HOLD::isBefore);
+    } catch (DateTimeParseException malformed) {
+      return Optional.empty();
+    }
   }
 }

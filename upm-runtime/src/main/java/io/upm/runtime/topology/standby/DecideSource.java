@@ -126,7 +126,7 @@ public record DecideSource(
                 .nextEpoch()
                 .map(epoch ->
                     new Decision.Remember(
-                        state.demoting(unit.peer(), epoch, now),
+                        state.demoting(unit.peer(), unit.reply().successorId(), epoch, now),
                         "the switchover to %s begins".formatted(unit.peer()))));
   }
 
@@ -173,6 +173,24 @@ public record DecideSource(
               state
                   .lastFailure()
                   .map("The switchover is retried. In the last attempt, %s."::formatted)));
+    }
+    Optional<String> detachedFrom =
+        units()
+            .flatMap(unit -> unit.reply().detachedFrom().stream())
+            .findFirst()
+            .or(state::detachedFrom);
+    // Once a detached set has standbys of its own, it is a source like any other.
+    if (detachedFrom.isPresent()
+        && refusal().isEmpty()
+        && primary().filter(unit -> !unit.peer().isEmpty()).isEmpty()) {
+      return condition(
+          StandbyReasons.DETACHED,
+          joined(
+              Optional.of("This set is independent of %s.".formatted(detachedFrom.get())),
+              state.promotion(),
+              Optional.of(
+                  "With spec.standbyOf.detach: false, it moves its data aside and is a standby again."),
+              notice));
     }
     return state.isPaired()
         ? condition(

@@ -1,5 +1,6 @@
 package io.upm.runtime.topology.standby;
 
+import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.StandbyReply.Divergence;
 import io.upm.records.standby.StandbyReply.Promotion;
 import io.upm.records.standby.StandbyReply.Release;
@@ -17,8 +18,8 @@ import java.util.Optional;
 
 /**
  * Decides for a standby, in place of its topology manager. It returns the set to that manager only
- * when a unit was released at a later epoch, which takes a handover or a forced promotion. Has no
- * side effects.
+ * when a unit was released at a later epoch, which takes a handover, a forced promotion or a
+ * detachment. Has no side effects.
  *
  * @param units the units that have answered, the preferred primary first
  */
@@ -43,7 +44,7 @@ public record DecideStandby(
         .anyMatch(unit ->
             isReleased(unit)
                 || (unit.isSuperseded()
-                    && EnumSet.of(Promotion.PLANNED, Promotion.FORCED)
+                    && EnumSet.of(Promotion.PLANNED, Promotion.FORCED, Promotion.RESUMING)
                         .contains(unit.reply().promotion())));
   }
 
@@ -59,7 +60,21 @@ public record DecideStandby(
   /** Whether the set has asked to take over, or does. */
   public boolean isPromotionRequested() {
     return units.stream()
-        .anyMatch(unit -> unit.isSuperseded() && unit.reply().promotion() != Promotion.NONE);
+        .anyMatch(unit ->
+            unit.isSuperseded()
+                && !EnumSet.of(Promotion.NONE, Promotion.DETACHING)
+                    .contains(unit.reply().promotion()));
+  }
+
+  /** Whether the set is becoming independent. */
+  public boolean isDetaching() {
+    return isOfKind(Promotion.DETACHING);
+  }
+
+  boolean isOfKind(Promotion kind) {
+    return units.stream()
+        .anyMatch(
+            unit -> (unit.isSuperseded() || isReleased(unit)) && unit.reply().promotion() == kind);
   }
 
   boolean isReleased(StandbyNode unit) {
@@ -98,16 +113,22 @@ public record DecideStandby(
           "all units have applied the source's last logs", deadline, "no action is needed");
     }
     Instant time = now.truncatedTo(ChronoUnit.SECONDS);
+    String dataUntil =
+        best.reply()
+            .dataUntil()
+            .map(Instant::toString)
+            .orElse("the position " + best.reply().position().orElse("of its backup"));
     String message =
-        isPlanned
-            ? "It took over at %s, with every commit.".formatted(time)
-            : "It was promoted at %s, with its source's commits up to %s."
-                .formatted(
-                    time,
-                    best.reply()
-                        .dataUntil()
-                        .map(Instant::toString)
-                        .orElse("the position " + best.reply().position().orElse("of its backup")));
+        switch (best.reply().promotion()) {
+          case PLANNED -> "It took over at %s, with every commit.".formatted(time);
+          case RESUMING -> "It resumed at %s, with its own data.".formatted(time);
+          case DETACHING ->
+              "It was detached at %s, with its source's commits up to %s."
+                  .formatted(time, dataUntil);
+          case FORCED, NONE, REQUESTED, AGREED ->
+              "It was promoted at %s, with its source's commits up to %s."
+                  .formatted(time, dataUntil);
+        };
     if (lacksLogs) {
       message += " The source's archive may have later ones, which could not be read or applied.";
     }
@@ -131,6 +152,8 @@ public record DecideStandby(
                 StandbyProtocol.RESEED_ACTION,
                 Map.of(),
                 "reseed-" + Integer.toUnsignedString(unit.reply().position().hashCode()),
-                "it has commits that %s lacks".formatted(unit.peer())));
+                unit.reply().follower().target() == FollowerStatus.Target.PASSED
+                    ? "it has commits after spec.standbyOf.until"
+                    : "it has commits that %s lacks".formatted(unit.peer())));
   }
 }

@@ -13,11 +13,13 @@ public record StandbyMemory(Memory memory) {
   private static final String DEMOTING = "demoting";
   private static final String EPOCH = "standby.epoch";
   private static final String SUCCESSOR = "standby.successor";
+  private static final String SUCCESSOR_ID = "standby.successorId";
   private static final String NEXT_EPOCH = "standby.nextEpoch";
   private static final String FINAL_POSITION = "standby.finalPosition";
   private static final String ATTEMPTED = "standby.attempted";
   private static final String FAILURE = "standby.failure";
   private static final String PROMOTION = "standby.promotion";
+  private static final String DETACHED_FROM = "standby.detachedFrom";
 
   public boolean isStandby() {
     return memory.fact(ROLE).equals(Optional.of(STANDBY));
@@ -59,15 +61,22 @@ public record StandbyMemory(Memory memory) {
   public Optional<PrimaryClaim> handover() {
     return memory
         .fact(FINAL_POSITION)
-        .map(position -> new PrimaryClaim(epoch(), successor(), Optional.of(position)));
+        .map(position ->
+            new PrimaryClaim(epoch(), successor(), Optional.of(position))
+                .withSetId(memory.fact(SUCCESSOR_ID)));
+  }
+
+  Optional<String> detachedFrom() {
+    return memory.fact(DETACHED_FROM);
   }
 
   Memory paired() {
     return memory.with(EPOCH, Long.toString(epoch()));
   }
 
-  Memory demoting(String successor, long nextEpoch, Instant now) {
+  Memory demoting(String successor, Optional<String> successorId, long nextEpoch, Instant now) {
     return paired()
+        .with(fact(SUCCESSOR_ID, successorId))
         .withEpoch(memory.epoch() + 1)
         .with(
             Map.of(
@@ -85,14 +94,15 @@ public record StandbyMemory(Memory memory) {
   Memory aborted(String reason, Instant now) {
     return memory
         .withEpoch(memory.epoch() + 1)
-        .without(ROLE, SUCCESSOR, NEXT_EPOCH)
+        .without(ROLE, SUCCESSOR, SUCCESSOR_ID, NEXT_EPOCH)
         .with(Map.of(ATTEMPTED, now.toString(), FAILURE, reason));
   }
 
   /** This is the point of no return of a switchover. */
   Memory handedOver(String finalPosition) {
     return standby(Long.parseLong(memory.fact(NEXT_EPOCH).orElseThrow()))
-        .with(Map.of(SUCCESSOR, successor(), FINAL_POSITION, finalPosition));
+        .with(Map.of(SUCCESSOR, successor(), FINAL_POSITION, finalPosition))
+        .with(fact(SUCCESSOR_ID, memory.fact(SUCCESSOR_ID)));
   }
 
   Memory standby(long epoch) {
@@ -106,6 +116,11 @@ public record StandbyMemory(Memory memory) {
         .withEpoch(memory.epoch() + 1)
         .withSource(primary.name())
         .with(primary.reply().release().orElseThrow().facts())
-        .with(Map.of(EPOCH, Long.toString(primary.epoch()), PROMOTION, message));
+        .with(Map.of(EPOCH, Long.toString(primary.epoch()), PROMOTION, message))
+        .with(fact(DETACHED_FROM, primary.reply().detachedFrom()));
+  }
+
+  private static Map<String, String> fact(String name, Optional<String> value) {
+    return value.map(text -> Map.of(name, text)).orElse(Map.of());
   }
 }

@@ -3,11 +3,13 @@ package io.upm.runtime.topology.standby;
 import io.upm.api.ConditionTypes;
 import io.upm.api.StandbyReasons;
 import io.upm.records.standby.FollowedSource;
+import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
 import io.upm.records.standby.StandbyReply.Divergence;
 import io.upm.records.standby.StandbyReply.Role;
+import io.upm.records.standby.StandbySettings;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.StandbyProtocol;
@@ -76,11 +78,19 @@ public record StandbyReport(
         reply.position().orElse(""),
         servesReads ? Optional.of(NodeReport.Route.READONLY) : Optional.empty(),
         StandbyCodec.encodeStatus(
-            new FollowedSource(source(), reply.epoch(), reply.isStreaming(), reply.dataUntil())));
+            new FollowedSource(
+                source(),
+                reply.epoch(),
+                reply.isStreaming(),
+                reply.dataUntil(),
+                reply.follower())));
   }
 
   private String problemOf(StandbyNode unit) {
-    if (isFenced()) {
+    if (standby.isDetaching()) {
+      return unit.reply().problem().orElse("The set is being detached." + target());
+    }
+    if (isFenced() && !standby.isPromoting()) {
       return "It is fenced, because %s was promoted.".formatted(source());
     }
     if (standby.isPromoting()) {
@@ -96,6 +106,17 @@ public record StandbyReport(
   }
 
   public TopologyCondition condition() {
+    if (standby.isDetaching()) {
+      return condition(
+          StandbyReasons.DETACHING,
+          "This set applies the logs that are due, and then accepts writes independently of its source."
+              + target());
+    }
+    if (standby.isOfKind(StandbyReply.Promotion.RESUMING)) {
+      return condition(
+          StandbyReasons.PROMOTING,
+          "This set fences %s, and then resumes with its own data.".formatted(source()));
+    }
     if (standby.isPromoting()) {
       return condition(
           StandbyReasons.PROMOTING,
@@ -104,8 +125,8 @@ public record StandbyReport(
     if (isFenced()) {
       return condition(
           StandbyReasons.FENCED,
-          "%1$s was promoted without this set, which accepts no writes and keeps its data. Save the commits that you need, and then set spec.standbyOf.source to %1$s. If this is a new, unrelated database, create it under another name."
-              .formatted(source()));
+          "%1$s was promoted without this set, which accepts no writes and keeps its data. To follow that set, save the commits that you need, and set spec.standbyOf.source to %1$s. If the promotion was a mistake, fence that set and resume with this data: upm promote %2$s --accept-data-loss -n %3$s. If this is a new, unrelated database, create it under another name.%4$s"
+              .formatted(source(), set, standby.namespace(), notice()));
     }
     String notice = notice();
     return standby.isPromotionRequested()
@@ -129,12 +150,36 @@ public record StandbyReport(
     return new TopologyCondition(ConditionTypes.STANDBY, true, reason, message);
   }
 
-  private String notice() {
+  /** Says where the units stop. One that has not arrived there counts first. */
+  private String target() {
     return standby.units().stream()
-        .flatMap(unit -> unit.reply().refusal().or(unit.reply()::notice).stream())
-        .findFirst()
-        .map(text -> " " + text)
+        .map(unit -> unit.reply().follower())
+        .filter(follower -> follower.until().isPresent())
+        .min(Comparator.comparing(FollowerStatus::target))
+        .map(StandbyReport::describe)
         .orElse("");
+  }
+
+  private static String describe(FollowerStatus follower) {
+    Instant until = follower.until().orElseThrow();
+    if (until.equals(StandbySettings.HOLD)) {
+      return " It is held, and applies no logs until spec.standbyOf.hold is removed.";
+    }
+    return switch (follower.target()) {
+      case NOT_REACHED ->
+          " It advances to %s, once the source's archive reaches that time.".formatted(until);
+      case REACHED -> " It is held at %s, until spec.standbyOf.until is changed.".formatted(until);
+      case PASSED -> " It has already passed %s.".formatted(until);
+    };
+  }
+
+  private String notice() {
+    return target()
+        + standby.units().stream()
+            .flatMap(unit -> unit.reply().refusal().or(unit.reply()::notice).stream())
+            .findFirst()
+            .map(text -> " " + text)
+            .orElse("");
   }
 
   private boolean isFenced() {

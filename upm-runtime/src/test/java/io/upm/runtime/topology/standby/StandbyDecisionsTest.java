@@ -32,7 +32,8 @@ class StandbyDecisionsTest {
       new Decision.Perform(new Step("promote", "a", Map.of(), "it has restarted"));
   private static final StandbyMemory SOURCE =
       new StandbyMemory(new StandbyMemory(Memory.EMPTY.withSource("a")).paired());
-  private static final StandbyMemory DEMOTING = new StandbyMemory(SOURCE.demoting("west", 1, NOW));
+  private static final StandbyMemory DEMOTING =
+      new StandbyMemory(SOURCE.demoting("west", Optional.empty(), 1, NOW));
   private static final StandbyMemory STANDBY = new StandbyMemory(SOURCE.standby(1));
 
   @Test

@@ -82,15 +82,18 @@ final class OwnFolderWatch {
   /** A new volume learns from its primary's current report that the set has a standby of 0.3.0. */
   private static boolean learnOfOlderPeers(StandbyUnit unit) {
     boolean isReported =
-        new RecordReader(unit, unit.folder())
-            .report()
-            .map(RecordReader.Accepted::value)
-            .filter(report ->
-                report.isFresh(unit) && report.hasUnauthenticatedStandby() && !report.isFrom(unit))
-            .isPresent();
+        reportOfOtherUnit(unit).filter(SourceReport::hasUnauthenticatedStandby).isPresent();
     if (isReported) {
       unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit);
     }
     return isReported;
+  }
+
+  /** Returns the current report of the set's primary, if that is another unit. */
+  static Optional<SourceReport> reportOfOtherUnit(StandbyUnit unit) {
+    return new RecordReader(unit, unit.folder())
+        .report()
+        .map(RecordReader.Accepted::value)
+        .filter(report -> report.isFresh(unit) && !report.isFrom(unit));
   }
 }

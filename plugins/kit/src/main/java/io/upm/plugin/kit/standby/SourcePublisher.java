@@ -3,7 +3,6 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
 import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.StandbySettings;
 import io.upm.spi.instance.Health;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -52,11 +51,12 @@ final class SourcePublisher {
   /** Runs one round, and adds its findings to the status. */
   void run(
       StandbyUnit unit,
-      long epoch,
+      StandbyState state,
       OwnFolderWatch.View folder,
       Health health,
       StandbyReply.Draft status) {
-    String successor = unit.desired().map(StandbySettings::source).orElse("");
+    long epoch = state.epoch();
+    String successor = state.successor(unit.desired()).orElse("");
     if (!folder.time().equals(lastRead)) {
       onListing(unit, folder);
     }
@@ -101,6 +101,14 @@ final class SourcePublisher {
                   : "That set is not a standby of this one. Correct or remove spec.standbyOf.");
       return;
     }
+    List<String> ids =
+        requests.stream().flatMap(request -> request.setId().stream()).distinct().toList();
+    if (ids.size() > 1) {
+      status.notice =
+          Optional.of(
+              "Two sets with that folder ask to take over. Delete the copy, or give its BackupStore a prefix of its own.");
+      return;
+    }
     long highest = requests.stream().mapToLong(StandbyHeartbeat::epoch).reduce(epoch, Math::max);
     status.notice =
         requests.stream()
@@ -109,6 +117,7 @@ final class SourcePublisher {
             .findFirst();
     if (status.notice.isEmpty()) {
       status.peer = successor;
+      status.successorId = ids.stream().findFirst();
       status.nextEpoch = Optional.of(highest + 1);
     }
   }

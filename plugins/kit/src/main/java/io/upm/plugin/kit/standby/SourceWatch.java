@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
 import java.time.Duration;
@@ -8,6 +9,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A standby unit's view of its source's records, and its heartbeats there. It keeps what it read
@@ -22,6 +25,8 @@ final class SourceWatch {
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
   private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(3);
+
+  private static final Logger LOG = LoggerFactory.getLogger(SourceWatch.class);
 
   private final Place folder;
   private final SharedPasswords passwords = new SharedPasswords();
@@ -47,6 +52,29 @@ final class SourceWatch {
   void expireClaim() {
     lastRead = Instant.EPOCH;
     lastListing = Instant.EPOCH;
+  }
+
+  /** Makes the next refresh list the claims, even while the source reports. */
+  void expireListing() {
+    lastListing = Instant.EPOCH;
+  }
+
+  FollowerStatus.Liveness liveness(StandbyUnit unit) {
+    if (!failure.isEmpty() || (report.isEmpty() && refusal.isPresent())) {
+      return FollowerStatus.Liveness.UNKNOWN;
+    }
+    return report.filter(one -> one.isFresh(unit)).isPresent()
+        ? FollowerStatus.Liveness.ALIVE
+        : FollowerStatus.Liveness.SILENT;
+  }
+
+  /** A heartbeat that stays only keeps logs, and the source deletes it in the end. */
+  void withdraw(StandbyUnit unit) {
+    try {
+      unit.records(folder).withdrawHeartbeat(unit);
+    } catch (PluginException e) {
+      LOG.warn("{} still lists this unit as a standby: {}", folder, e.getMessage());
+    }
   }
 
   void refreshIfOlder(Duration interval, StandbyUnit unit) {

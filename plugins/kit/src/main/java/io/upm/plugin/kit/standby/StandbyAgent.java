@@ -159,15 +159,18 @@ public final class StandbyAgent implements AutoCloseable {
     status.refusal = round.refusal();
     status.problem = round.problem();
     status.nextEpoch = Optional.empty();
+    status.successorId = round.successorId();
+    status.detachedFrom = state.detachedFrom();
+    Optional<String> successor = state.successor(unit.desired());
     // A new set with a broken store waits only for the first attempt.
     boolean awaitsCheck = !isChecked && (stored.isPresent() || round.problem().isEmpty());
     if (!state.isSource()) {
       status.peer = state.peer().orElseThrow().source();
     } else if (awaitsCheck || rounds.doubtsRole()) {
       status.role = Role.CHECKING;
-    } else if (unit.desired().isPresent()) {
+    } else if (successor.isPresent()) {
       status.role = Role.LEAVING;
-      status.peer = unit.desired().get().source();
+      status.peer = successor.get();
       // A round's finding is about the successor that it has checked.
       status.nextEpoch = round.nextEpoch().filter(_ -> round.peer().equals(status.peer));
     } else if (!rounds.hasStandbys() && state.epoch() == 0) {

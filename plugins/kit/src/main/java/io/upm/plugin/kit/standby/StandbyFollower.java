@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.kit.standby.PromotionTimeouts.Archive;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyReply;
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
 /**
  * Makes a unit follow one source, until a claim names the unit's set as the primary. After a
  * handover it then applies the logs up to the final position. In a forced promotion it applies all
- * that it can get. Only then is the unit released to its topology.
+ * that it can get. A fenced unit that resumes applies nothing, and one that is detached needs no
+ * claim. Only then is the unit released to its topology.
  */
 final class StandbyFollower {
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(3);
@@ -45,6 +47,8 @@ final class StandbyFollower {
   private final FollowerMemory memory;
   private final IdleSource idle = new IdleSource();
   private Optional<PrimaryClaim> promotion = Optional.empty();
+  private Optional<Phase> lastPhase = Optional.empty();
+  private boolean hasAsked;
   private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
   /** The values for the runtime, and the pause until the next round. */
@@ -71,13 +75,19 @@ final class StandbyFollower {
   Round run(StandbyUnit unit, StandbyState before, RuntimePoll poll, long primaryEpoch) {
     if (primaryEpoch > before.epoch()) {
       Upstream nothing =
-          upstream(
-              unit, StandbySettings.throughBucket(source.folder().toString()), Optional.empty());
+          before.isFenced()
+              ? withoutSource(unit)
+              : upstream(
+                  unit,
+                  before.peer().orElseThrow().effectiveAt(unit.now()).withAddress(""),
+                  Optional.empty());
       return release(unit, before, primaryEpoch, nothing, unit.engine().follow(nothing));
     }
     if (promotion.isEmpty() && poll.forcesPromotionAt(before.epoch())) {
       // Another standby may have been promoted since the last listing.
       source.expireClaim();
+    } else if (promotion.filter(claim -> !claim.isHandover()).isPresent()) {
+      source.expireListing();
     }
     source.refreshIfOlder(
         promotion.isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
@@ -85,6 +95,13 @@ final class StandbyFollower {
     StandbyState state = file.write(unit.instance(), advance(unit, before, poll));
     var status = new Draft();
     status.refusal = source.refusal();
+    status.follower =
+        new FollowerStatus(
+            source.liveness(unit), Optional.empty(), FollowerStatus.Target.NOT_REACHED);
+    if (state.isFenced() && promotion.isEmpty()) {
+      status.notice = TakeoverRules.takeoverByCopy(unit, state, source.claim());
+      return new Round(status.build(), IDLE_INTERVAL);
+    }
     try {
       return promotion.isPresent()
           ? finish(unit, state, promotion.get(), status)
@@ -98,37 +115,55 @@ final class StandbyFollower {
 
   /** Finds out whether a promotion has begun, and begins a forced one. */
   private StandbyState advance(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
-    String own = unit.folder().toString();
+    PrimaryClaim newest = source.claim();
+    String loser = source.folder().toString();
     // A request from before this source became the primary has expired.
     StandbyState state =
-        promotion.isEmpty() && source.claim().names(source.folder().toString())
-            ? before.withEpoch(source.claim().epoch())
+        promotion.isEmpty() && !before.isFenced() && newest.names(loser)
+            ? before.withEpoch(newest.epoch())
             : before;
     boolean isForced = poll.forcesPromotionAt(state.epoch());
+    hasAsked |= isForced || unit.desired().isEmpty();
+    if (state.detachedFrom().isPresent()) {
+      // The data of a drill never takes over.
+      return state;
+    }
     if (promotion.isEmpty()) {
       promotion =
-          Stream.concat(Stream.of(source.claim()), state.unpublished().stream())
-              .filter(claim -> claim.names(own) && claim.epoch() > state.epoch())
+          Stream.concat(Stream.of(newest), state.unpublished().stream())
+              .filter(claim ->
+                  TakeoverRules.isFor(unit, claim, hasAsked) && claim.epoch() > state.epoch())
               .findFirst();
       timeouts = new PromotionTimeouts(unit.now());
     }
     if (promotion.isPresent()) {
       // The user may give up the last logs of a handover too.
       promotion =
-          promotion.map(
-              claim -> isForced ? PrimaryClaim.withoutHandover(claim.epoch(), own) : claim);
+          promotion
+              .filter(claim -> !TakeoverRules.isOvertaken(claim, newest, loser, state))
+              .map(claim -> isForced ? claim.withoutFinalPosition() : claim);
       return state;
     }
-    // The claim would not fence a third set that the source has handed over to.
-    if (isForced
-        && (source.claim().names(source.folder().toString()) || source.claim().names(own))) {
-      promotion =
-          Optional.of(
-              PrimaryClaim.withoutHandover(
-                  Math.max(state.epoch(), source.claim().epoch()) + 1, own));
+    return isForced && mayBeForced(state.peer().orElseThrow()) ? force(unit, state, newest) : state;
+  }
+
+  /** A promotion to a time must not fence the source for other data than the user has chosen. */
+  private boolean mayBeForced(StandbySettings peer) {
+    return !peer.detaches()
+        && (peer.targetTime().isEmpty()
+            || lastPhase.filter(phase -> phase != Phase.PAST_TARGET).isPresent());
+  }
+
+  private StandbyState force(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    PrimaryClaim claim = TakeoverRules.forcedClaim(unit, state, newest);
+    if (!TakeoverRules.isOvertaken(claim, newest, source.folder().toString(), state)) {
+      promotion = Optional.of(claim);
       return state.withUnpublished(promotion);
     }
-    return state;
+    // A set that resumes has to fence the current primary.
+    return state.isFenced() && !newest.names(claim.primary())
+        ? StandbyState.fenced(state.epoch(), newest.primary())
+        : state;
   }
 
   private boolean isSuccessor(StandbyUnit unit) {
@@ -141,33 +176,29 @@ final class StandbyFollower {
 
   private Round follow(StandbyUnit unit, StandbyState state, RuntimePoll poll, Draft status) {
     StandbySettings peer = state.peer().orElseThrow();
-    Optional<String> obstacle = source.obstacle(unit);
-    boolean isCompatible =
-        source
-            .report()
-            .flatMap(report -> unit.incompatibility(source.folder(), report.manifest()))
-            .isEmpty();
-    Upstream upstream =
-        upstream(
-            unit,
-            new StandbySettings(
-                peer.source(),
-                isCompatible ? peer.address() : "",
-                isSuccessor(unit) ? Duration.ZERO : peer.delay()),
-            reachableStore(unit)
-                .filter(_ -> isCompatible && idle.needsArchive(source.report(), unit)));
+    Optional<String> obstacle =
+        TakeoverRules.takeoverByCopy(unit, state, source.claim()).or(() -> source.obstacle(unit));
+    Upstream upstream = followedUpstream(unit, state);
     status.delay = peer.delay();
     if (unit.desired().isEmpty()) {
       status.promotion = isSuccessor(unit) ? Promotion.AGREED : Promotion.REQUESTED;
+    } else if (peer.detaches()) {
+      status.promotion = Promotion.DETACHING;
     }
     StandbyProgress progress =
-        idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
-    obstacle.ifPresent(problem -> status.problem = Optional.of(problem));
-    if (progress.phase() == Phase.DIVERGED && obstacle.isEmpty()) {
-      status.problem =
-          Optional.of(
-              "It has commits that %s lacks. It is reseeded as soon as that set has a new backup, and its current data stays on its volume."
-                  .formatted(source.folder()));
+        state.detachedFrom().isPresent()
+            ? FollowingTarget.DETACHED_DATA
+            : idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
+    lastPhase = Optional.of(progress.phase());
+    var target = new FollowingTarget(peer, upstream, progress);
+    if (target.isReadyToDetach()) {
+      Round last = release(unit, state, state.epoch() + 1, upstream, progress);
+      source.withdraw(unit);
+      return last;
+    }
+    status.follower = target.status(source.liveness(unit));
+    obstacle.or(target::problem).ifPresent(problem -> status.problem = Optional.of(problem));
+    if (target.needsNewCopy() && obstacle.isEmpty()) {
       status.divergence =
           upstream
                   .store()
@@ -176,33 +207,63 @@ final class StandbyFollower {
                   .isPresent()
               ? Divergence.RESEEDABLE
               : Divergence.AWAITS_BACKUP;
+      status.problem = Optional.of(target.reasonForNewCopy(status.divergence));
     }
     if (status.problem.isEmpty()) {
       noteMissingStream(upstream, progress, status);
       reportPasswords(unit, status);
     }
     if (source.failure().isEmpty()) {
-      long requestedAt =
-          source
-              .report()
-              .filter(_ -> unit.desired().isEmpty() && poll.isSetReady())
-              .map(SourceReport::epoch)
-              .orElse(StandbyHeartbeat.NO_REQUEST);
-      source.send(
-          new StandbyHeartbeat(
-              unit.folder().toString(),
-              unit.now(),
-              progress.position(),
-              memory.dataUntil(),
-              state.epoch(),
-              requestedAt,
-              requestedAt == StandbyHeartbeat.NO_REQUEST ? "" : handoverObstacle(unit, status)),
-          unit);
+      sendHeartbeat(unit, state, poll, progress, status);
     }
     boolean isBusy = progress.phase() == Phase.APPLYING && progress.problem().isEmpty();
     return new Round(
         status.build(),
         isBusy ? BUSY_INTERVAL : isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+  }
+
+  private Upstream followedUpstream(StandbyUnit unit, StandbyState state) {
+    StandbySettings peer = state.peer().orElseThrow();
+    boolean isCompatible =
+        source
+            .report()
+            .flatMap(report -> unit.incompatibility(source.folder(), report.manifest()))
+            .isEmpty();
+    StandbySettings how =
+        isSuccessor(unit)
+            ? StandbySettings.throughBucket(peer.source()).withAddress(peer.address())
+            : peer.effectiveAt(unit.now());
+    return upstream(
+        unit,
+        isCompatible ? how : how.withAddress(""),
+        reachableStore(unit)
+            .filter(
+                _ -> isCompatible && (how.detaches() || idle.needsArchive(source.report(), unit))));
+  }
+
+  private void sendHeartbeat(
+      StandbyUnit unit,
+      StandbyState state,
+      RuntimePoll poll,
+      StandbyProgress progress,
+      Draft status) {
+    long requestedAt =
+        source
+            .report()
+            .filter(_ -> unit.desired().isEmpty() && poll.isSetReady())
+            .map(SourceReport::epoch)
+            .orElse(StandbyHeartbeat.NO_REQUEST);
+    source.send(
+        new StandbyHeartbeat(
+            unit.folder().toString(),
+            unit.now(),
+            progress.position(),
+            memory.dataUntil(),
+            state.epoch(),
+            requestedAt,
+            requestedAt == StandbyHeartbeat.NO_REQUEST ? "" : handoverObstacle(unit, status),
+            unit.setId()),
+        unit);
   }
 
   private void reportPasswords(StandbyUnit unit, Draft status) {
@@ -245,9 +306,39 @@ final class StandbyFollower {
     return status.problem.orElse(isCaughtUp ? "" : "That set is catching up.");
   }
 
+  /** Releases a fenced unit with its own data, once the other set has had time to fence itself. */
+  private Round resume(StandbyUnit unit, StandbyState state, PrimaryClaim claim, Draft status) {
+    status.promotion = Promotion.RESUMING;
+    Upstream nothing = withoutSource(unit);
+    StandbyProgress progress = apply(unit, nothing, status);
+    timeouts.observe(Archive.READABLE, state, unit.now());
+    return progress.phase() != Phase.APPLYING && timeouts.haveElapsed(unit, state)
+        ? release(unit, state, claim.epoch(), nothing, progress)
+        : new Round(status.build(), SWITCHOVER_INTERVAL);
+  }
+
+  private Upstream withoutSource(StandbyUnit unit) {
+    return new Upstream(
+        unit.context(),
+        source.folder(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Duration.ZERO,
+        source.passwords().candidates(unit),
+        Optional.empty(),
+        /* isForced= */ true);
+  }
+
   private Round finish(StandbyUnit unit, StandbyState state, PrimaryClaim claim, Draft status) {
+    if (state.isFenced()) {
+      return resume(unit, state, claim, status);
+    }
     status.promotion = claim.isHandover() ? Promotion.PLANNED : Promotion.FORCED;
-    var throughBucket = StandbySettings.throughBucket(source.folder().toString());
+    var throughBucket =
+        StandbySettings.throughBucket(source.folder().toString())
+            .withUntil(
+                state.peer().flatMap(StandbySettings::until).filter(_ -> !claim.isHandover()));
     Upstream upstream = upstream(unit, throughBucket, reachableStore(unit));
     String archiveFailure = source.failure();
     Archive archive = archiveFailure.isEmpty() ? Archive.READABLE : Archive.UNREACHABLE;
@@ -275,7 +366,7 @@ final class StandbyFollower {
     if (progress.problem().isEmpty()) {
       reportPasswords(unit, status);
     }
-    boolean isDrained = progress.phase() == Phase.WAITING || progress.phase() == Phase.DIVERGED;
+    boolean isDrained = progress.phase() != Phase.APPLYING && progress.phase() != Phase.STREAMING;
     if (claim.isHandover()
         ? progress.hasFinalPosition()
         : isDrained && timeouts.haveElapsed(unit, state)) {
@@ -296,7 +387,9 @@ final class StandbyFollower {
     Map<String, String> facts = callEngine(upstream, () -> unit.engine().release(upstream));
     boolean isDiverged = progress.phase() == Phase.DIVERGED;
     boolean isIncomplete =
-        upstream.store().isEmpty() || !progress.problem().isEmpty() || isDiverged;
+        (upstream.store().isEmpty() && !state.isFenced() && progress.phase() != Phase.AT_TARGET)
+            || !progress.problem().isEmpty()
+            || isDiverged;
     report.release =
         Optional.of(
             new StandbyReply.Release(
@@ -305,11 +398,21 @@ final class StandbyFollower {
                 isIncomplete,
                 facts));
     report.position = Optional.of(progress.position());
-    report.promotion = upstream.finalPosition().isPresent() ? Promotion.PLANNED : Promotion.FORCED;
+    report.promotion = kindOfRelease(state, upstream);
     putDataUntil(unit, report);
     file.write(unit.instance(), state.released(epoch, report.build()));
     FollowerMemory.delete(unit.instance());
     return new Round(StandbyReply.NONE, IDLE_INTERVAL);
+  }
+
+  private static Promotion kindOfRelease(StandbyState state, Upstream upstream) {
+    if (state.isFenced()) {
+      return Promotion.RESUMING;
+    }
+    if (upstream.isDetaching()) {
+      return Promotion.DETACHING;
+    }
+    return upstream.finalPosition().isPresent() ? Promotion.PLANNED : Promotion.FORCED;
   }
 
   private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Draft status) {
@@ -362,7 +465,9 @@ final class StandbyFollower {
         how.delay(),
         source.passwords().candidates(unit),
         promotion.flatMap(PrimaryClaim::finalPosition),
-        promotion.filter(claim -> !claim.isHandover()).isPresent());
+        promotion.filter(claim -> !claim.isHandover()).isPresent(),
+        how.until(),
+        how.detaches());
   }
 
   private static Optional<Path> saveCa(StandbyUnit unit, SourceReport report) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * What a standby's unit publishes for its source.
@@ -11,6 +12,7 @@ import java.time.Instant;
  * @param requestedAt the source's epoch at which the unit asks for a handover; otherwise {@link
  *     #NO_REQUEST}
  * @param obstacle why it can't take over now; empty if it can
+ * @param setId tells apart sets with the same folder; empty with UPM 0.3.0
  */
 public record StandbyHeartbeat(
     String set,
@@ -19,6 +21,18 @@ public record StandbyHeartbeat(
     Instant dataUntil,
     long epoch,
     long requestedAt,
-    String obstacle) {
+    String obstacle,
+    Optional<String> setId) {
   static final long NO_REQUEST = -1;
+
+  public StandbyHeartbeat(
+      String set,
+      Instant time,
+      String position,
+      Instant dataUntil,
+      long epoch,
+      long requestedAt,
+      String obstacle) {
+    this(set, time, position, dataUntil, epoch, requestedAt, obstacle, Optional.empty());
+  }
 }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Converts the records in {@code <set>_standby/} to and from manifests, in a form that 0.3.0 reads
@@ -67,7 +68,8 @@ final class StandbyManifests {
         Instant.parse(values.get("dataUntil")),
         Long.parseLong(values.get("epoch")),
         Long.parseLong(values.get("requestedAt")),
-        values.getOrDefault("obstacle", ""));
+        values.getOrDefault("obstacle", ""),
+        Optional.ofNullable(values.get("setId")).filter(id -> !id.isEmpty()));
   }
 
   static Map<String, String> encode(StandbyHeartbeat heartbeat) {
@@ -83,6 +85,8 @@ final class StandbyManifests {
         "requestedAt",
         Long.toString(heartbeat.requestedAt()),
         "obstacle",
-        heartbeat.obstacle());
+        heartbeat.obstacle(),
+        "setId",
+        heartbeat.setId().orElse(""));
   }
 }

@@ -26,6 +26,10 @@ public record StandbyProgress(
     /** It has applied all logs that it can get now. */
     WAITING,
     /** It has commits that the source lacks, and applies nothing. */
-    DIVERGED
+    DIVERGED,
+    /** It has every commit up to {@link Upstream#until}, and no later one. */
+    AT_TARGET,
+    /** It has a commit after {@link Upstream#until}, and applies nothing. */
+    PAST_TARGET
   }
 }

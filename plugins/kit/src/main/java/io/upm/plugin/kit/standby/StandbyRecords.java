@@ -114,13 +114,24 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   void publish(StandbyHeartbeat heartbeat, StandbyUnit author) {
     write(
-        root()
-            .below(STANDBYS)
-            .below(
-                "%08x-%s"
-                    .formatted(heartbeat.set().hashCode(), author.instance().identity().unit())),
+        heartbeatFolder(heartbeat.set(), author),
         author.manifest(StandbyManifests.encode(heartbeat)),
         author);
+  }
+
+  /** Deletes a unit's heartbeat, so that retention no longer keeps logs for it. */
+  void withdrawHeartbeat(StandbyUnit author) {
+    bounded(() -> {
+      store.remove(heartbeatFolder(author.folder().toString(), author).prefix());
+      return true;
+    });
+    announce(author);
+  }
+
+  private Place heartbeatFolder(String standby, StandbyUnit author) {
+    return root()
+        .below(STANDBYS)
+        .below("%08x-%s".formatted(standby.hashCode(), author.instance().identity().unit()));
   }
 
   void publish(SourceReport report, StandbyUnit author) {

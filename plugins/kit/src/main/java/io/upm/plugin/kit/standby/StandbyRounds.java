@@ -5,7 +5,6 @@ import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyReply;
-import io.upm.records.standby.StandbyReply.Role;
 import io.upm.records.standby.StandbySettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -31,9 +30,6 @@ final class StandbyRounds {
   private static final Duration PRIMARY_LISTING_INTERVAL = Duration.ofMinutes(1);
   private static final Duration LISTING_INTERVAL = Duration.ofMinutes(10);
 
-  /** A lifecycle rule expires an object after one day at the earliest. */
-  private static final Duration RENEWAL_INTERVAL = Duration.ofHours(6);
-
   private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
 
   private final StandbyStateFile file;
@@ -42,9 +38,9 @@ final class StandbyRounds {
   private Instant lastClaimCheck = Instant.EPOCH;
   private long claimedEpoch;
   private final OwnFolderWatch ownFolder = new OwnFolderWatch();
-  private Instant lastRenewal = Instant.EPOCH;
+  private final ClaimPublisher claims = new ClaimPublisher();
   private boolean isReportWithdrawn;
-  private boolean hasSignedClaim;
+
   private volatile boolean doubtsRole;
   private volatile boolean hasStandbys;
   private volatile boolean hasReadClaims;
@@ -80,7 +76,7 @@ final class StandbyRounds {
     if (unit.allowedStandbys() == AllowedStandbys.NONE
         && stored.stream().allMatch(StandbyState::isSource)
         && poll.handover().isEmpty()) {
-      stored.ifPresent(state -> renewFence(unit, publishClaim(unit, state)));
+      stored.ifPresent(state -> claims.renewFence(unit, publishClaim(unit, state, health)));
       return refuseStandbys(unit, health);
     }
     isReportWithdrawn = false;
@@ -89,7 +85,7 @@ final class StandbyRounds {
       doubtsRole =
           folder.hasRefusedClaim()
               && folder.claim().value().names(unit.folder().toString())
-              && !hasServingPrimary(unit);
+              && OwnFolderWatch.reportOfOtherUnit(unit).isEmpty();
       if (doubtsRole) {
         return serveStandbys(
             unit, StandbyState.source(folder.claim().value().epoch()), folder, health);
@@ -101,10 +97,7 @@ final class StandbyRounds {
           Optional.of(
               file.write(
                   unit.instance(),
-                  StandbyState.source(0)
-                      .afterClaim(
-                          new PrimaryClaim(claim.epoch(), claim.primary(), Optional.empty()),
-                          unit.folder())));
+                  StandbyState.source(0).afterClaim(claim.withoutFinalPosition(), unit)));
     }
     doubtsRole = false;
     StandbyState state = stored.get();
@@ -112,40 +105,31 @@ final class StandbyRounds {
     if (handover.isPresent() && handover.get().epoch() > state.epoch()) {
       state =
           file.write(
-              unit.instance(),
-              state.afterClaim(handover.get(), unit.folder()).withUnpublished(handover));
+              unit.instance(), state.afterClaim(handover.get(), unit).withUnpublished(handover));
     }
-    if (!state.isSource() && unit.engine().isWritable(health)) {
-      unit.engine().fence(unit.instance());
-    }
-    state = publishClaim(unit, state);
+    state =
+        publishClaim(
+            unit, file.write(unit.instance(), state.attachedIfDesired(unit.desired())), health);
     return state.isSource() ? runAsSource(unit, state, health) : runAsStandby(unit, state, poll);
   }
 
-  /** A claim belongs in the folder of the set that loses the primary role. */
-  private StandbyState publishClaim(StandbyUnit unit, StandbyState state) {
-    try {
-      state
-          .unpublished()
-          .ifPresent(claim ->
-              unit.records(
-                      claim.isHandover()
-                          ? unit.folder()
-                          : StandbyUnit.folderOf(state.peer().orElseThrow()))
-                  .publish(claim, unit));
-      return file.write(unit.instance(), state.withUnpublished(Optional.empty()));
-    } catch (PluginException e) {
-      LOG.warn("The change of the primary is not recorded yet: {}", e.getMessage());
-      return state;
+  /**
+   * The server is fenced first, because the bucket may hang, and again if another set has taken
+   * over.
+   */
+  private StandbyState publishClaim(StandbyUnit unit, StandbyState before, Health health) {
+    fenceUnlessSource(unit, before, health);
+    StandbyState state = file.write(unit.instance(), claims.publishPending(unit, before));
+    if (before.isSource()) {
+      fenceUnlessSource(unit, state, health);
     }
+    return state;
   }
 
-  private static boolean hasServingPrimary(StandbyUnit unit) {
-    return new RecordReader(unit, unit.folder())
-        .report()
-        .map(RecordReader.Accepted::value)
-        .filter(report -> report.isFresh(unit) && !report.isFrom(unit))
-        .isPresent();
+  private static void fenceUnlessSource(StandbyUnit unit, StandbyState state, Health health) {
+    if (unit.engine().isWritable(health) && !state.isSource()) {
+      unit.engine().fence(unit.instance());
+    }
   }
 
   /** Without the report, a standby says that its source doesn't confirm it. */
@@ -166,7 +150,7 @@ final class StandbyRounds {
     follower = Optional.empty();
     OwnFolderWatch.View folder = ownFolder.read(unit, maxListingAge(unit, before, health));
     StandbyState state =
-        file.write(unit.instance(), before.afterClaim(folder.claim().value(), unit.folder()));
+        file.write(unit.instance(), before.afterClaim(folder.claim().value(), unit));
     hasReadClaims = true;
     return state.isSource()
         ? serveStandbys(unit, state, folder, health)
@@ -175,7 +159,7 @@ final class StandbyRounds {
 
   private Duration maxListingAge(StandbyUnit unit, StandbyState state, Health health) {
     if (!isPaired(unit, state)
-        || unit.desired().isPresent()
+        || state.successor(unit.desired()).isPresent()
         || unit.olderPeers().have(OlderPeers.Trait.UNANNOUNCED, unit)) {
       return Duration.ZERO;
     }
@@ -183,7 +167,9 @@ final class StandbyRounds {
   }
 
   private boolean isPaired(StandbyUnit unit, StandbyState state) {
-    return hasStandbys || state.epoch() > 0 || unit.desired().isPresent();
+    return hasStandbys
+        || (state.epoch() > 0 && state.detachedFrom().isEmpty())
+        || state.successor(unit.desired()).isPresent();
   }
 
   private Round serveStandbys(
@@ -201,59 +187,29 @@ final class StandbyRounds {
           Optional.of(
               "It accepts records that are not authenticated, so any writer of the bucket can fence it. When no standby runs UPM 0.3.0, set the BackupStore's spec.requireAuthentication.");
     }
-    renewFence(unit, state);
+    claims.renewFence(unit, state);
     if (!unit.engine().isWritable(health)) {
       publisher = Optional.empty();
       return new Round(
           status.build(),
           isPaired || doubtsRole ? REPLICA_INTERVAL : REPLICA_INTERVAL_WITHOUT_STANDBYS);
     }
-    if (folder.claim().value().epoch() < state.epoch()
-        || (!folder.claim().isAuthentic() && unit.encrypts() && !hasSignedClaim)) {
-      hasSignedClaim = true;
-      unit.ownRecords()
-          .publish(PrimaryClaim.withoutHandover(state.epoch(), unit.folder().toString()), unit);
-    }
-
-    if (!hasStandbys && unit.desired().isEmpty()) {
+    claims.publishOwn(unit, state, folder.claim());
+    if (!hasStandbys && state.successor(unit.desired()).isEmpty()) {
       return new Round(status.build(), isPaired ? PRIMARY_INTERVAL : INTERVAL_WITHOUT_STANDBYS);
     }
     publisher = publisher.or(() -> Optional.of(new SourcePublisher(state.initialFacts())));
-    publisher.orElseThrow().run(unit, state.epoch(), folder, health, status);
+    publisher.orElseThrow().run(unit, state, folder, health, status);
     return new Round(
         status.build(),
         publisher.orElseThrow().hasRequests() ? SWITCHOVER_INTERVAL : PRIMARY_INTERVAL);
-  }
-
-  /**
-   * Rewrites the claim in the old source's folder, so that it doesn't expire before that set
-   * returns. A claim that a user has deleted stays deleted.
-   */
-  private void renewFence(StandbyUnit unit, StandbyState state) {
-    if (!unit.hasElapsed(RENEWAL_INTERVAL, lastRenewal)) {
-      return;
-    }
-    lastRenewal = unit.now();
-    try {
-      state
-          .peer()
-          .map(StandbyUnit::folderOf)
-          .ifPresent(old -> {
-            PrimaryClaim claim = new RecordReader(unit, old).newestClaim();
-            if (claim.names(unit.folder().toString()) && claim.epoch() == state.epoch()) {
-              unit.records(old).publish(claim, unit);
-            }
-          });
-    } catch (PluginException e) {
-      LOG.warn("The claim that fences the old source was not renewed: {}", e.getMessage());
-    }
   }
 
   private Round runAsStandby(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
     publisher = Optional.empty();
     long primaryEpoch =
         poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit);
-    if (before.role() == Role.FENCED
+    if (before.isFenced()
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
         && !poll.forcesPromotionAt(before.epoch())) {
@@ -264,7 +220,10 @@ final class StandbyRounds {
       unit.engine().reset();
       follower = Optional.of(new StandbyFollower(file, unit, StandbyUnit.folderOf(peer)));
     }
-    return follower.orElseThrow().run(unit, before.withPeer(peer), poll, primaryEpoch);
+    // A fenced unit follows only a set that its spec names.
+    return follower
+        .orElseThrow()
+        .run(unit, unit.desired().map(before::withPeer).orElse(before), poll, primaryEpoch);
   }
 
   /**
@@ -276,7 +235,8 @@ final class StandbyRounds {
       lastClaimCheck = unit.now();
       try {
         PrimaryClaim claim = ownFolder.read(unit, LISTING_INTERVAL).claim().value();
-        claimedEpoch = claim.names(unit.folder().toString()) ? claim.epoch() : 0;
+        claimedEpoch =
+            TakeoverRules.isFor(unit, claim, unit.desired().isEmpty()) ? claim.epoch() : 0;
         hasReadClaims = true;
       } catch (PluginException e) {
         LOG.debug("The follower reports a failing bucket.", e);

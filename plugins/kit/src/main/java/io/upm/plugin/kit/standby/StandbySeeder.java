@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbySettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
@@ -24,12 +25,19 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
   /** A backup, and the state of a unit that has restored it. */
   record Prepared(StandbyEngine.Seed seed, StandbyState state) {}
 
-  /** Whether this unit's own set accepts writes, as it does until a switchover begins. */
+  /**
+   * Whether this unit's own set accepts writes, as it does until a switchover begins, and once it
+   * is detached.
+   */
   boolean isSetServing() {
     var own = new RecordReader(unit, unit.folder());
+    PrimaryClaim claim = own.newestClaim();
+    if (claim.detachedFrom().isPresent() && unit.isNamedBy(claim) && !peer.attaches()) {
+      return true;
+    }
     return own.report()
         .map(RecordReader.Accepted::value)
-        .filter(report -> report.isFresh(unit) && report.confirms(own.newestClaim(), unit.folder()))
+        .filter(report -> report.isFresh(unit) && report.confirms(claim, unit.folder()))
         .isPresent();
   }
 
@@ -47,7 +55,8 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
             began,
             ownEpoch,
             StandbyHeartbeat.NO_REQUEST,
-            /* obstacle= */ ""),
+            /* obstacle= */ "",
+            unit.setId()),
         unit);
     while (true) {
       source.refreshIfOlder(Duration.ZERO, unit);
@@ -64,10 +73,12 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
                           Optional.of(store),
                           source.report(),
                           Optional.empty(),
-                          peer.delay(),
+                          peer.effectiveAt(began).delay(),
                           source.passwords().candidates(unit),
                           Optional.empty(),
-                          /* isForced= */ false),
+                          /* isForced= */ false,
+                          peer.effectiveAt(began).until(),
+                          peer.detaches()),
                       store);
       if (seed.isPresent()) {
         return new Prepared(
@@ -75,9 +86,11 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
       }
       if (unit.hasElapsed(ANSWER_TIMEOUT, began) || Thread.currentThread().isInterrupted()) {
         throw PluginException.user(
-            obstacle.orElse(
-                "The archive of %s doesn't lead from its newest backup to its current state. Take a backup of the source."
-                    .formatted(folder)));
+            obstacle
+                .or(() -> peer.targetTime().map(time -> noBackupBefore(folder, time)))
+                .orElse(
+                    "The archive of %s doesn't lead from its newest backup to its current state. Take a backup of the source."
+                        .formatted(folder)));
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
@@ -103,5 +116,10 @@ record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
               });
           var _ = FoundBackup.of(newest, manifest, store, unit.context());
         });
+  }
+
+  static String noBackupBefore(Place source, Instant time) {
+    return "spec.standbyOf.until: %s has no backup from which its archive leads to %s. Choose a time in that set's recovery window."
+        .formatted(source, time);
   }
 }

@@ -52,13 +52,15 @@ final class StandbyStateFile {
         facts.epoch(),
         StandbyCodec.decodeSettings(values),
         StandbyCodec.decodeClaim(values),
-        StandbyCodec.decodeReply(StandbyCodec.withPrefix(values, RELEASE)));
+        StandbyCodec.decodeReply(StandbyCodec.withPrefix(values, RELEASE)),
+        facts.detachedFrom());
   }
 
   private static Map<String, String> encode(StandbyState state) {
     var facts = new StandbyReply.Draft();
     facts.role = state.role();
     facts.epoch = state.epoch();
+    facts.detachedFrom = state.detachedFrom();
     var values = new HashMap<>(StandbyCodec.encodeFacts(facts.build()));
     state.peer().map(StandbyCodec::encodeSettings).ifPresent(values::putAll);
     state.unpublished().map(StandbyCodec::encodeClaim).ifPresent(values::putAll);

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
 import io.upm.spi.PluginException;
@@ -35,6 +36,16 @@ record StandbyUnit(
 
   Optional<StandbySettings> desired() {
     return StandbyCodec.decodeSettings(instance.settings());
+  }
+
+  /** Returns the UID of the UnitSet; empty with a runtime of 0.3.0. */
+  Optional<String> setId() {
+    return StandbyCodec.decodeSetId(instance.settings());
+  }
+
+  /** Whether a claim means this unit's set, and not a copy with the same folder. */
+  boolean isNamedBy(PrimaryClaim claim) {
+    return claim.names(folder().toString(), setId());
   }
 
   AllowedStandbys allowedStandbys() {

@@ -11,6 +11,7 @@ import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,6 +28,9 @@ import java.util.function.Predicate;
  * @param passwords the passwords that the data may have, the likeliest first
  * @param finalPosition where the source has ended its log in a planned switchover
  * @param isForced whether the unit is being promoted without its source
+ * @param until the unit applies no later commit, also not when it is promoted. With the epoch, it
+ *     stays where it is
+ * @param isDetaching whether the unit becomes an independent copy, beside a source that goes on
  */
 public record Upstream(
     ActionContext context,
@@ -37,7 +41,34 @@ public record Upstream(
     Duration delay,
     List<Accounts> passwords,
     Optional<String> finalPosition,
-    boolean isForced) {
+    boolean isForced,
+    Optional<Instant> until,
+    boolean isDetaching) {
+  /** Creates an upstream that is followed to its end. */
+  public Upstream(
+      ActionContext context,
+      Place folder,
+      Optional<ObjectStore> store,
+      Optional<SourceReport> report,
+      Optional<Address> address,
+      Duration delay,
+      List<Accounts> passwords,
+      Optional<String> finalPosition,
+      boolean isForced) {
+    this(
+        context,
+        folder,
+        store,
+        report,
+        address,
+        delay,
+        passwords,
+        finalPosition,
+        isForced,
+        Optional.empty(),
+        /* isDetaching= */ false);
+  }
+
   /**
    * Where a unit streams from.
    *

@@ -1,0 +1,60 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.records.standby.PrimaryClaim;
+import java.util.Optional;
+
+/**
+ * Decides which set a claim promotes, and which of two competing claims holds. Has no side effects.
+ */
+final class TakeoverRules {
+  private TakeoverRules() {}
+
+  /**
+   * Whether a claim promotes a unit's set. Without the ids, only a set that has asked can know
+   * that.
+   */
+  static boolean isFor(StandbyUnit unit, PrimaryClaim claim, boolean hasAsked) {
+    return unit.isNamedBy(claim)
+        && (hasAsked || (claim.setId().isPresent() && unit.setId().isPresent()));
+  }
+
+  /**
+   * Whether a claim comes too late. It fences only the loser, so it must not be used once that set
+   * has a successor, or has become the primary again.
+   *
+   * @param newest the newest claim in the loser's folder
+   */
+  static boolean isOvertaken(
+      PrimaryClaim claim, PrimaryClaim newest, String loser, StandbyState state) {
+    if (newest.names(loser)) {
+      return newest.epoch() > claim.epoch();
+    }
+    if (newest.names(claim.primary(), claim.setId())) {
+      return false;
+    }
+    // The loser's folder has the claim of its earlier successor until it has published its own.
+    boolean isEarlier = newest.epoch() < claim.epoch() && newest.epoch() <= state.epoch();
+    return !(isEarlier && (state.isFenced() || newest.names(claim.primary())));
+  }
+
+  /** Returns the claim of a forced promotion. */
+  static PrimaryClaim forcedClaim(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    return PrimaryClaim.withoutHandover(
+            Math.max(state.epoch(), newest.epoch()) + 1, unit.folder().toString())
+        .withSetId(unit.setId());
+  }
+
+  /** Returns the problem of a unit whose folder a claim names, although it is not promoted. */
+  static Optional<String> takeoverByCopy(
+      StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    if (!newest.names(unit.folder().toString()) || newest.epoch() <= state.epoch()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Another set with the folder %1$s has taken over. Give this set's BackupStore a prefix of its own, and set spec.standbyOf.source to %1$s"
+                .formatted(unit.folder())
+            + (unit.isNamedBy(newest)
+                ? ". If there is no other set, remove spec.standbyOf instead."
+                : ""));
+  }
+}

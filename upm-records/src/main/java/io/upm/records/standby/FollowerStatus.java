@@ -1,0 +1,29 @@
+package io.upm.records.standby;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a following unit knows about its source, and about the point at which it has to stop.
+ *
+ * @param until the {@link StandbySettings#until} that the agent has received
+ */
+public record FollowerStatus(Liveness source, Optional<Instant> until, Target target) {
+  /** The status of a unit that doesn't follow, or has a plugin of 0.3.0. */
+  public static final FollowerStatus NONE =
+      new FollowerStatus(Liveness.UNKNOWN, Optional.empty(), Target.NOT_REACHED);
+
+  /** Whether the source has reported to the bucket in the last 30 seconds. */
+  public enum Liveness {
+    UNKNOWN,
+    ALIVE,
+    SILENT
+  }
+
+  /** Where the unit's data is, compared with {@code until}. */
+  public enum Target {
+    NOT_REACHED,
+    REACHED,
+    PASSED
+  }
+}
