@@ -312,6 +312,11 @@ public final class StandbyCodec {
         constant(values, TARGET, FollowerStatus.Target.NOT_REACHED));
   }
 
+  /** Whether these are the fields of {@link #encodeStatus}. */
+  public static boolean isStandbyStatus(Map<String, ?> fields) {
+    return fields.containsKey(STATUS_SOURCE);
+  }
+
   /** Returns the values whose keys have a prefix, without it. */
   public static Map<String, String> withPrefix(Map<String, String> values, String prefix) {
     return values.entrySet().stream()

@@ -1,6 +1,7 @@
 package io.upm.runtime.topology;
 
 import io.upm.runtime.topology.catalog.ServiceOptions;
+import io.upm.runtime.topology.standby.StandbyMemory;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
@@ -70,7 +71,8 @@ record ReconcileResult(
     boolean mayStillServe =
         memory.intent().isEmpty()
             && memory.source().flatMap(nodes::find).filter(this::isOnlyUnreachable).isPresent();
-    return writable || mayStillServe
+    // A standby's proxies have no primary to wait for.
+    return writable || mayStillServe || new StandbyMemory(memory).isStandby()
         ? FollowedTopology.Phase.STEADY
         : FollowedTopology.Phase.NO_PRIMARY;
   }

@@ -32,7 +32,10 @@ public record FollowedTopology(
 
   /** Whether the primary is changing. */
   public enum Phase {
-    /** It isn't. A primary that is only unreachable from the runtime may still serve clients. */
+    /**
+     * It isn't. A primary that is only unreachable from the runtime may still serve clients. A
+     * standby of another cluster is steady without a primary.
+     */
     STEADY,
     /**
      * A planned switchover is under way. The runtime delays its first step until each follower has

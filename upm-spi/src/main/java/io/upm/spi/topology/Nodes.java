@@ -102,7 +102,7 @@ public interface Nodes {
   /**
    * Returns the passwords that the namespace's DatabaseUser objects declare for some users, by user
    * name. They may belong to other databases, so verify each before you use it. This reads from
-   * Kubernetes: call it in steps only.
+   * Kubernetes: don't call it in an observation that a failover may wait for.
    */
   default Map<String, List<Password>> declaredPasswords(Set<String> users) {
     return Map.of();

@@ -31,9 +31,14 @@ import org.postgresql.util.PasswordUtil;
  * The PostgreSQL role that PgBouncer looks up SCRAM verifiers with. It may call one function and
  * nothing else, so no pooler holds a superuser's password.
  *
- * @param name matches {@link #NAME}, so it needs no escaping
+ * <p>Each PgbouncerSync has a role of its own. A standby can't create one, so each primary also
+ * gets a role for the proxies of its standbys. A takeover doesn't change that one.
+ *
+ * @param name has only letters, digits and underscores, so it needs no escaping
+ * @param saltSeed what the verifier's salt is derived from
  */
-record LookupRole(String name, Password password) {
+record LookupRole(String name, Password password, Password saltSeed) {
+  static final String FOR_STANDBYS = "upm_standby_pooler";
   static final String PREFIX = "upm_pooler_";
   static final String NAME = PREFIX + "[a-z0-9_]{1,52}";
 
@@ -43,6 +48,13 @@ record LookupRole(String name, Password password) {
    */
   private static final String OPTIONS =
       "-c search_path=pg_catalog -c default_transaction_read_only=off -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic -c statement_timeout=5000";
+
+  /** Superusers other than the first get a suffix, so that two syncs don't compete for one role. */
+  private static final String IDENTITY =
+"""
+SELECT system_identifier AS cluster, CASE WHEN oid = 10 THEN '' ELSE '_' || oid END AS suffix
+FROM pg_control_system(), pg_roles WHERE rolname = session_user
+""";
 
   private static final String IS_INSTALLED =
 """
@@ -76,15 +88,32 @@ COMMIT
    * Derives the role's password, so that it needs no Secret and rotates with the administrator's.
    */
   static LookupRole of(String name, Password adminPassword) {
-    return new LookupRole(name, Password.of(HexFormat.of().formatHex(hmac(name, adminPassword))));
+    Password password = derive(name, adminPassword);
+    return new LookupRole(name, password, password);
+  }
+
+  /**
+   * Derives the standbys' role from the superuser's password, which both clusters have. Guessing
+   * that from the result takes as long as from its own verifier. The salt doesn't depend on it,
+   * because the server sends the salt to any client.
+   */
+  static LookupRole forStandbys(SqlSession server, Password superuser) throws SQLException {
+    Map<String, String> identity = server.row(IDENTITY).orElseThrow();
+    String name = FOR_STANDBYS + identity.getOrDefault("suffix", "");
+    Password cluster = Password.of(identity.getOrDefault("cluster", ""));
+    return new LookupRole(name, derive(name, Password.of(scram(superuser, cluster))), cluster);
+  }
+
+  private static Password derive(String name, Password secret) {
+    return Password.of(HexFormat.of().formatHex(hmac(name, secret)));
   }
 
   boolean isKnownTo(PoolerState pooler) {
     return pooler.authUser().equals(name) && pooler.authPassword().equals(password);
   }
 
-  boolean isInstalled(SqlSession primary) throws SQLException {
-    return !primary.rows(IS_INSTALLED, name, verifier()).isEmpty();
+  boolean isInstalled(SqlSession server) throws SQLException {
+    return !server.rows(IS_INSTALLED, name, verifier()).isEmpty();
   }
 
   void install(SqlSession primary) throws SQLException {
@@ -93,8 +122,12 @@ COMMIT
 
   /** The salt is derived too, so that verifiers can be compared. */
   private String verifier() {
+    return scram(password, saltSeed);
+  }
+
+  private static String scram(Password password, Password saltSeed) {
     return PasswordUtil.encodeScramSha256(
-        password.reveal().toCharArray(), 4096, Arrays.copyOf(hmac("salt", password), 16));
+        password.reveal().toCharArray(), 4096, Arrays.copyOf(hmac("salt", saltSeed), 16));
   }
 
   private static byte[] hmac(String key, Password value) {
@@ -107,7 +140,7 @@ COMMIT
     }
   }
 
-  /** Returns a superuser's session with the primary, which is kept between reconciles. */
+  /** Returns a superuser's session with a server, which is kept between reconciles. */
   static SqlSession connect(Nodes nodes, Endpoint primary, Duration timeout) throws SQLException {
     Credential superuser = nodes.credential(PgbouncerSyncSpec.DATABASE);
     var passwords = new FirstPassword<>(SQLException.class, e -> "28P01".equals(e.getSQLState()));

@@ -94,11 +94,12 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
   public Health probe(Instance instance) {
     control.endExpiredHold(instance);
     var facts = new HashMap<String, String>();
+    boolean hasServers = !PoolerRouting.from(control.files(instance).readState()).isDisconnected();
     for (Pooler pooler : Pooler.values()) {
       try {
         control.reconcile(instance, pooler);
         facts.put(Health.RUNNING_VERSION, control.console(instance, pooler).version());
-        if (control.console(instance, pooler).failsToConnect()) {
+        if (hasServers && control.console(instance, pooler).failsToConnect()) {
           facts.put(
               Health.ADVICE + "server",
               "PgBouncer can't connect to PostgreSQL. Its log has the error. Check the server_tls parameters, and the database's client_networks and max_connections");

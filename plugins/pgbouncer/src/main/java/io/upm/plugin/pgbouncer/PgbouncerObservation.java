@@ -9,7 +9,6 @@ import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +18,7 @@ import java.util.Optional;
  * clients may be waiting for it. Pure.
  *
  * @param withOutdatedCa the proxies that lack the database's current CAs
- * @param lookup what the primary said about the lookup role; empty if it wasn't asked, or didn't
+ * @param lookup what the server said about the lookup role; empty if it wasn't asked, or didn't
  *     answer
  * @param problem why the lookup role can't be checked, if the user has to act
  */
@@ -28,11 +27,9 @@ record PgbouncerObservation(
     Reading<FollowedTopology> database,
     Map<String, Reading<PoolerState>> poolers,
     List<String> withOutdatedCa,
-    Optional<Lookup> lookup,
+    Optional<LookupPlan> lookup,
     Optional<String> problem) {
   static final String INSTALL_LOOKUP = "install-lookup-role";
-
-  record Lookup(LookupRole role, boolean installed) {}
 
   Decision decide() {
     if (database.value().isEmpty()) {
@@ -65,7 +62,7 @@ record PgbouncerObservation(
   }
 
   private boolean lacksLookupRole(PoolerState pooler) {
-    return lookup.filter(one -> !one.installed() || !one.role().isKnownTo(pooler)).isPresent();
+    return lookup.filter(one -> !one.toInstall().isEmpty() || !one.role().isKnownTo(pooler)).isPresent();
   }
 
   TopologyReport report() {
@@ -77,7 +74,7 @@ record PgbouncerObservation(
             ProxyReports.node(
                 name,
                 pooler.missing(),
-                Map.of("writes", pooler.routing().writes().name().toLowerCase(Locale.ROOT))),
+                Map.of("writes", ProxyReports.describeWrites(pooler.routing().writes(), database))),
         problem);
   }
 }

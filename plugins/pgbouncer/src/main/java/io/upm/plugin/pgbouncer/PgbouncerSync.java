@@ -4,6 +4,7 @@ import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
+import io.upm.plugin.kit.proxy.ProxyTarget;
 import io.upm.plugin.kit.proxy.RoutingChange;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ListedServer;
@@ -98,25 +99,22 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
     var routing =
         new PgbouncerObservation(
             topology, database, poolers, withOutdatedCa, Optional.empty(), Optional.empty());
-    Optional<Endpoint> primary =
-        database
-            .value()
-            .filter(one -> one.phase() == FollowedTopology.Phase.STEADY)
-            .flatMap(FollowedTopology::primary);
-    if (primary.isEmpty() || routing.decide() instanceof Decision.Perform) {
+    Optional<Endpoint> server = ProxyTarget.ifSteady(database);
+    if (server.isEmpty() || routing.decide() instanceof Decision.Perform) {
       return routing;
     }
     boolean allServe = ProxySteps.select(poolers, pooler -> pooler.authUser().isEmpty()).isEmpty();
     try (SqlSession session =
-        LookupRole.connect(nodes, primary.get(), allServe ? READ_TIMEOUT : INSTALL_TIMEOUT)) {
-      LookupRole role = role(spec, nodes);
+        LookupRole.connect(nodes, server.get(), allServe ? READ_TIMEOUT : INSTALL_TIMEOUT)) {
+      Optional<LookupPlan> lookup =
+          LookupPlan.read(session, database.value().orElseThrow(), spec, nodes);
       return new PgbouncerObservation(
           topology,
           database,
           poolers,
           withOutdatedCa,
-          Optional.of(new PgbouncerObservation.Lookup(role, role.isInstalled(session))),
-          Optional.empty());
+          lookup,
+          lookup.isPresent() ? Optional.empty() : Optional.of(explainMissingRole(spec)));
     } catch (SQLException | PluginException e) {
       // The database's own status reports a primary that is unreachable or stopping.
       boolean unavailable =
@@ -132,12 +130,13 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
               Optional.empty(),
               Optional.of(
                   "The role %s can't be checked on %s: %s"
-                      .formatted(spec.authRole(), primary.get().name(), e.getMessage())));
+                      .formatted(spec.authRole(), server.get().name(), e.getMessage())));
     }
   }
 
-  private static LookupRole role(PgbouncerSyncSpec spec, Nodes nodes) {
-    return LookupRole.of(spec.authRole(), nodes.credential(PgbouncerSyncSpec.POOLER).password());
+  private static String explainMissingRole(PgbouncerSyncSpec spec) {
+    return "PgBouncer can't verify logins, because the standby %1$s lacks the current role %2$s, which its source's proxy creates. Add spec.proxy to the source's UnitSet, or upgrade its pgbouncer plugin. The role arrives when %1$s has applied the source's logs up to then."
+        .formatted(spec.postgresReplication(), LookupRole.FOR_STANDBYS);
   }
 
   @Override
@@ -153,7 +152,7 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
       return;
     }
     if (step.kind().equals(PgbouncerObservation.INSTALL_LOOKUP)) {
-      installLookupRole(step, role(spec, nodes), database.primary().orElseThrow(), nodes);
+      installLookupRole(step, spec, database, nodes);
       return;
     }
     ProxySteps.run(
@@ -179,15 +178,22 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
         });
   }
 
-  private static void installLookupRole(Step step, LookupRole role, Endpoint primary, Nodes nodes) {
-    try (SqlSession session = LookupRole.connect(nodes, primary, INSTALL_TIMEOUT)) {
-      if (!role.isInstalled(session)) {
-        role.install(session);
+  private static void installLookupRole(
+      Step step, PgbouncerSyncSpec spec, FollowedTopology database, Nodes nodes) {
+    Endpoint server = ProxyTarget.of(database).orElseThrow();
+    LookupRole role;
+    try (SqlSession session = LookupRole.connect(nodes, server, INSTALL_TIMEOUT)) {
+      LookupPlan plan =
+          LookupPlan.read(session, database, spec, nodes)
+              .orElseThrow(() -> PluginException.retryable(explainMissingRole(spec), null));
+      for (LookupRole missing : plan.toInstall()) {
+        missing.install(session);
       }
+      role = plan.role();
     } catch (SQLException e) {
       throw PluginException.retryable(
           "The role %s can't be created on %s: %s"
-              .formatted(role.name(), primary.name(), e.getMessage()),
+              .formatted(spec.authRole(), server.name(), e.getMessage()),
           null);
     }
     ProxySteps.run(

@@ -110,9 +110,11 @@ final class PoolerControl implements AutoCloseable {
       state.remove(HELD_UNTIL);
       preloaded = null;
     }
-    if (after.writes() == WriteRouting.PRIMARY && !after.primary().equals(before.primary())) {
+    boolean disconnects = after.isDisconnected() && !before.isDisconnected();
+    if (disconnects
+        || (after.writes() == WriteRouting.PRIMARY && !after.primary().equals(before.primary()))) {
       Stream.of(Pooler.values())
-          .filter(before::usesPrimary)
+          .filter(pooler -> disconnects || before.usesPrimary(pooler))
           .forEach(pooler -> state.put(STALE + pooler.label(), "true"));
     }
     if (before.writes() == WriteRouting.HELD && after.writes() == WriteRouting.PRIMARY) {

@@ -1,5 +1,6 @@
 package io.upm.plugin.pgbouncer;
 
+import io.upm.plugin.kit.proxy.ProxyTarget;
 import io.upm.plugin.kit.proxy.RoutingChange;
 import io.upm.plugin.kit.proxy.WriteRouting;
 import io.upm.spi.topology.Endpoint;
@@ -45,13 +46,19 @@ record PoolerRouting(WriteRouting writes, String primary, String replicas, Strin
       case KEEP -> new PoolerRouting(writes, primary, readers, fallback);
       case DRAIN, HOLD ->
           new PoolerRouting(WriteRouting.HELD, target(Pooler.READ_WRITE), readers, fallback);
+      case DISCONNECT -> new PoolerRouting(WriteRouting.SERVICE, "", "", fallback);
       case ROUTE ->
           new PoolerRouting(
               WriteRouting.PRIMARY,
-              targetOf(database.primary().stream().toList()),
+              targetOf(ProxyTarget.of(database).stream().toList()),
               readers,
               fallback);
     };
+  }
+
+  /** Whether it names no server of the database. */
+  boolean isDisconnected() {
+    return writes == WriteRouting.SERVICE && primary.isEmpty() && replicas.isEmpty();
   }
 
   PoolerRouting afterHoldTimeout() {

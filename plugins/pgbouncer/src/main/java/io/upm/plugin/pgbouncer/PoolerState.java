@@ -36,10 +36,10 @@ record PoolerState(PoolerRouting routing, String authUser, Password authPassword
   /** Returns what keeps the unit from serving, or the empty text. */
   String missing() {
     if (routing.target(Pooler.READ_WRITE).isEmpty()) {
-      return "PgBouncer has no primary yet. It gets one from its PgbouncerSync when the database is writable.";
+      return "PgBouncer has no primary yet. It gets one from its PgbouncerSync when the database serves clients.";
     }
     return authUser.isEmpty()
-        ? "PgBouncer can't verify logins until its PgbouncerSync has created the lookup role in PostgreSQL."
+        ? "PgBouncer can't verify logins until its PgbouncerSync has created the lookup role in PostgreSQL. A standby gets that role from its source, which needs spec.proxy too."
         : "";
   }
 }

@@ -7,6 +7,7 @@ import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyReport;
 import java.util.ArrayList;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -55,12 +56,32 @@ public final class ProxyReports {
                         NodeReports.absent(name, false, "It is unreachable: " + reading.why()))));
     Optional<String> first =
         database.known()
-            ? problem.or(() -> NodeReports.firstProblem(nodes))
+            ? problem
+                .or(() -> explainDisconnection(topology, database))
+                .or(() -> NodeReports.firstProblem(nodes))
             : Optional.of(
                 "The roles in %s are unknown, so the proxies keep their routing: %s."
                     .formatted(topology, database.why()));
     return new TopologyReport(
         nodes, first.isEmpty(), first.orElse("All proxies follow %s.".formatted(topology)));
+  }
+
+  private static Optional<String> explainDisconnection(
+      String topology, Reading<FollowedTopology> database) {
+    return database
+        .value()
+        .filter(ProxyTarget::servesNothing)
+        .map(one ->
+            "The proxies serve no clients, because no unit of %s does. %s"
+                .formatted(topology, one.report().message()));
+  }
+
+  /** Returns where a proxy sends writes, as a word for its status. */
+  public static String describeWrites(WriteRouting writes, Reading<FollowedTopology> database) {
+    return writes == WriteRouting.PRIMARY
+            && database.value().filter(ProxyTarget::isStandby).isPresent()
+        ? "standby"
+        : writes.name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the wait for a database that has no report. */

@@ -20,8 +20,10 @@ public enum RoutingChange {
   DRAIN("drain"),
   /** Hold new statements. */
   HOLD("hold"),
-  /** Send writes to the observed primary, and close connections to any previous one. */
-  ROUTE("route");
+  /** Send writes to the {@link ProxyTarget}, and close connections to any previous one. */
+  ROUTE("route"),
+  /** Close all server connections, and use the read-write Service, which has no endpoints. */
+  DISCONNECT("disconnect");
 
   /** The longest drain that fits into {@link FollowedTopology#FOLLOWER_TIMEOUT}. */
   public static final int MAX_DRAIN_SECONDS = 8;
@@ -39,7 +41,10 @@ public enum RoutingChange {
    * serves.
    */
   public static RoutingChange decide(FollowedTopology database, WriteRouting current) {
-    boolean hasPrimary = database.primary().isPresent();
+    if (ProxyTarget.servesNothing(database)) {
+      return DISCONNECT;
+    }
+    boolean hasPrimary = ProxyTarget.of(database).isPresent();
     if (hasPrimary && database.phase() == FollowedTopology.Phase.SWITCHOVER) {
       return current == WriteRouting.HELD ? KEEP : DRAIN;
     }
@@ -80,7 +85,12 @@ public enum RoutingChange {
               "A switchover begins. New statements are held while running transactions finish.";
           case HOLD -> "There is no writable primary. New statements are held.";
           case ROUTE ->
-              "Writes go to %s. %s".formatted(database.primary().orElseThrow().name(), reads);
+              database
+                      .primary()
+                      .map(primary -> "Writes go to %s. ".formatted(primary.name()))
+                      .orElse("The database is a standby, and refuses writes. ")
+                  + reads;
+          case DISCONNECT -> "No unit may serve clients, so all server connections are closed.";
         });
   }
 }

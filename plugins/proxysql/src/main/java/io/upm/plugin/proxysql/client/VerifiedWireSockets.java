@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import javax.net.ssl.SSLSocket;
 
-/** Verifies MySQL before the login is sent. The driver instantiates this class by name. */
+/** Verifies a server before the login is sent. The driver instantiates this class by name. */
 public final class VerifiedWireSockets extends StandardSocketFactory {
   private static final String CAS = "upmCas";
 

@@ -2,6 +2,7 @@ package io.upm.plugin.proxysql.engine;
 
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.LastGoodCertificate;
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.kit.proxy.BackendCaFile;
 import io.upm.spi.PluginException;
@@ -89,12 +90,13 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
       Health health =
           new BackendCaFile(instance)
               .addFact(local.use(instance, admin -> probe.probe(instance, admin)));
-      return LastGoodCertificate.advise(
+      Health advised = LastGoodCertificate.advise(
           instance,
           renewal
               .refresh(instance)
               .map(why -> health.withFact(Health.ADVICE + "certificate", why))
               .orElse(health));
+      return PeerVerification.addFacts(instance, advised, context.clock().instant());
     } catch (PluginException e) {
       return Health.down(String.valueOf(e.getMessage()));
     }

@@ -3,6 +3,8 @@ package io.upm.plugin.proxysql.sync;
 import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
+import io.upm.plugin.kit.proxy.ProxyTarget;
+import io.upm.spi.Password;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.NodeReport;
@@ -10,7 +12,6 @@ import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param withOutdatedCa the proxies that lack the database's current CAs
  * @param accounts the primary's accounts; empty if it wasn't asked or didn't answer, and then no
  *     user is removed
+ * @param followedPasswords see {@link UserPlan#followed}
  * @param problem why the accounts can't be read, if the user has to act
  */
 record ProxysqlObservation(
@@ -34,6 +36,7 @@ record ProxysqlObservation(
     Map<String, Reading<Proxy>> proxies,
     List<String> withOutdatedCa,
     Optional<List<MysqlAccount>> accounts,
+    Map<String, List<Password>> followedPasswords,
     Optional<String> problem) {
   static final String SYNC_USERS = "sync-users";
   static final String SET_VERSION = "set-server-version";
@@ -60,13 +63,13 @@ record ProxysqlObservation(
     List<String> unversioned =
         select(proxy ->
             accounts.isPresent()
-                && version(roles).isPresent()
+                && (version(roles).isPresent() || ProxyTarget.isStandby(roles))
                 && DEFAULT_VERSIONS.contains(proxy.users().serverVersion()));
     if (!unversioned.isEmpty()) {
       return ProxySteps.of(
           SET_VERSION,
           unversioned,
-          "Clients are told that the server is MySQL %s.".formatted(version(roles).orElseThrow()));
+          "Clients are told the version of MySQL.");
     }
     List<String> outdated = select(this::needsUsers);
     return outdated.isEmpty()
@@ -94,7 +97,7 @@ record ProxysqlObservation(
   }
 
   private boolean needsUsers(Proxy proxy) {
-    return accounts.filter(all -> !new UserPlan(spec, all, proxy.users()).isCurrent()).isPresent();
+    return accounts.filter(all -> !new UserPlan(spec, all, proxy.users(), followedPasswords).isCurrent()).isPresent();
   }
 
   TopologyReport report() {
@@ -149,11 +152,8 @@ record ProxysqlObservation(
             "users",
             List.copyOf(proxy.users().users().keySet()),
             "writes",
-            proxy
-                .servers()
-                .writes(spec.routing().writerHostgroup())
-                .name()
-                .toLowerCase(Locale.ROOT)));
+            ProxyReports.describeWrites(
+                proxy.servers().writes(spec.routing().writerHostgroup()), database)));
   }
 
   private Optional<String> userProblem(Proxy proxy) {
@@ -161,7 +161,7 @@ record ProxysqlObservation(
       return Optional.of(
           accounts.filter(List::isEmpty).isPresent()
               ? "It has no users, because no MySQL account matches spec.rule."
-              : "It has no users yet. It gets them when %s has a writable primary."
+              : "It has no users yet. It gets them when %s serves clients."
                   .formatted(spec.mysqlReplication()));
     }
     return accounts.stream()

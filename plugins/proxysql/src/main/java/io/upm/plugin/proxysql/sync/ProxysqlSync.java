@@ -1,8 +1,10 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.proxy.BackendTrust;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
+import io.upm.plugin.kit.proxy.ProxyTarget;
 import io.upm.plugin.kit.proxy.RoutingChange;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ListedServer;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes ProxySQL follow the observed roles and the users of a MySQL topology. */
 public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, ProxysqlObservation> {
@@ -98,23 +101,25 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     List<String> withOutdatedCa = BackendTrust.findOutdated(nodes, database);
     var routing =
         new ProxysqlObservation(
-            spec, database, proxies, withOutdatedCa, Optional.empty(), Optional.empty());
-    Optional<Endpoint> primary =
-        database
-            .value()
-            .filter(one -> one.phase() == FollowedTopology.Phase.STEADY)
-            .flatMap(FollowedTopology::primary);
-    if (primary.isEmpty() || routing.decide() instanceof Decision.Perform) {
+            spec, database, proxies, withOutdatedCa, Optional.empty(), Map.of(), Optional.empty());
+    Optional<Endpoint> server = ProxyTarget.ifSteady(database);
+    if (server.isEmpty() || routing.decide() instanceof Decision.Perform) {
       return routing;
     }
     try {
+      List<MysqlAccount> accounts =
+          sessions.onMysql(server.get(), mysql -> MysqlAccount.read(mysql, spec.rule()));
+      Stream<UserPlan> plans =
+          proxies.values().stream()
+              .flatMap(proxy -> proxy.value().stream())
+              .map(proxy -> new UserPlan(spec, accounts, proxy.users()));
       return new ProxysqlObservation(
           spec,
           database,
           proxies,
           withOutdatedCa,
-          Optional.of(
-              sessions.onMysql(primary.get(), mysql -> MysqlAccount.read(mysql, spec.rule()))),
+          Optional.of(accounts),
+          readFollowedPasswords(plans, database.value().orElseThrow(), nodes),
           Optional.empty());
     } catch (SQLException | PluginException e) {
       // The database's own status reports a primary that is unreachable.
@@ -126,10 +131,19 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
               proxies,
               withOutdatedCa,
               Optional.empty(),
+              Map.of(),
               Optional.of(
                   "The users on %s can't be read, so the proxies keep theirs: %s"
-                      .formatted(primary.get().name(), e.getMessage())));
+                      .formatted(server.get().name(), e.getMessage())));
     }
+  }
+
+  /** Only a standby needs these requests to Kubernetes, and no failover waits for them there. */
+  private static Map<String, List<Password>> readFollowedPasswords(
+      Stream<UserPlan> plans, FollowedTopology database, Nodes nodes) {
+    return ProxyTarget.isStandby(database)
+        ? nodes.declaredPasswords(plans.flatMap(UserPlan::hashedUsers).collect(Collectors.toSet()))
+        : Map.of();
   }
 
   @Override
@@ -154,18 +168,28 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                 admin -> {
                   switch (step.kind()) {
                     case ProxysqlObservation.SYNC_USERS ->
-                        syncUsers(node, admin, spec, database.primary().orElseThrow(), sessions);
+                        syncUsers(node, admin, spec, database, sessions);
                     case ProxysqlObservation.SET_VERSION ->
                         admin.runAll(
                             List.of(
                                 AdminSql.setVariable(
                                     "mysql-server_version",
-                                    ProxysqlObservation.version(database).orElseThrow()),
+                                    readVersion(database, sessions)),
                                 AdminSql.LOAD_VARIABLES));
                     default -> route(node, admin, spec, database);
                   }
                   return true;
                 }));
+  }
+
+  /** A standby's report has no version. */
+  private static String readVersion(FollowedTopology database, SyncSessions sessions)
+      throws SQLException {
+    Optional<String> reported = ProxysqlObservation.version(database);
+    return reported.isPresent()
+        ? reported.get()
+        : sessions.onMysql(
+            ProxyTarget.of(database).orElseThrow(), mysql -> mysql.value("SELECT VERSION()"));
   }
 
   private static void route(
@@ -189,27 +213,30 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
   }
 
   private static void syncUsers(
-      Node proxy, WireSession admin, ProxysqlSyncSpec spec, Endpoint primary, SyncSessions sessions)
+      Node proxy, WireSession admin, ProxysqlSyncSpec spec, FollowedTopology database, SyncSessions sessions)
       throws SQLException {
-    var plan =
-        new UserPlan(
-            spec,
-            sessions.onMysql(primary, mysql -> MysqlAccount.read(mysql, spec.rule())),
-            UserTable.read(admin));
+    List<MysqlAccount> accounts =
+        sessions.onMysql(
+            ProxyTarget.of(database).orElseThrow(), mysql -> MysqlAccount.read(mysql, spec.rule()));
+    UserTable table = UserTable.read(admin);
+    Map<String, List<Password>> followed =
+        readFollowedPasswords(
+            Stream.of(new UserPlan(spec, accounts, table)), database, sessions.nodes());
+    var plan = new UserPlan(spec, accounts, table, followed);
     admin.runAll(
         plan.statements(
             sessions
                 .nodes()
                 .declaredPasswords(
                     plan.outdated().stream().map(MysqlAccount::name).collect(Collectors.toSet()))));
-    plan.retiredPasswords().forEach((user, old) -> cachePassword(proxy.endpoint(), user, old));
+    plan.retiredPasswords().forEach((user, old) -> cachePassword(proxy, user, old));
   }
 
   /** After one login over TLS, ProxySQL accepts a hashed password without TLS too. */
-  private static void cachePassword(Endpoint proxy, String user, Password password) {
-    var clientPort = new Endpoint(proxy.name(), proxy.host(), ProxysqlEngine.CLIENT_PORT.number());
+  private static void cachePassword(Node proxy, String user, Password password) {
+    var clientPort = new Endpoint(proxy.name(), proxy.endpoint().host(), ProxysqlEngine.CLIENT_PORT.number());
     try {
-      WireSession.open(WireSession.Peer.MYSQL, clientPort, user, password, STATEMENT_TIMEOUT)
+      WireSession.open(WireSession.Peer.MYSQL, clientPort, ReportedCas.of(proxy), user, password, STATEMENT_TIMEOUT)
           .close();
     } catch (SQLException ignored) {
       // ProxySQL 2 has no second password.

@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.plugin.kit.proxy.ProxyTarget;
 import io.upm.plugin.kit.proxy.RoutingChange;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.sync.ServerTable.Key;
@@ -37,7 +38,11 @@ record ServerPlan(ProxysqlSyncSpec spec, FollowedTopology database, ServerTable 
    */
   RoutingChange change() {
     RoutingChange change = RoutingChange.decide(database, table.writes(writers()));
-    return table.managed() || change == RoutingChange.ROUTE ? change : RoutingChange.KEEP;
+    return table.managed() || isLasting(change) ? change : RoutingChange.KEEP;
+  }
+
+  private static boolean isLasting(RoutingChange change) {
+    return change == RoutingChange.ROUTE || change == RoutingChange.DISCONNECT;
   }
 
   /**
@@ -95,7 +100,7 @@ record ServerPlan(ProxysqlSyncSpec spec, FollowedTopology database, ServerTable 
         desired.entrySet().stream()
             .allMatch(one ->
                 one.getValue().status().equals(ONLINE) == table.serving().contains(one.getKey()));
-    boolean endsDrain = table.draining() && change() == RoutingChange.ROUTE;
+    boolean endsDrain = table.draining() && isLasting(change());
     if (statements.isEmpty() && loaded && !endsDrain) {
       return List.of();
     }
@@ -103,7 +108,7 @@ record ServerPlan(ProxysqlSyncSpec spec, FollowedTopology database, ServerTable 
       statements.addAll(AdminSql.endDrain());
     }
     statements.add(AdminSql.LOAD_SERVERS);
-    if (change() == RoutingChange.ROUTE) {
+    if (isLasting(change())) {
       statements.add("SAVE MYSQL SERVERS TO DISK");
     }
     return statements;
@@ -116,7 +121,10 @@ record ServerPlan(ProxysqlSyncSpec spec, FollowedTopology database, ServerTable 
     for (Endpoint server : database.endpoints()) {
       String asWriter = writerStatus(server);
       boolean reads = replicas.isEmpty() ? asWriter.equals(ONLINE) : replicas.contains(server);
-      String resting = database.unreachable().contains(server.name()) ? OFFLINE : DRAINING;
+      String resting =
+          change() == RoutingChange.DISCONNECT || database.unreachable().contains(server.name())
+              ? OFFLINE
+              : DRAINING;
       rows.put(Key.of(writers(), server), new Row(asWriter, tls, comment()));
       rows.put(Key.of(readers(), server), new Row(reads ? ONLINE : resting, tls, comment()));
     }
@@ -139,7 +147,8 @@ record ServerPlan(ProxysqlSyncSpec spec, FollowedTopology database, ServerTable 
     return switch (change()) {
       case KEEP -> current;
       case DRAIN, HOLD -> current.equals(ONLINE) ? DRAINING : current;
-      case ROUTE -> database.primary().equals(Optional.of(server)) ? ONLINE : OFFLINE;
+      case DISCONNECT -> database.endpoints().contains(server) ? OFFLINE : ONLINE;
+      case ROUTE -> ProxyTarget.of(database).equals(Optional.of(server)) ? ONLINE : OFFLINE;
     };
   }
 

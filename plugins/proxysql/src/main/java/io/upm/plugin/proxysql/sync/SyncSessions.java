@@ -95,9 +95,8 @@ record SyncSessions(Nodes nodes, Duration timeout) {
   private WireSession login(Node node, WireSession.Peer peer, String user, Credential credential)
       throws SQLException {
     ReportedCas cas =
-        peer == WireSession.Peer.MYSQL
-            ? ReportedCas.of(KnownTls.followedNode(nodes, node.endpoint()))
-            : ReportedCas.NONE;
+        ReportedCas.of(
+            peer == WireSession.Peer.MYSQL ? KnownTls.followedNode(nodes, node.endpoint()) : node);
     return new FirstPassword<>(SQLException.class, WireSession::isAccessDenied)
         .open(
             credential,

@@ -18,12 +18,39 @@ import java.util.stream.Stream;
  *
  * <p>ProxySQL can check a caching_sha2_password hash only over TLS. So it gets the password itself
  * if that is known and matches MySQL's hash. A row with a comment of the user's is never changed.
+ *
+ * @param followed the declared passwords of {@link #hashedUsers}. A standby's Secrets change after
+ *     its accounts do, so a password may become known after its hash was copied
  */
-record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable table) {
+record UserPlan(
+    ProxysqlSyncSpec spec,
+    List<MysqlAccount> accounts,
+    UserTable table,
+    Map<String, List<Password>> followed) {
   /** The comment of UPM's rows has the writer hostgroup of that time, and a digest. */
   private static final String OWNED = "upm:";
 
   private static final String LOAD_USERS = "LOAD MYSQL USERS TO RUNTIME";
+
+  UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable table) {
+    this(spec, accounts, table, Map.of());
+  }
+
+  /** Returns the users of whom this proxy has only the hash. */
+  Stream<String> hashedUsers() {
+    return copied().stream().filter(this::isHashed).map(MysqlAccount::name);
+  }
+
+  private boolean isHashed(MysqlAccount account) {
+    return row(account).filter(row -> row.password().equals(account.hash())).isPresent();
+  }
+
+  private boolean canReplaceHash(MysqlAccount account) {
+    List<Password> candidates = followed.getOrDefault(account.name(), List.of());
+    return !candidates.isEmpty()
+        && isHashed(account)
+        && !passwordFor(account, candidates).equals(account.hash());
+  }
 
   /** Returns the accounts that UPM keeps in this proxy. */
   List<MysqlAccount> copied() {
@@ -41,6 +68,7 @@ record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable ta
         .filter(account ->
             row(account)
                 .filter(row -> row.comment().equals(comment(account, row.password())))
+                .filter(_ -> !canReplaceHash(account))
                 .isEmpty())
         .toList();
   }
