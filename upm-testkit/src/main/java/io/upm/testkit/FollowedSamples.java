@@ -46,4 +46,32 @@ public final class FollowedSamples {
             .filter(name -> roles.charAt(SERVERS.indexOf(name)) == '?')
             .collect(Collectors.toSet()));
   }
+
+  /** Returns the report of a standby of another cluster. A fenced set has only dashes. */
+  public static FollowedTopology standby(String roles) {
+    FollowedTopology plain = of(FollowedTopology.Phase.STEADY, roles);
+    List<NodeReport> nodes =
+        plain.report().nodes().stream()
+            .map(node -> plain.unreachable().contains(node.name()) ? node : following(node))
+            .toList();
+    return new FollowedTopology(
+        plain.kind(),
+        plain.endpoints(),
+        new TopologyReport(nodes, true, roles),
+        plain.epoch(),
+        plain.phase(),
+        plain.unreachable());
+  }
+
+  private static NodeReport following(NodeReport node) {
+    return new NodeReport(
+        node.name(),
+        node.role(),
+        node.ready(),
+        node.problem(),
+        node.lagSeconds(),
+        node.position(),
+        node.route(),
+        Map.of("standbyOf", "s3://backups/east/db/"));
+  }
 }

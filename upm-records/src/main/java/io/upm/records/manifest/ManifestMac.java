@@ -6,18 +6,14 @@ import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.StoredObject;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * One line of {@link BackupManifest#MAC}, whose format {@code docs/internals/architecture.md}
@@ -29,11 +25,10 @@ import javax.crypto.spec.SecretKeySpec;
  */
 record ManifestMac(String keyId, String digest, String ended, String location) {
   private static final String VERSION = "v1";
-  private static final String ALGORITHM = "HmacSHA256";
 
   static ManifestMac of(String location, BackupManifest manifest, EncryptionKey key) {
-    byte[] derived = hmac(key.bytes(), List.of("upm manifest " + VERSION));
-    String digest = HexFormat.of().formatHex(hmac(derived, signedValues(location, manifest)));
+    String digest =
+        KeyedDigests.of(key, "upm manifest " + VERSION, signedValues(location, manifest));
     return new ManifestMac(key.id(), digest, manifest.ended(), location);
   }
 
@@ -93,20 +88,5 @@ record ManifestMac(String keyId, String digest, String ended, String location) {
       Collections.addAll(values, object.bytes(), object.sha256());
     }
     return values;
-  }
-
-  private static byte[] hmac(byte[] key, List<Object> values) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      for (Object value : values) {
-        byte[] bytes = String.valueOf(value).getBytes(UTF_8);
-        mac.update((bytes.length + ":").getBytes(UTF_8));
-        mac.update(bytes);
-      }
-      return mac.doFinal();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

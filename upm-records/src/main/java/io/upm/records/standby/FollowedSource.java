@@ -8,10 +8,12 @@ import java.util.Optional;
  *
  * @param folder the source's folder
  * @param dataUntil the time up to which the unit has every commit, if that is known
+ * @param differingParameters a message that names the parameters that differ from the source's
  */
 public record FollowedSource(
     String folder,
     long epoch,
     boolean isStreaming,
     Optional<Instant> dataUntil,
-    FollowerStatus follower) {}
+    FollowerStatus follower,
+    Optional<String> differingParameters) {}

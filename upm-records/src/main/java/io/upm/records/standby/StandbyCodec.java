@@ -28,6 +28,7 @@ public final class StandbyCodec {
   private static final String SOURCE_LIVENESS = "sourceLiveness";
   private static final String UNTIL = "applyUntil";
   private static final String TARGET = "applyTarget";
+  private static final String DIFFERING_PARAMETERS = "differingParameters";
   private static final String REFUSAL = "standby.refusal";
   private static final Set<String> FACTS =
       Set.of(
@@ -180,6 +181,7 @@ public final class StandbyCodec {
     put(values, SUCCESSOR_ID, reply.successorId());
     put(values, DETACHED_FROM, reply.detachedFrom());
     values.putAll(encodeFollower(reply.follower()));
+    put(values, DIFFERING_PARAMETERS, reply.differingParameters());
     put(values, StandbyProtocol.PROBLEM, reply.problem());
     put(values, StandbyProtocol.POSITION, reply.position());
     put(values, StandbyProtocol.DATA_UNTIL, reply.dataUntil().map(Instant::getEpochSecond));
@@ -240,6 +242,7 @@ public final class StandbyCodec {
         text(values, SUCCESSOR_ID),
         text(values, DETACHED_FROM),
         decodeFollower(values),
+        text(values, DIFFERING_PARAMETERS),
         text(values, StandbyProtocol.PROBLEM),
         Optional.ofNullable(values.get(StandbyProtocol.POSITION)),
         number(values, StandbyProtocol.DATA_UNTIL).map(Instant::ofEpochSecond),
@@ -280,6 +283,7 @@ public final class StandbyCodec {
         .dataUntil()
         .ifPresent(time -> fields.put(StandbyProtocol.DATA_UNTIL, time.getEpochSecond()));
     fields.putAll(encodeFollower(source.follower()));
+    source.differingParameters().ifPresent(text -> fields.put(DIFFERING_PARAMETERS, text));
     return fields;
   }
 
@@ -292,7 +296,8 @@ public final class StandbyCodec {
                 number(fields, STATUS_EPOCH).orElse(0L),
                 Boolean.parseBoolean(fields.get(StandbyProtocol.STREAMING)),
                 number(fields, StandbyProtocol.DATA_UNTIL).map(Instant::ofEpochSecond),
-                decodeFollower(fields)));
+                decodeFollower(fields),
+                text(fields, DIFFERING_PARAMETERS)));
   }
 
   private static Map<String, String> encodeFollower(FollowerStatus follower) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param refusal which record in the bucket the unit ignores, and why
  * @param successorId the id of the set that is ready for the handover
  * @param detachedFrom the folder of the source from which the set was detached
+ * @param differingParameters a message that names the parameters that differ from the source's
  * @param problem why the unit doesn't follow, and what the user can do
  * @param position the unit's log position, once it follows
  * @param dataUntil the time up to which it has every commit
@@ -32,6 +33,7 @@ public record StandbyReply(
     Optional<String> successorId,
     Optional<String> detachedFrom,
     FollowerStatus follower,
+    Optional<String> differingParameters,
     Optional<String> problem,
     Optional<String> position,
     Optional<Instant> dataUntil,
@@ -99,6 +101,7 @@ public record StandbyReply(
     public Optional<String> successorId = Optional.empty();
     public Optional<String> detachedFrom = Optional.empty();
     public FollowerStatus follower = FollowerStatus.NONE;
+    public Optional<String> differingParameters = Optional.empty();
     public Optional<String> problem = Optional.empty();
     public Optional<String> position = Optional.empty();
     public Optional<Instant> dataUntil = Optional.empty();
@@ -121,6 +124,7 @@ public record StandbyReply(
           successorId,
           detachedFrom,
           follower,
+          differingParameters,
           problem,
           position,
           dataUntil,
@@ -145,6 +149,7 @@ public record StandbyReply(
     draft.successorId = successorId;
     draft.detachedFrom = detachedFrom;
     draft.follower = follower;
+    draft.differingParameters = differingParameters;
     draft.problem = problem;
     draft.position = position;
     draft.dataUntil = dataUntil;

@@ -9,6 +9,7 @@ import io.upm.api.DatabaseUserSpec.PasswordReference;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.records.standby.FollowedSource;
 import io.upm.view.ViewException;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
@@ -94,6 +95,10 @@ public record StandbyPlanner(Side source, Side standby) {
   /** Plans the standby's patch. */
   public OperationPlan promotion() {
     OperationPlan plan = checkPatchable();
+    NamespaceReader.ifReadable(this::followedSources).orElse(List.of()).stream()
+        .flatMap(followed -> followed.differingParameters().stream())
+        .findFirst()
+        .ifPresent(plan::warn);
     Optional.ofNullable(standby.set().getSpec().standbyOf())
         .map(StandbyOfSpec::delay)
         .map(
@@ -138,6 +143,10 @@ public record StandbyPlanner(Side source, Side standby) {
     if (standby.set().getSpec().standbyOf() != null) {
       return StandbySwitchover.names(standby.set(), source.folder());
     }
+    return followedSources().stream().anyMatch(one -> source.folder().equals(one.folder()));
+  }
+
+  private List<FollowedSource> followedSources() {
     return new ClusterReader(standby.cluster().client())
             .read(standby.cluster().namespace(), standby.set().getMetadata().getName())
             .topologies()
@@ -150,7 +159,7 @@ public record StandbyPlanner(Side source, Side standby) {
                     .convertValue(topology, JsonNode.class)
                     .at("/status/topology"))
             .flatMap(units -> StandbySwitchover.followedSources(units).stream())
-            .anyMatch(followed -> source.folder().equals(followed.folder()));
+            .toList();
   }
 
   private void requireNoObstacle() {

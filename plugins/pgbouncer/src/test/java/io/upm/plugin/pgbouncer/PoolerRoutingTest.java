@@ -41,4 +41,15 @@ class PoolerRoutingTest {
     assertThat(next.target(Pooler.READ_ONLY)).isEqualTo("host=%s port=1234", readers);
     assertThat(PoolerRouting.from(next.toMap()).following("db", database)).isEqualTo(next);
   }
+
+  @ParameterizedTest
+  @CsvSource({"RRR, a, 'a,b,c'", "?-R, c, c", "???, b, b", "--?, db-readwrite, db-readwrite"})
+  void aStandbyServesBothPortsUnlessItIsFenced(String roles, String writer, String readers) {
+    PoolerRouting next =
+        new PoolerRouting(WriteRouting.PRIMARY, "host=b port=1234", "", "")
+            .following("db", FollowedSamples.standby(roles));
+    assertThat(next.target(Pooler.READ_WRITE)).isEqualTo("host=%s port=1234", writer);
+    assertThat(next.target(Pooler.READ_ONLY)).isEqualTo("host=%s port=1234", readers);
+    assertThat(next.following("db", FollowedSamples.standby(roles))).isEqualTo(next);
+  }
 }

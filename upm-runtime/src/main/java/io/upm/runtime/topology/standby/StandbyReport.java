@@ -83,7 +83,8 @@ public record StandbyReport(
                 reply.epoch(),
                 reply.isStreaming(),
                 reply.dataUntil(),
-                reply.follower())));
+                reply.follower(),
+                reply.differingParameters())));
   }
 
   private String problemOf(StandbyNode unit) {
@@ -128,7 +129,7 @@ public record StandbyReport(
           "%1$s was promoted without this set, which accepts no writes and keeps its data. To follow that set, save the commits that you need, and set spec.standbyOf.source to %1$s. If the promotion was a mistake, fence that set and resume with this data: upm promote %2$s --accept-data-loss -n %3$s. If this is a new, unrelated database, create it under another name.%4$s"
               .formatted(source(), set, standby.namespace(), notice()));
     }
-    String notice = notice();
+    String notice = notice() + differingParameters();
     return standby.isPromotionRequested()
         ? condition(
             StandbyReasons.PROMOTION_PENDING,
@@ -180,6 +181,14 @@ public record StandbyReport(
             .findFirst()
             .map(text -> " " + text)
             .orElse("");
+  }
+
+  private String differingParameters() {
+    return standby.units().stream()
+        .flatMap(unit -> unit.reply().differingParameters().stream())
+        .findFirst()
+        .map(text -> " " + text)
+        .orElse("");
   }
 
   private boolean isFenced() {

@@ -15,6 +15,7 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.StandbyProtocol;
 import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
@@ -58,6 +59,20 @@ class StandbyDecisionsTest {
 
     assertThat(plain.decide(PROMOTE, Optional.empty())).isEqualTo(PROMOTE);
     assertThat(plain.condition()).isEmpty();
+  }
+
+  @Test
+  void differingParametersAreReportedWithoutAffectingReadiness() {
+    var draft = new StandbyReply.Draft();
+    draft.role = StandbyReply.Role.FOLLOWING;
+    draft.position = Optional.of("7");
+    draft.differingParameters = Optional.of("Parameters differ.");
+    StandbyNode unit = node("a", StandbyCodec.encodeReply(draft.build()));
+    var standby = new DecideStandby("shop", STANDBY, List.of(unit), NOW);
+    var report = new StandbyReport(standby, Map.of("a", Reading.of(unit, NOW)), "db");
+    assertThat(report.condition().message()).endsWith(" Parameters differ.");
+    assertThat(report.report().ready()).isTrue();
+    assertThat(report.report().nodes().getFirst().details()).containsValue("Parameters differ.");
   }
 
   @Test

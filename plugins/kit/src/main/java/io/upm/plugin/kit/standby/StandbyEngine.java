@@ -49,6 +49,11 @@ public interface StandbyEngine {
    */
   Map<String, String> describePrimary(Instance instance, Health health);
 
+  /** Returns the parameters that a standby compares with its source's, if the engine has any. */
+  default Optional<ConfiguredParameters> parameters(Instance instance) {
+    return Optional.empty();
+  }
+
   /** Makes a primary archive its current log. */
   void flush(Instance instance);
 

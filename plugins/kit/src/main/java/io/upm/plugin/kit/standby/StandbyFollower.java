@@ -180,6 +180,8 @@ final class StandbyFollower {
         TakeoverRules.takeoverByCopy(unit, state, source.claim()).or(() -> source.obstacle(unit));
     Upstream upstream = followedUpstream(unit, state);
     status.delay = peer.delay();
+    status.differingParameters =
+        source.report().flatMap(report -> SharedParameters.compare(unit, report));
     if (unit.desired().isEmpty()) {
       status.promotion = isSuccessor(unit) ? Promotion.AGREED : Promotion.REQUESTED;
     } else if (peer.detaches()) {

@@ -55,6 +55,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   Duration pause = Duration.ZERO;
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
+  Optional<ConfiguredParameters> parameters = Optional.empty();
   long archived;
   long applied;
   String name = "db-0";
@@ -166,6 +167,11 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   @Override
   public Map<String, String> describePrimary(Instance instance, Health health) {
     return description;
+  }
+
+  @Override
+  public Optional<ConfiguredParameters> parameters(Instance instance) {
+    return parameters;
   }
 
   @Override

@@ -24,7 +24,12 @@ public final class UnlistedOptions {
   /** Whether a name in the rendered file is a user's option that only the server can check. */
   public static boolean isUnlisted(String name, EngineVersion version) {
     return MysqlParameters.of(version).find(name).isEmpty()
-        && UnsupportedOptions.advice(name, version).isEmpty();
+        && !isReserved(name, version);
+  }
+
+  /** Whether users can't set this name, unless the catalog lists it. */
+  public static boolean isReserved(String name, EngineVersion version) {
+    return UnsupportedOptions.advice(name, version).isPresent();
   }
 
   /** Whether the variable exists only once its plugin or component is loaded. */

@@ -96,9 +96,14 @@ public final class UpmParameters {
 
   /** Returns the networks that the active configuration allows the administrator to log in from. */
   public static List<AllowedNetwork> superuserNetworks(Instance instance) {
+    return parseNetworks(configured(instance, SUPERUSER_NETWORKS).orElse("all")).orElseThrow();
+  }
+
+  /** Returns a parameter of the active configuration. */
+  public static Optional<String> configured(Instance instance, String name) {
     Path file = instance.layout().config().resolve(FILE);
     Map<String, String> own = Files.exists(file) ? PlainSettings.read(file) : Map.of();
-    return parseNetworks(own.getOrDefault(SUPERUSER_NETWORKS, "all")).orElseThrow();
+    return Optional.ofNullable(own.get(name));
   }
 
   /** Returns the queries of the active configuration. */

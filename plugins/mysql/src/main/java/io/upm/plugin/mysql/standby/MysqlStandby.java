@@ -2,6 +2,8 @@ package io.upm.plugin.mysql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.config.NormalValues;
+import io.upm.plugin.kit.standby.ConfiguredParameters;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -15,8 +17,14 @@ import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.config.MysqlParameters;
+import io.upm.plugin.mysql.config.OptionValue;
+import io.upm.plugin.mysql.config.UnlistedOptions;
+import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.plugin.mysql.event.EventFailover;
+import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.spi.PluginException;
+import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
@@ -29,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** MySQL's part of a standby in another cluster. */
 public final class MysqlStandby implements StandbyEngine {
@@ -83,6 +92,22 @@ public final class MysqlStandby implements StandbyEngine {
           return context ->
               new MysqlRestore(agent.clock()).seed(backup, source.passwords().getFirst(), context);
         });
+  }
+
+  @Override
+  public Optional<ConfiguredParameters> parameters(Instance instance) {
+    ParameterCatalog listed = MysqlParameters.of(instance.version());
+    var values = new TreeMap<>(OptionFile.in(instance.layout().config()).options());
+    values
+        .keySet()
+        .removeIf(name ->
+            UnlistedOptions.isReserved(name, instance.version()) && listed.find(name).isEmpty());
+    values.replaceAll((_, value) -> OptionValue.read(value));
+    UpmParameters.configured(instance, UpmParameters.SUPERUSER_NETWORKS)
+        .ifPresent(networks -> values.put(UpmParameters.SUPERUSER_NETWORKS, networks));
+    return Optional.of(
+        new ConfiguredParameters(
+            MysqlParameters.open(instance.version()), values, NormalValues::same));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.ConfiguredParameters;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -17,6 +18,9 @@ import io.upm.plugin.postgresql.backup.BaseFiles;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.PostgresParameters;
+import io.upm.plugin.postgresql.config.PostgresValues;
+import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -33,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * PostgreSQL's part of a standby in another cluster. Both sets keep one archive generation, and
@@ -126,6 +131,16 @@ public final class PostgresStandby implements StandbyEngine {
         // A long transaction writes WAL without changing the snapshot.
         "walFile",
         row.getOrDefault("file", ""));
+  }
+
+  @Override
+  public Optional<ConfiguredParameters> parameters(Instance instance) {
+    var values = new TreeMap<>(SettingsFile.read(PostgresLayout.of(instance).configuration()));
+    values.keySet().removeIf(PostgresParameters::isReserved);
+    values.remove(PostgresParameters.INIT_SQL);
+    return Optional.of(
+        new ConfiguredParameters(
+            PostgresParameters.of(instance.version()), values, PostgresValues::same));
   }
 
   @Override
