@@ -263,6 +263,17 @@ class StandbyApiIT extends WithFreshRecording {
     }
 
     @Test
+    void warnsOfDifferingParameters() {
+      reportUnits(RecordedStandbys.SOURCE_FOLDER);
+      patch(
+          "sandbox/postgresreplications/orders/status",
+          "{'status':{'topology':{'orders-1':{'differingParameters':'work_mem differs.'}}}}");
+      JsonNode request = tree("{'role':'primary','peerCluster':'local','peerProject':'shop'}");
+      assertThat(admin.post(STANDBY + "/switchover?dryRun", request).ok().path("warnings").toString())
+          .contains("work_mem differs.");
+    }
+
+    @Test
     void aHalfMadeRequestNeedsAReadyStandbyAndCanBeGivenUp() {
       demote(admin, "west").ok();
       patch(
