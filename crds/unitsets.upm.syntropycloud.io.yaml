@@ -2603,9 +2603,20 @@ spec:
                     maxLength: 16
                     minLength: 1
                     type: string
+                  detach:
+                    description: "If true, the standby becomes an independent writable set, which changes nothing for the source. It stays that when the field is removed. False makes it a standby again, and moves its data aside."
+                    type: boolean
+                  hold:
+                    description: "If true, the standby applies no more logs. This overrides delay and until."
+                    type: boolean
                   source:
                     description: "Folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME. It is accessed with the endpoint and the Secret of spec.backup.store."
                     maxLength: 800
+                    minLength: 1
+                    type: string
+                  until:
+                    description: "The standby applies the commits up to this time, and stays there, for example 2027-01-02T15:04:05Z. Once the time is past, it overrides delay."
+                    maxLength: 48
                     minLength: 1
                     type: string
                 required:
