@@ -9,6 +9,8 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.upm.api.GrpcCallSpec.SecretReference;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -187,6 +189,20 @@ public record BackupStoreSpec(
         null,
         null,
         null);
+  }
+
+  /** Returns a warning if {@code asOf} is in the future, which usually means a wrong time zone. */
+  public Optional<String> asOfWarning(Instant now) {
+    try {
+      return Optional.ofNullable(asOf)
+          .filter(time -> Instant.parse(time).isAfter(now))
+          .map(
+              "spec.asOf of the BackupStore is %s, which is in the future, so deleted backups stay hidden. Check its date and time zone."
+                  ::formatted);
+    } catch (DateTimeParseException e) {
+      // Reading the bucket reports that.
+      return Optional.empty();
+    }
   }
 
   public boolean usesAzure() {

@@ -22,6 +22,7 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.backup.DiscardBase;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -120,8 +121,9 @@ class BucketAuthenticationIT {
     assertThat(list(prefix, "carts").backups()).hasSize(2);
     FoundBackup full = find(BUCKET + prefix + OLD_BACKUP);
     assertThat(read(full)).isEqualTo("content of data.sql\n");
-    var latest = PointInTimePlan.findLatest(full).orElseThrow();
-    assertThat(PointInTimePlan.find(full, latest, "latest", context()).bytes())
+    var history = SetHistory.alone(full.place().parent().toString());
+    var latest = PointInTimePlan.findLatest(full, history).orElseThrow();
+    assertThat(PointInTimePlan.find(full, history, latest, "latest", context()).bytes())
         .isEqualTo("content of binlog.000001\n".length());
   }
 

@@ -19,6 +19,7 @@ import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
+import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.ObjectWrite;
@@ -214,6 +215,7 @@ public final class RestoreCommand implements Callable<Integer> {
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
     if (!dryRun
         && original.isPresent()
+        && store.getSpec().asOf() == null
         && source.namespace().equals(namespace)
         && RestoreChoice.needsNewestLogs(source, backup, until, Instant.now())
         && new LogFlush(client, original.get(), err, warning -> err.println("Warning: " + warning))
@@ -222,6 +224,11 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
+    source.switchoverNote().ifPresent(err::println);
+    RecoveryWindow.of(source)
+        .filter(window ->
+            choice.until().equals(RestoreChoice.LATEST) && !window.failing() && !window.unknown())
+        .ifPresent(window -> err.println(window.describe()));
     err.flush();
     var request =
         new RestorePlanner.Request(

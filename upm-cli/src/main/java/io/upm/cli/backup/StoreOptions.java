@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class StoreOptions {
   public static final String ENDPOINT_DESCRIPTION =
       "URL at which this machine reaches the object store. Default: the store's endpoint.";
   static final String DESCRIPTION =
-      "BackupStore. Default: that of the set's spec.backup, or the only one in the namespace.";
+      "BackupStore. Default: that of the set's spec.backup, or the only one in the namespace without asOf.";
 
   @Option(names = "--store", paramLabel = "NAME", description = DESCRIPTION)
   private @Nullable String store;
@@ -73,6 +74,10 @@ public final class StoreOptions {
           "namespace \"%s\" has no BackupStore. Create one that names your bucket; its fields are in: kubectl explain backupstore.spec"
               .formatted(namespace));
     }
+    List<BackupStore> current = stores.stream().filter(one -> one.getSpec().asOf() == null).toList();
+    if (current.size() == 1) {
+      return current.getFirst();
+    }
     if (stores.size() > 1) {
       throw new CliException(
           ExitCodes.USAGE,
@@ -91,6 +96,7 @@ public final class StoreOptions {
       KubernetesClient client, BackupStore from, String selector, PrintWriter progress) {
     BackupStoreSpec spec = from.getSpec();
     progress.println("reading " + spec.destination());
+    spec.asOfWarning(Instant.now()).ifPresent(warning -> progress.println("Warning: " + warning));
     progress.flush();
     try (var bucket = open(client, from, endpoint)) {
       return new BackupCatalog(bucket, spec.keyPrefix(), progress).read(selector);

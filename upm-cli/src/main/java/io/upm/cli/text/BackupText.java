@@ -50,6 +50,8 @@ public final class BackupText {
           .findFirst()
           .flatMap(set::previousGenerationWarning)
           .ifPresent(lines::add);
+      set.switchoverNote().ifPresent(lines::add);
+      set.fencedWarning().ifPresent(lines::add);
     }
     return lines;
   }

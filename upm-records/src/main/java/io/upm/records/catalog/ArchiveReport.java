@@ -2,6 +2,7 @@ package io.upm.records.catalog;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +10,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param until where the logs end, if the state has such a time
  * @param lastObserved when the report was last true; null while it is current
+ * @param start what a primary has found of the backups; null if it hasn't checked them
  */
 public record ArchiveReport(
-    State state, @Nullable Instant until, List<Gap> gaps, @Nullable Instant lastObserved) {
+    State state,
+    @Nullable Instant until,
+    List<Gap> gaps,
+    @Nullable Instant lastObserved,
+    @Nullable Start start) {
+  /**
+   * The oldest usable backup in the bucket.
+   *
+   * @param time empty if there is none
+   * @param isInherited whether another set took it, so that this cluster has no Backup object for it
+   */
+  public record Start(Optional<Instant> time, boolean isInherited) {
+    public static final Start NONE = new Start(Optional.empty(), /* isInherited= */ false);
+  }
+
   /** A period that can't be restored. */
   public record Gap(Instant from, Instant until) {}
 
@@ -30,7 +46,11 @@ public record ArchiveReport(
   }
 
   public ArchiveReport(State state, @Nullable Instant until, List<Gap> gaps) {
-    this(state, until, gaps, /* lastObserved= */ null);
+    this(state, until, gaps, /* lastObserved= */ null, /* start= */ null);
+  }
+
+  public ArchiveReport startingAt(@Nullable Start oldest) {
+    return new ArchiveReport(state, until, gaps, lastObserved, oldest);
   }
 
   public static ArchiveReport of(State state) {

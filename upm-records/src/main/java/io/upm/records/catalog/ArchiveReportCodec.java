@@ -9,16 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads the released text of an {@link ArchiveReport}: its end, and then its gaps. */
+/** Writes and reads the released text of an {@link ArchiveReport}: its end, gaps and start. */
 public final class ArchiveReportCodec {
   public static final String UNKNOWN = "unknown";
   private static final String NOW = "now";
   private static final String BACKUP = "backup";
   private static final Pattern GAP = Pattern.compile("(?<!\\S)([^\\s/]++)/(\\S+)");
+
+  /** 0.3.0 ignores a word without a slash. */
+  private static final Pattern START = Pattern.compile(" (oldest|inherited)=(\\S+)");
 
   private ArchiveReportCodec() {}
 
@@ -30,7 +34,22 @@ public final class ArchiveReportCodec {
           case FAILING, STORED -> Objects.toString(report.until(), BACKUP);
           case UNCHECKED, UNKNOWN -> UNKNOWN;
         };
-    return health.withFact(Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()));
+    return health.withFact(
+        Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()) + formatStart(report.start()));
+  }
+
+  private static String formatStart(ArchiveReport.@Nullable Start start) {
+    return start == null
+        ? ""
+        : (start.isInherited() ? " inherited=" : " oldest=")
+            + start.time().map(Instant::toString).orElse("none");
+  }
+
+  private static ArchiveReport.@Nullable Start parseStart(String text) {
+    Matcher word = START.matcher(text);
+    return word.find()
+        ? new ArchiveReport.Start(time(word.group(2)), word.group(1).equals("inherited"))
+        : null;
   }
 
   /** A text that can't be read counts as an archive that wasn't checked. */
@@ -42,7 +61,7 @@ public final class ArchiveReportCodec {
           case BACKUP -> State.FAILING;
           default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
         };
-    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
+    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved, parseStart(text));
   }
 
   public static String formatGaps(List<Gap> gaps) {

@@ -105,7 +105,11 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
     String namespace = store.getMetadata().getNamespace();
     if (store.getSpec().asOf() != null) {
       return StoreConditions.allUnknown(
-          "ReadOnly", "A store with asOf is only read by restores, and is not checked.");
+          "ReadOnly",
+          store
+              .getSpec()
+              .asOfWarning(environment.clock().instant())
+              .orElse("A store with asOf is only read by restores, and is not checked."));
     }
     List<String> sets =
         schedules.using(store).stream()

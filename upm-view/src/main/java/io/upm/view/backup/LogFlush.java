@@ -13,6 +13,7 @@ import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
+import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.spi.action.BackupProfile;
@@ -92,6 +93,10 @@ public record LogFlush(
     SetBackupSpec backup = set.getSpec().backup();
     if (backup == null || !backup.archivesLogs() || !backup.store().equals(store)) {
       return Optional.of("its spec.backup doesn't archive logs in the store " + store);
+    }
+    StandbyOfSpec standbyOf = set.getSpec().standbyOf();
+    if (standbyOf != null && !Boolean.TRUE.equals(standbyOf.detach())) {
+      return Optional.of("it is a standby, and its source archives them within about a minute");
     }
     return set.getStatus() == null || set.getStatus().readyUnits() == 0
         ? Optional.of("none of its units is ready")

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public record RestoreChoice(StoredBackup base, String until) {
       return new RestoreChoice(bases.getLast(), "");
     }
     if (target.isEmpty() || target.equalsIgnoreCase(LATEST)) {
-      return latest(set, bases.getLast());
+      return latest(set, newestFor(Instant.MAX, set, bases).orElseThrow());
     }
     Optional<Instant> time = parseTime(target);
     if (time.isPresent()) {
@@ -82,6 +83,13 @@ public record RestoreChoice(StoredBackup base, String until) {
         .orElse(target.equalsIgnoreCase(LATEST) || !id.isBlank());
   }
 
+  /** Whether only another set's backup is early enough. Takes the arguments of {@link #of}. */
+  public static boolean needsInheritedBackup(StoredSet set, String id, String until) {
+    return id.isBlank()
+        && set.inheritedSince().isPresent()
+        && newestFor(parseTime(until.strip()).orElse(Instant.MAX), set, set.bases()).isEmpty();
+  }
+
   private static List<StoredBackup> bases(StoredSet set, String id) {
     List<StoredBackup> bases =
         set.bases().stream()
@@ -100,6 +108,14 @@ public record RestoreChoice(StoredBackup base, String until) {
               .formatted(set.path(), id.isEmpty() ? "" : " \"" + id + "\"", set.path()));
     }
     return bases;
+  }
+
+  /** A backup that a forced promotion has left behind is taken only if there is no other. */
+  private static Optional<StoredBackup> newestFor(
+      Instant target, StoredSet set, List<StoredBackup> bases) {
+    return bases.reversed().stream()
+        .filter(backup -> !backup.time().isAfter(target))
+        .max(Comparator.comparing(backup -> set.leadsTo(target, backup)));
   }
 
   /** The end of log backups is fixed here, so that all units of the new set restore the same. */
@@ -130,9 +146,7 @@ public record RestoreChoice(StoredBackup base, String until) {
           time, "it is in the future. Omit --until to restore everything that was archived.");
     }
     StoredBackup base =
-        bases.reversed().stream()
-            .filter(backup -> !backup.time().isAfter(time))
-            .findFirst()
+        newestFor(time, set, bases)
             .orElseThrow(() ->
                 refusal(
                     time,
@@ -196,7 +210,9 @@ public record RestoreChoice(StoredBackup base, String until) {
             "%s: logs are missing between %s and %s. A restore that needs them fails."
                 .formatted(set.path(), gap.from(), gap.until()))
         .forEach(warnings::add);
-    if (window.until() != null && target.isAfter(window.until())) {
+    set.fencedWarning().ifPresent(warnings::add);
+    boolean isIntactLatest = time.isEmpty() && !window.failing() && !window.unknown();
+    if (window.until() != null && target.isAfter(window.until()) && !isIntactLatest) {
       warnings.add(
           "%s: %s%s"
               .formatted(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.StoredBackup;
@@ -80,11 +81,12 @@ public final class RestoreManifest {
         .at("/restoreFrom/parameters")
         .propertyStream()
         .filter(entry ->
-            !Set.of(BackupDescriptor.SOURCE, "until", "endpoint", "region")
+            !Set.of(BackupDescriptor.SOURCE, SetHistory.PARAMETER, "until", "endpoint", "region")
                 .contains(entry.getKey()))
         .forEach(entry -> parameters.set(entry.getKey(), entry.getValue()));
     if (!choice.until().isEmpty()) {
       parameters.put("until", choice.until());
+      source.folderIfInherited(base).ifPresent(own -> parameters.put(SetHistory.PARAMETER, own));
     }
     return manifest;
   }

@@ -26,17 +26,24 @@ import java.util.function.Function;
 record ArchiveListing(
     Function<String, List<String>> folders,
     BiFunction<String, String, Optional<StoredBackup>> manifests) {
-  ArchiveReport read(String root, List<StoredBackup> backups) {
+  /**
+   * Reads the archives of a history.
+   *
+   * @param roots the folders with generations, starting with that of the last primary
+   */
+  ArchiveReport read(List<String> roots, List<StoredBackup> backups) {
     List<StoredBackup> bases =
         backups.stream().filter(base -> base.generation().matches("[-\\w]+")).toList();
     var marks = new HashMap<String, List<String>>();
     var gaps = new ArrayList<Gap>();
     for (int index = 0; index < bases.size(); index++) {
       StoredBackup base = bases.get(index);
-      String generation = root + base.generation() + "/";
-      String marksFolder = generation + CatalogKeys.GAPS + "/";
+      List<String> generation = roots.stream().map(root -> root + base.generation() + "/").toList();
       String mark = String.valueOf(base.time().toEpochMilli());
-      boolean isMarked = marks.computeIfAbsent(marksFolder, folders).contains(mark);
+      boolean isMarked = 
+          generation.stream()
+              .map(folder -> marks.computeIfAbsent(folder + CatalogKeys.GAPS + "/", folders))
+              .anyMatch(names -> names.contains(mark));
       if (index == bases.size() - 1) {
         Instant end = isMarked ? null : endOf(generation).orElse(null);
         return new ArchiveReport(
@@ -50,6 +57,10 @@ record ArchiveListing(
       }
     }
     return ArchiveReport.of(State.UNKNOWN);
+  }
+
+  private Optional<Instant> endOf(List<String> generation) {
+    return generation.stream().flatMap(folder -> endOf(folder).stream()).findFirst();
   }
 
   /** A group is indexed before its first file is published, so the last one may be empty. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReport.State;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.standby.SetHistory;
+import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.store.BackupManifest;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.CatalogCodec;
@@ -27,7 +29,8 @@ import java.util.stream.Stream;
 /**
  * Finds the backups in a bucket. Its listing is the only catalog: a backup is a folder {@code
  * <prefix>/<namespace>/<set>/<time>-<unit>/} with a manifest, and continuously archived logs are in
- * {@code <set>_wal/}.
+ * {@code <set>_wal/}. After a switchover, a set includes the other folders of its {@link
+ * SetHistory}.
  */
 public final class BackupCatalog {
   private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
@@ -63,21 +66,27 @@ public final class BackupCatalog {
     var sets = new ArrayList<StoredSet>();
     for (String namespace : namespaces.stream().filter(name -> name.matches(NAME)).toList()) {
       List<String> folders = bucket.folders(prefix + namespace + "/");
-      for (String set : folders) {
-        if (set.matches(NAME) && (wanted.isEmpty() || wanted.equals(set))) {
-          sets.add(readSet(namespace, set, folders.contains(set + CatalogKeys.ARCHIVE_SUFFIX)));
-        }
-      }
+      // A set that has just taken over has claims, but no backups of its own yet.
+      folders.stream()
+          .map(folder -> folder.replaceFirst(StoredClaimCodec.RECORDS_SUFFIX + "$", ""))
+          .filter(set -> set.matches(NAME) && (wanted.isEmpty() || wanted.equals(set)))
+          .distinct()
+          .forEach(set -> sets.add(readSet(namespace, set, folders)));
     }
     return sets.stream()
         .filter(set -> !set.backups().isEmpty() || !set.skipped().isEmpty())
         .toList();
   }
 
-  private StoredSet readSet(String namespace, String name, boolean hasArchive) {
+  private StoredSet readSet(String namespace, String name, List<String> siblings) {
     String folder = prefix + namespace + "/" + name;
     var skipped = new ConcurrentSkipListSet<>(Comparator.comparing(Skipped::location));
-    var set = new StoredSet(namespace, name, backups(folder + "/", skipped), hasArchive);
+    SetHistory history =
+        siblings.contains(name + StoredClaimCodec.RECORDS_SUFFIX)
+            ? SetHistory.of(bucket.location(folder + "/"), new ClaimListing(bucket, skipped)::read)
+            : SetHistory.alone(bucket.location(folder + "/"));
+    boolean hasArchive = siblings.contains(name + CatalogKeys.ARCHIVE_SUFFIX);
+    var set = new StoredSet(namespace, name, backups(history, skipped), hasArchive);
     Optional<ArchiveReport> archive =
         set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of()));
     if (hasArchive) {
@@ -86,7 +95,7 @@ public final class BackupCatalog {
         archive =
             Optional.of(
                 new ArchiveListing(bucket::folders, (parent, id) -> backup(parent, id, skipped))
-                    .read(root, set.bases()));
+                    .read(archivesOf(history), set.bases()));
       } catch (ViewException e) {
         skipped.add(
             new Skipped(
@@ -97,7 +106,35 @@ public final class BackupCatalog {
     } else if (skipped.stream().anyMatch(one -> one.id().equals(CatalogKeys.LOG_HEAD))) {
       archive = Optional.of(ArchiveReport.of(State.UNKNOWN));
     }
-    return new StoredSet(namespace, name, set.backups(), hasArchive, archive, List.copyOf(skipped));
+    return new StoredSet(
+        namespace,
+        name,
+        set.backups(),
+        hasArchive,
+        archive,
+        List.copyOf(skipped),
+        Optional.of(history).filter(one -> one.crossesFolders() || one.fencedBy().isPresent()));
+  }
+
+  private List<String> archivesOf(SetHistory history) {
+    return history.terms().reversed().stream()
+        .map(term -> bucket.prefixOf(term.folder()))
+        .map(set -> set.replaceFirst("/$", CatalogKeys.ARCHIVE_SUFFIX + "/"))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns all of the set's own backups, and those of other sets that are in its history. */
+  private List<StoredBackup> backups(SetHistory history, Set<Skipped> skipped) {
+    var all = new ArrayList<>(backups(bucket.prefixOf(history.set()), skipped));
+    for (String other : history.folders()) {
+      if (!other.equals(history.set())) {
+        backups(bucket.prefixOf(other), skipped).stream()
+            .filter(backup -> history.includes(other, backup.time()))
+            .forEach(all::add);
+      }
+    }
+    return all;
   }
 
   private List<StoredBackup> backups(String setPrefix, Set<Skipped> skipped) {

@@ -127,6 +127,11 @@ public final class BucketReader implements AutoCloseable {
     return "s3://" + store.bucket() + "/" + prefix;
   }
 
+  /** The inverse of {@link #location}. */
+  String prefixOf(String url) {
+    return url.substring(location("").length());
+  }
+
   /** Returns the names of the folders directly below a prefix. */
   public List<String> folders(String prefix) {
     return history().map(past -> past.folders(prefix)).orElseGet(() -> presentFolders(prefix));
@@ -279,8 +284,7 @@ public final class BucketReader implements AutoCloseable {
 
   private Optional<byte[]> readStart(String url) {
     return read(
-        url.substring(location("").length()),
-        Optional.of("bytes=0-" + (ManifestVerifier.MARK_BYTES - 1)));
+        prefixOf(url), Optional.of("bytes=0-" + (ManifestVerifier.MARK_BYTES - 1)));
   }
 
   private Optional<byte[]> read(String key, Optional<String> range) {

@@ -88,6 +88,11 @@ record ManifestVerifier(
     return new Verification(check.isAuthentic(), check.refusal(required));
   }
 
+  /** A claim names folders, so unlike a backup it counts only where it was written. */
+  boolean acceptsClaim(String folder, JsonNode manifest) {
+    return (keys.isEmpty() && !required) || check(folder, manifest).outcome() == Outcome.ORIGINAL;
+  }
+
   private ManifestCheck check(String folder, JsonNode manifest) {
     if (!manifest.path("position").has(BackupManifest.MAC)) {
       return ManifestCheck.of(folder, Outcome.UNSIGNED);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.ArchiveReport.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +43,16 @@ public record RecoveryWindow(
             set.logArchive()
                 ? Optional.of(ArchiveReport.of(State.UNKNOWN))
                 : set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of())))
-        .filter(_ -> !set.bases().isEmpty())
+        .filter(archive -> !basesCoveredBy(archive, set).isEmpty())
+        .filter(archive -> !ArchiveReport.Start.NONE.equals(archive.start()))
         .map(archive -> of(set, archive));
   }
 
+  /** The times of a backup, as in {@link StoredBackup}. */
+  private record Base(Instant time, Instant completeUntil) {}
+
   private static RecoveryWindow of(StoredSet set, ArchiveReport archive) {
-    StoredBackup newest = basesCoveredBy(archive, set).getLast();
+    Base newest = basesCoveredBy(archive, set).getLast();
     Instant observed = archive.lastObserved();
     if (archive.state() == State.UNCHECKED) {
       return new RecoveryWindow(
@@ -57,7 +63,7 @@ public record RecoveryWindow(
           /* unknown= */ true,
           observed);
     }
-    Instant from = set.bases().getFirst().time();
+    Instant from = startOf(set).orElseThrow();
     Instant logsEnd =
         archive.state() == State.CURRENT
             ? observed
@@ -78,7 +84,8 @@ public record RecoveryWindow(
         failing,
         gaps.stream()
             .map(gap -> new Gap(later(gap.from(), from), gap.until()))
-            .filter(gap -> gap.until().isAfter(gap.from()))
+            // Times are shown in seconds, and some are recorded only that precisely.
+            .filter(gap -> Duration.between(gap.from(), gap.until()).toSeconds() >= 1)
             .distinct()
             .sorted(Comparator.comparing(Gap::from))
             .toList(),
@@ -87,9 +94,25 @@ public record RecoveryWindow(
   }
 
   /** An outdated report says nothing about the logs around later backups. */
-  private static List<StoredBackup> basesCoveredBy(ArchiveReport archive, StoredSet set) {
+  private static List<Base> basesCoveredBy(ArchiveReport archive, StoredSet set) {
     Instant observed = Objects.requireNonNullElse(archive.lastObserved(), Instant.MAX);
-    return set.bases().stream().filter(base -> !base.time().isAfter(observed)).toList();
+    return Stream.concat(
+            set.inheritedSince().map(time -> new Base(time, time)).stream(),
+            set.bases().stream().map(base -> new Base(base.time(), base.completeUntil())))
+        .filter(base -> !base.time().isAfter(observed))
+        .sorted(Comparator.comparing(Base::time))
+        .toList();
+  }
+
+  /**
+   * Returns the time of the oldest backup. The primary knows which ones the bucket still has, and
+   * the Backup objects show sooner what retention has deleted.
+   */
+  public static Optional<Instant> startOf(StoredSet set) {
+    Instant inBucket =
+        set.archive().map(ArchiveReport::start).flatMap(ArchiveReport.Start::time).orElse(Instant.MIN);
+    return set.inheritedSince()
+        .or(() -> set.bases().stream().findFirst().map(base -> later(base.time(), inBucket)));
   }
 
   /**

@@ -52,4 +52,9 @@ public record StoredBackup(
   public boolean startsSet() {
     return content == Content.FULL || content == Content.INCREMENTAL;
   }
+
+  /** Returns the folder of the set that took it, unless it is partial. */
+  public String folder() {
+    return location.replaceFirst("[^/]+/$", "");
+  }
 }

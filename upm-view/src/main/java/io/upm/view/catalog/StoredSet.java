@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.standby.SetHistory;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param logArchive whether there is an archive of logs that the agents wrote continuously
  * @param archive what is known about the logs, beyond the log backups
  * @param skipped the manifests that can't be used
+ * @param history present if other sets' backups and logs are included, or another set has fenced it
  */
 public record StoredSet(
     String namespace,
@@ -24,12 +26,23 @@ public record StoredSet(
     List<StoredBackup> backups,
     boolean logArchive,
     @JsonIgnore Optional<ArchiveReport> archive,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Skipped> skipped,
+    @JsonIgnore Optional<SetHistory> history) {
   /** A folder whose manifest can't be used, and a message that says why. */
   public record Skipped(String id, String location, String message) {}
 
   public StoredSet(String namespace, String name, List<StoredBackup> backups, boolean logArchive) {
     this(namespace, name, backups, logArchive, Optional.empty(), List.of());
+  }
+
+  public StoredSet(
+      String namespace,
+      String name,
+      List<StoredBackup> backups,
+      boolean logArchive,
+      Optional<ArchiveReport> archive,
+      List<Skipped> skipped) {
+    this(namespace, name, backups, logArchive, archive, skipped, /* history= */ Optional.empty());
   }
 
   public StoredSet {
@@ -46,13 +59,13 @@ public record StoredSet(
 
   /** Returns a copy for a set that is known to archive continuously. */
   public StoredSet withLogArchive() {
-    return new StoredSet(namespace, name, backups, /* logArchive= */ true, archive, skipped);
+    return new StoredSet(namespace, name, backups, /* logArchive= */ true, archive, skipped, history);
   }
 
   /** Returns what a flush of the logs will provide. It doesn't fix a reported failure. */
   public StoredSet assumingLogsUntilNow() {
     var flushed = archive.or(() -> Optional.of(ArchiveReport.of(ArchiveReport.State.CURRENT)));
-    return new StoredSet(namespace, name, backups, /* logArchive= */ true, flushed, skipped);
+    return new StoredSet(namespace, name, backups, /* logArchive= */ true, flushed, skipped, history);
   }
 
   @JsonProperty
@@ -93,5 +106,42 @@ public record StoredSet(
         .map(earlier ->
             "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
                 .formatted(path(), earlier.id()));
+  }
+
+  /** Returns this set's folder if a backup is in another one. */
+  public Optional<String> folderIfInherited(StoredBackup backup) {
+    return history.map(SetHistory::set).filter(own -> !own.equals(backup.folder()));
+  }
+
+  /** Whether a backup isn't on a branch that a forced promotion had left behind by a time. */
+  public boolean leadsTo(Instant target, StoredBackup backup) {
+    return history.map(one -> one.leadsTo(target, backup.folder(), backup.time())).orElse(true);
+  }
+
+  /** Returns the time of the oldest backup, if the primary reports that another set took it. */
+  public Optional<Instant> inheritedSince() {
+    return archive
+        .map(ArchiveReport::start)
+        .filter(ArchiveReport.Start::isInherited)
+        .flatMap(ArchiveReport.Start::time);
+  }
+
+  /** Returns a note that names the other folders that a restore reads. */
+  public Optional<String> switchoverNote() {
+    return history
+        .filter(SetHistory::crossesFolders)
+        .map(one -> one.folders().stream().filter(folder -> !folder.equals(one.set())).toList())
+        .map(others ->
+            "%s: its history includes the backups and logs in %s from when the primary was there."
+                .formatted(path(), String.join(" and ", others)));
+  }
+
+  /** Returns a note if a forced promotion has ended the history. */
+  public Optional<String> fencedWarning() {
+    return history
+        .flatMap(SetHistory::fencedBy)
+        .map(other ->
+            "%s: %s was promoted by force, and a restore doesn't apply its logs. To get its changes, restore that set."
+                .formatted(path(), other.replaceAll("\\p{Cntrl}", "")));
   }
 }

@@ -118,7 +118,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     List<BackupItem> all = items(backups.objects());
     ListPage<BackupItem> page = ListPage.of(all, call);
     Optional<RecoveryWindow> window = backups.recoveryWindow();
-    Optional<Instant> from = window.map(_ -> backups.storedSet().bases().getFirst().time());
+    Optional<Instant> from = window.flatMap(_ -> RecoveryWindow.startOf(backups.storedSet()));
     return ApiReply.ok(
         new BackupList(
             page.items(),

@@ -1,6 +1,7 @@
 package io.upm.hub.engines.database;
 
 import io.upm.api.BackupStore;
+import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -15,6 +16,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.records.standby.SetHistory;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.StoredSet;
@@ -88,10 +90,16 @@ public final class RestoreRequest {
             ? target.requireNoData(from)
             : KubernetesErrors.forField("name", () -> target.requireNoData(from));
     if (fields.text("store").isPresent()) {
-      return planFromBucket(BackupRoutes.existingStore(cluster, project, fields));
+      String store = BackupRoutes.existingStore(cluster, project, fields);
+      return planFromBucket(readBucket(store), store, /* original= */ Optional.empty());
     }
     SetBackups backups = SetBackups.read(cluster, engines, project, from);
     StoredSet stored = backups.storedSet();
+    Optional<String> ownStore =
+        backups.live().map(set -> set.getSpec().backup()).map(SetBackupSpec::store);
+    if (ownStore.isPresent() && RestoreChoice.needsInheritedBackup(stored, backup, until)) {
+      return planInherited(backups, ownStore.get());
+    }
     if (stored.bases().isEmpty()) {
       throw ApiProblem.invalid(
           "from",
@@ -113,7 +121,24 @@ public final class RestoreRequest {
         .preparedBy(() -> afterFlush(backups, store.get()));
   }
 
-  private PlannedChange afterFlush(SetBackups before, String store) {
+  /** The backups from before a switchover have no Backup objects in this cluster. */
+  private PlannedChange planInherited(SetBackups backups, String store) {
+    StoredSet stored = readBucket(store);
+    if (backups.flushableStore().isEmpty()
+        || !RestoreChoice.needsNewestLogs(stored, backup, until, Instant.now())) {
+      return planFromBucket(stored, store, backups.live());
+    }
+    return planFromBucket(stored.assumingLogsUntilNow(), store, backups.live())
+        .preparedBy(() -> {
+          List<String> warnings = flush(backups, store, stored);
+          PlannedChange change = planFromBucket(readBucket(store), store, backups.live());
+          warnings.forEach(change::warn);
+          return change;
+        });
+  }
+
+  /** Returns the warnings. */
+  private List<String> flush(SetBackups before, String store, StoredSet stored) {
     var warnings = new ArrayList<String>();
     try {
       new LogFlush(
@@ -121,11 +146,16 @@ public final class RestoreRequest {
               before.live().orElseThrow(),
               new PrintWriter(Writer.nullWriter()),
               warnings::add)
-          .flushTo(store, before.storedSet(), this::fixLatest);
+          .flushTo(store, stored, this::fixLatest);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ApiProblem.conflict("The hub is shutting down, so the restore was not started.");
     }
+    return warnings;
+  }
+
+  private PlannedChange afterFlush(SetBackups before, String store) {
+    List<String> warnings = flush(before, store, before.storedSet());
     SetBackups backups = SetBackups.read(cluster, engines, project, from);
     PlannedChange change = plan(backups, backups.storedSet());
     warnings.forEach(change::warn);
@@ -146,21 +176,25 @@ public final class RestoreRequest {
   }
 
   /** After the loss of a namespace, only the bucket knows the backups. */
-  private PlannedChange planFromBucket(String store) {
+  private StoredSet readBucket(String store) {
     String path = from.contains("/") ? from : project + "/" + from;
-    StoredSet stored =
-        new StoreBucket(buckets, cluster, project, store)
+    return new StoreBucket(buckets, cluster, project, store)
             .read(path).stream()
                 .filter(set -> set.path().equals(path))
                 .findFirst()
                 .orElseThrow(() ->
                     ApiProblem.invalid(
                         "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
+  }
+
+  private PlannedChange planFromBucket(StoredSet stored, String store, Optional<UnitSet> original) {
     Optional<BackupStore> bucket = Optional.of(cluster.require(BackupStore.class, project, store));
     var source =
-        new RestoreSource(stored, choose(stored), bucket, /* original= */ Optional.empty());
-    return describe(source, store, fields.flag("copyDeclared"))
-        .varies("spec.restoreFrom.parameters.source");
+        new RestoreSource(stored, choose(stored), bucket, original);
+    PlannedChange change = describe(source, store, fields.flag("copyDeclared"));
+    bucket.flatMap(one -> one.getSpec().asOfWarning(Instant.now())).ifPresent(change::warn);
+    stored.history().ifPresent(_ -> change.varies("spec.restoreFrom.parameters." + SetHistory.PARAMETER));
+    return change.varies("spec.restoreFrom.parameters.source");
   }
 
   private PlannedChange plan(SetBackups backups, StoredSet stored) {

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -19,6 +20,7 @@ import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.DataReplacement;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.plugin.mysql.event.EventStates;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
@@ -57,6 +59,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param region the region of the bucket
    * @param overwrite whether existing data may be replaced
    * @param until the target of a point-in-time recovery
+   * @param history the folder of the set whose logs to follow
    */
   public record Parameters(
       @JsonPropertyDescription(
@@ -78,7 +81,21 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
                   + " latest, a time such as 2026-11-22T10:15:00Z, or the last transaction to"
                   + " replay, such as 3e11fa47-71ca-11e1-9e33-c80aa9429562:23. If omitted, only"
                   + " the backup is restored.")
-          @Nullable String until) {
+          @Nullable String until,
+      @JsonPropertyDescription(SetHistories.DESCRIPTION)
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          @FormField(advanced = true)
+          @Nullable String history) {
+    /** Restores the history of the backup's own set. */
+    public Parameters(
+        String source,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Nullable String overwrite,
+        @Nullable String until) {
+      this(source, endpoint, region, overwrite, until, /* history= */ null);
+    }
+
     private SourceParameters from() {
       return new SourceParameters(source, endpoint, region);
     }
@@ -129,11 +146,15 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           "a full %s or %s of MySQL".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
     }
     MysqlRestoreRules.checkVersion(source.manifest().version(), context.instance().version());
+    SetHistory history =
+        new SetHistories(source.store(), context)
+            .continuing(
+                source.place(), Instant.parse(source.manifest().ended()), parameters.history());
     return new Plan(
         source,
-        (isLatest ? PointInTimePlan.findLatest(source) : until)
+        (isLatest ? PointInTimePlan.findLatest(source, history) : until)
             .map(to ->
-                PointInTimePlan.find(source, to, String.valueOf(parameters.until()), context)));
+                PointInTimePlan.find(source, history, to, String.valueOf(parameters.until()), context)));
   }
 
   /**

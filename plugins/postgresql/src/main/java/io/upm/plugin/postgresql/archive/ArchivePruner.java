@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -26,6 +27,10 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
    */
   public boolean afterRemoving(BackupManifest backup) {
     String generation = BasePoint.of(backup.position()).generation();
+    if (SetHistories.mayContinueOtherSet(set, store)
+        && oldestBackup(generation).orElse(Long.MAX_VALUE) < BasePoint.of(backup.position()).lsn()) {
+      return false;
+    }
     boolean kept = !prune(generation) && !new WalArchive(set, generation, store).isEmpty();
     // A write-once bucket would refuse a second entry.
     if (kept && store.list(withoutBackup().below(generation).prefix()).isEmpty()) {

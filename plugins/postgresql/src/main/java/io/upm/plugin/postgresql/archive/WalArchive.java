@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +92,11 @@ public final class WalArchive {
    * because the archive doesn't show whether that one or its parent has the current state.
    */
   public WalReplayPath replayPath(BasePoint base) {
+    return replayPath(base, this::countVariants);
+  }
+
+  /** Follows this archive's timelines through files that may be in other archives. */
+  WalReplayPath replayPath(BasePoint base, ToIntFunction<String> variants) {
     // Read this first, so that files archived in the meantime don't appear to be beyond a gap.
     String newest = newestFile();
     long highest = highestTimeline(TIMELINES);
@@ -97,7 +104,7 @@ public final class WalArchive {
     listedGroup = null;
     WalReplayPath path =
         WalReplayPath.find(
-            base, historiesAfter(base, primaryTimeline), newest, name -> variants(name).size());
+            base, historiesAfter(base, primaryTimeline), newest, variants);
     long followed = Math.max(primaryTimeline, base.timeline());
     return highest > followed && !newest.isEmpty() && LocalWal.timeline(newest) > followed
         ? new WalReplayPath(
@@ -113,7 +120,11 @@ public final class WalArchive {
    * rolled back afterwards, as by a restore of volume snapshots.
    */
   public WalReplayPath replayPath(BasePoint base, Instant target) {
-    WalReplayPath path = replayPath(base);
+    return replayPath(base, target, this::countVariants);
+  }
+
+  WalReplayPath replayPath(BasePoint base, Instant target, ToIntFunction<String> variants) {
+    WalReplayPath path = replayPath(base, variants);
     List<String> names = matching(PRIMARY_TIMELINES, HISTORY_FILE);
     for (int index = names.size() - 1;
         index >= 0 && LocalWal.timeline(names.get(index)) > base.timeline();
@@ -129,13 +140,41 @@ public final class WalArchive {
               base,
               historiesAfter(base, previous),
               /* newest= */ "",
-              name -> variants(name).size());
+              variants);
       if (earlier.isAbandonedBy(
           TimelineHistory.of(names.get(index), later.position().getOrDefault(HISTORY, "")))) {
         path = earlier;
       }
     }
     return path;
+  }
+
+  /** Returns the timelines that this set's primaries have started, in order. */
+  List<Long> primaryTimelines() {
+    return matching(PRIMARY_TIMELINES, HISTORY_FILE).stream().map(LocalWal::timeline).toList();
+  }
+
+  /** Returns when one of the {@link #primaryTimelines} began. */
+  Instant promotionTime(long timeline) {
+    BackupManifest history =
+        manifest(place.below(PRIMARY_TIMELINES).below(new TimelineHistory(timeline, "").name()));
+    return Instant.parse(history.position().getOrDefault(PROMOTED, history.ended()));
+  }
+
+  /** Returns the time up to which the newest file reaches, if that is recorded. */
+  Optional<Instant> endTime() {
+    return newestFolders(/* first= */ "")
+        .findFirst()
+        .flatMap(file -> new RefusedManifests().skipping(() -> manifest(group(file).below(file))))
+        .flatMap(file -> ArchiveReportCodec.time(file.position().get(CatalogKeys.UNTIL)));
+  }
+
+  int countVariants(String name) {
+    return variants(name).size();
+  }
+
+  String keyId(String name) {
+    return manifest(folder(name)).keyId();
   }
 
   /** Returns the highest name of the WAL files, or an empty string. */
@@ -237,25 +276,19 @@ public final class WalArchive {
     return Long.parseLong(manifest(folder(name)).position().getOrDefault(CatalogKeys.BACKLOG, "0"));
   }
 
-  /** Returns the ids of the keys that the files of a replay path are encrypted with. */
-  Set<String> keyIds(WalReplayPath path) {
+  /** Returns the ids of the keys that were put to use at this file or later. */
+  Set<String> keyIdsSince(String name) {
     var ids = new TreeSet<String>();
-    if (path.files() == 0) {
-      return ids;
-    }
-    ids.add(manifest(folder(path.name(0))).keyId());
-    ids.add(manifest(folder(path.lastName())).keyId());
     for (String id : published(place.below(KEYS), "")) {
       String lastUse =
           manifest(place.below(KEYS).below(id), AuthenticatedStore.forHousekeeping(store))
               .objects()
               .getFirst()
               .key();
-      if (lastUse.compareTo(path.name(0)) >= 0) {
+      if (lastUse.compareTo(name) >= 0) {
         ids.add(id);
       }
     }
-    ids.remove("");
     return ids;
   }
 

@@ -49,7 +49,7 @@ public final class WalArchiver implements AutoCloseable {
   private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(10);
   private static final Duration AUDIT_RETRY_INTERVAL = Duration.ofMinutes(1);
 
-  /** A new set's warning must end soon after its first backup. Such an audit is one listing. */
+  /** A new set's warning must end soon after its first backup. Such an audit is two listings. */
   private static final Duration FIRST_BACKUP_INTERVAL = Duration.ofSeconds(5);
 
   /** Half of the time that a Pod's grace period leaves after the server has stopped. */
@@ -70,6 +70,8 @@ public final class WalArchiver implements AutoCloseable {
   private volatile @Nullable String auditResult;
 
   private volatile List<Gap> earlierGaps = List.of();
+  private volatile ArchiveReport.@Nullable Start oldestBackup;
+  private final KnownBaseBackups knownBackups = new KnownBaseBackups();
 
   /** Whether the last round failed before its audit. */
   private volatile boolean hasUploadFailed;
@@ -171,7 +173,7 @@ public final class WalArchiver implements AutoCloseable {
     auditedKey = settings.encoding(agent).keyId();
     knownRelease = new LocalWal(ready.data()).newestDone();
     nextAudit = Instant.MIN;
-    return auditor.submit(() -> new ArchiveAudit(settings, agent).run(ready));
+    return auditor.submit(() -> new ArchiveAudit(settings, agent, knownBackups).run(ready));
   }
 
   /** An audit lists all WAL since the newest backup, so the uploads don't wait for a slow one. */
@@ -181,7 +183,10 @@ public final class WalArchiver implements AutoCloseable {
     runningAudit = null;
     try {
       ArchiveAudit.Result result = Futures.await("the archive's audit", audit, AUDIT_WAIT);
+      // A promoted set may not have recorded its predecessor before its first audit.
+      boolean isFirst = auditResult == null;
       earlierGaps = result.earlierGaps();
+      oldestBackup = result.start();
       auditResult = result.advice();
       auditFailure = null;
       nextAudit =
@@ -191,7 +196,7 @@ public final class WalArchiver implements AutoCloseable {
               .plus(
                   result.advice().isEmpty()
                       ? AUDIT_INTERVAL
-                      : result.hasBaseBackup() ? AUDIT_RETRY_INTERVAL : FIRST_BACKUP_INTERVAL);
+                      : result.hasBaseBackup() && !isFirst ? AUDIT_RETRY_INTERVAL : FIRST_BACKUP_INTERVAL);
     } catch (TimeoutException stillRunning) {
       runningAudit = audit;
     } catch (RuntimeException e) {
@@ -210,6 +215,7 @@ public final class WalArchiver implements AutoCloseable {
     runningAudit = null;
     auditFailure = null;
     auditResult = null;
+    oldestBackup = null;
     nextAudit = Instant.MIN;
   }
 
@@ -260,7 +266,7 @@ public final class WalArchiver implements AutoCloseable {
     State state =
         audit == null ? State.UNCHECKED : isComplete && !isBehind ? State.CURRENT : State.FAILING;
     Instant end = isComplete && isBehind ? new ArchivedTime(current).read().orElse(null) : null;
-    return Optional.of(new ArchiveReport(state, end, earlierGaps));
+    return Optional.of(new ArchiveReport(state, end, earlierGaps).startingAt(oldestBackup));
   }
 
   /**

@@ -6,11 +6,13 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.BasePoint;
-import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stored base backup.
@@ -76,8 +79,15 @@ public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     return BasePoint.of(backup.manifest().position());
   }
 
-  public WalArchive archive() {
-    return new WalArchive(backup.place().parent(), point().generation(), backup.storeForLogs());
+  /**
+   * Returns the WAL that continues the backup.
+   *
+   * @param set the folder of the set whose history is wanted; null for the backup's own
+   */
+  WalHistory wal(@Nullable String set, ActionContext context) {
+    SetHistory history =
+        new SetHistories(backup.store(), context).continuing(backup.place(), point().time(), set);
+    return new WalHistory(history, point().generation(), backup.storeForLogs());
   }
 
   /** An incremental backup needs space for its two parts and for the combined result. */

@@ -3,7 +3,7 @@ package io.upm.plugin.postgresql.backup;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
-import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.spi.action.ActionContext;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * {@code pg_waldump}, and keeps two at a time, because a record may continue in the next segment.
  */
 record LastTransaction(
-    WalReplayPath replayPath, WalArchive archive, UnarchivedWal unarchived, ActionContext context) {
+    WalReplayPath replayPath, WalHistory archive, UnarchivedWal unarchived, ActionContext context) {
   /**
    * Filters in the shell, because a segment can have many thousands of records. Values are passed
    * as arguments.

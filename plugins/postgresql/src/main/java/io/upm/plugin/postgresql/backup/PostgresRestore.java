@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -13,6 +14,7 @@ import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
+import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
@@ -68,7 +70,21 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
               "Target of a point-in-time recovery from the archived WAL: "
                   + RecoveryTarget.FORMS
                   + ". Without it, only the backup is restored.")
-          @Nullable String until) {}
+          @Nullable String until,
+      @JsonPropertyDescription(SetHistories.DESCRIPTION)
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          @FormField(advanced = true)
+          @Nullable String history) {
+    /** Restores the history of the backup's own set. */
+    public Parameters(
+        String source,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Nullable String overwrite,
+        @Nullable String until) {
+      this(source, endpoint, region, overwrite, until, /* history= */ null);
+    }
+  }
 
   /**
    * Creates the action.
@@ -106,7 +122,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     RecoveryTarget target = target(parameters, files);
     // WAL that the archive lacks now may still be uploading, and the restore waits for it.
     if (countUnarchived(files, context.instance()) == 0) {
-      replayPath(files, target, context.instance());
+      replayPath(files, files.wal(parameters.history(), context), target, context.instance());
     }
     exchange.checkRoom(files.requiredBytes());
   }
@@ -142,10 +158,11 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     if (!target.text().isEmpty()) {
       awaitArchiving(files, target, context);
     }
-    WalReplayPath path = replayPath(files, target, context.instance());
+    WalHistory wal = files.wal(parameters.history(), context);
+    WalReplayPath path = replayPath(files, wal, target, context.instance());
     UnarchivedWal unarchived = unarchivedWal(path, target, context.instance());
     long waiting =
-        target.isLatest() && path.files() > 0 ? files.archive().backlog(path.lastName()) : 0;
+        target.isLatest() && path.files() > 0 ? wal.backlog(path.lastName()) : 0;
     long backlog = Math.max(0, waiting - unarchived.files().size());
     return exchange.replace(
         DataExchange.REPLACED,
@@ -153,7 +170,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
         clock,
         (newData, staging) -> {
           RestoredData.Outcome outcome =
-              new RestoredData(files, path, unarchived, context).build(target, newData, staging);
+              new RestoredData(files, wal, path, unarchived, context).build(target, newData, staging);
           return new ActionResult(
               resultMessage(files, target, outcome, backlog), values(outcome, newData));
         });
@@ -229,14 +246,14 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
   }
 
   private static WalReplayPath replayPath(
-      BaseFiles files, RecoveryTarget target, Instance instance) {
+      BaseFiles files, WalHistory wal, RecoveryTarget target, Instance instance) {
     if (target.text().isEmpty()) {
       return WalReplayPath.none(files.point());
     }
     WalReplayPath path =
         target.isTime()
-            ? files.archive().replayPath(files.point(), TargetTime.parse(target.text()).toInstant())
-            : files.archive().replayPath(files.point());
+            ? wal.replayPath(files.point(), TargetTime.parse(target.text()).toInstant())
+            : wal.replayPath(files.point());
     if (target.isLatest() && path.gap().isPresent()) {
       throw Place.wrong(
           "until", target.text(), "a point before the gap, or a later backup: " + path.gap().get());
@@ -249,7 +266,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           target.text(),
           "none, because %s has no WAL since this backup. To restore the backup alone, give upm restore the option --backup %s"
               .formatted(
-                  files.archive().place(),
+                  wal.place(),
                   files.backup().place().prefix().replaceFirst(".*/([^/]+)/$", "$1")));
     }
     return path;

@@ -8,7 +8,7 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.TimelineHistory;
-import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
@@ -67,7 +67,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     }
   }
 
-  EndPoint run(WalReplayPath replayPath, WalArchive archive, RecoveryTarget target)
+  EndPoint run(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target)
       throws IOException {
     prepare(replayPath);
     Map<String, String> settings = settings(replayPath, target);
@@ -210,7 +210,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
   }
 
   private void fetchWal(
-      WalReplayPath replayPath, WalArchive archive, Future<Result> server, EarlyFlush flush)
+      WalReplayPath replayPath, WalHistory archive, Future<Result> server, EarlyFlush flush)
       throws IOException {
     Path fetched = staging.resolve("fetched");
     long done = 0;
@@ -234,7 +234,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     }
   }
 
-  private Path download(String name, WalArchive archive) {
+  private Path download(String name, WalHistory archive) {
     Path target = staging.resolve("downloading").resolve(name);
     FoundBackup file = archive.file(name, context);
     file.getFile(file.manifest().objects().getFirst().key(), target, _ -> {});

@@ -7,6 +7,7 @@ import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
+import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  * @param unarchived the WAL on this unit's volume that continues the replay path
  */
 record RestoredData(
-    BaseFiles files, WalReplayPath replayPath, UnarchivedWal unarchived, ActionContext context) {
+    BaseFiles files, WalHistory archive, WalReplayPath replayPath, UnarchivedWal unarchived, ActionContext context) {
   private static final String INVALID_DATABASES =
       "COPY (SELECT datname FROM pg_catalog.pg_database WHERE datconnlimit = -2 OR dattablespace = 1663"
           + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL ORDER BY 1) TO %s";
@@ -62,7 +63,7 @@ record RestoredData(
     Directories.delete(data);
     Path scanned = Files.createDirectory(staging.resolve("scanned"));
     OptionalLong last =
-        new LastTransaction(replayPath, files.archive(), unarchived, context)
+        new LastTransaction(replayPath, archive, unarchived, context)
             .before(atTime.reached().lsn(), scanned);
     Directories.delete(scanned);
     Outcome earlier =
@@ -92,7 +93,7 @@ record RestoredData(
       Files.copy(segment, wal.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
     PrivateRecovery.EndPoint reached =
-        new PrivateRecovery(data, staging, context).run(replayPath, files.archive(), target);
+        new PrivateRecovery(data, staging, context).run(replayPath, archive, target);
     ArchiveGeneration.startNew(data);
     TimelineHistory history = reached.history().afterRestore(ArchiveGeneration.of(data));
     Directories.write(wal.resolve(history.name()), history.text());

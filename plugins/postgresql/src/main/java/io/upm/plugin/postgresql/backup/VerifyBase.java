@@ -10,7 +10,7 @@ import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.archive.ReleasedWal;
-import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -49,7 +49,7 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
     }
     BaseFiles files = BaseFiles.of(backup, context);
     files.full().ifPresent(full -> full.check(bytes -> {}));
-    WalArchive archive = files.archive();
+    WalHistory archive = files.wal(/* set= */ null, context);
     Optional<ReleasedWal> released = releasedInto(files, context.instance());
     WalReplayPath replayPath = archive.replayPath(files.point());
     long done = 0;

@@ -99,7 +99,7 @@ class RefusedWalTest implements AgentContext {
     archivePlain(CURRENT);
     new RollbackGuard(this).checkEndOfArchive(settings, ready);
     assertThat(ArchiveGeneration.of(ready.data())).startsWith("0-");
-    assertThat(new ArchiveAudit(settings, this).run(ready).advice())
+    assertThat(new ArchiveAudit(settings, this, new KnownBaseBackups()).run(ready).advice())
         .contains("has no base backup of this data", "take a physical-backup");
   }
 

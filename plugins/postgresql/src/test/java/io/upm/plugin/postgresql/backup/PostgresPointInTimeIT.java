@@ -147,8 +147,11 @@ class PostgresPointInTimeIT {
       assertThat(archiver.report(source.probe()).facts())
           .containsEntry(
               Health.RESTORABLE_UNTIL,
-              "now %s/%s"
-                  .formatted(beforeGap.get("completeUntil"), afterGap.get("recoverableFrom")));
+              "now %s/%s oldest=%s"
+                  .formatted(
+                      beforeGap.get("completeUntil"),
+                      afterGap.get("recoverableFrom"),
+                      beforeGap.get("recoverableFrom")));
     }
   }
 

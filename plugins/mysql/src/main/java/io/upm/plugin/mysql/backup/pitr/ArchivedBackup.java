@@ -12,6 +12,7 @@ import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.store.BackupManifest;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,5 +102,33 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
   /** Returns the epoch if the manifest doesn't have that time. */
   Instant baseUntil() {
     return position(BASE_UNTIL).isEmpty() ? Instant.EPOCH : Instant.parse(position(BASE_UNTIL));
+  }
+
+  /** Returns its transactions that are also in a set. */
+  GtidSet gtidsWithin(GtidSet history) {
+    return gtids().minus(gtids().minus(history));
+  }
+
+  /** Returns the same backup, as if it ended with these transactions and at this time. */
+  ArchivedBackup endingAt(GtidSet gtids, Instant until) {
+    var position = new HashMap<>(manifest.position());
+    position.put(LogicalBackup.GTID_SET, gtids.toString());
+    position.put(CatalogKeys.UNTIL, until.toString());
+    return new ArchivedBackup(
+        place,
+        new BackupManifest(
+            manifest.format(),
+            manifest.engine(),
+            manifest.version(),
+            manifest.method(),
+            manifest.namespace(),
+            manifest.set(),
+            manifest.unit(),
+            manifest.began(),
+            manifest.ended(),
+            position,
+            manifest.compression(),
+            manifest.keyId(),
+            manifest.objects()));
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The stored backups of one UnitSet. The object store's listing is the only catalog. */
 public final class BackupArchive {
@@ -67,19 +68,37 @@ public final class BackupArchive {
     return firstFull(locations.reversed());
   }
 
+  /** Returns no backup or two, which may be the same. */
+  List<ArchivedBackup> oldestAndNewestFull() {
+    return newestFull()
+        .map(newest -> List.of(usableFulls().findFirst().orElse(newest), newest))
+        .orElse(List.of());
+  }
+
   Optional<ArchivedBackup> oldestFull() {
     return firstFull(locations);
   }
 
-  /** The listing shows which manifests are worth reading. */
+  /** Returns the full backups whose manifests are accepted, oldest first. It reads them lazily. */
+  Stream<ArchivedBackup> usableFulls() {
+    return locations.stream()
+        .filter(this::hasFullData)
+        .flatMap(place -> new RefusedManifests().skipping(() -> read(place)).stream())
+        .filter(ArchivedBackup::isFull);
+  }
+
   private Optional<ArchivedBackup> firstFull(List<Place> places) {
     return places.stream()
-        .filter(place ->
-            keys.contains(place.prefix() + LogicalBackup.DATA)
-                || keys.contains(place.prefix() + PhysicalBackup.DATA))
+        .filter(this::hasFullData)
         .map(this::read)
         .filter(ArchivedBackup::isFull)
         .findFirst();
+  }
+
+  /** The listing shows which manifests are worth reading. */
+  private boolean hasFullData(Place place) {
+    return keys.contains(place.prefix() + LogicalBackup.DATA)
+        || keys.contains(place.prefix() + PhysicalBackup.DATA);
   }
 
   /** Returns the newest full or binary log backup. Names start with the time. */

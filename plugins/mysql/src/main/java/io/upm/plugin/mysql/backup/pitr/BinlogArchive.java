@@ -4,6 +4,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.records.catalog.ArchiveReport.Gap;
@@ -47,7 +48,7 @@ record BinlogArchive(Place set, ObjectStore store) {
   static final String GENERATION = "generation";
   static final String SEQUENCE = "sequence";
 
-  private static final int MAX_RECORDED_GAPS = 20;
+  static final int MAX_RECORDED_GAPS = 20;
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -67,6 +68,10 @@ record BinlogArchive(Place set, ObjectStore store) {
   private record Day(String generation, String date) {
     String folder() {
       return generation + "/" + date;
+    }
+
+    boolean beginsBy(Instant time) {
+      return time.equals(Instant.MAX) || date.compareTo(dateOf(time)) <= 0;
     }
   }
 
@@ -157,15 +162,31 @@ record BinlogArchive(Place set, ObjectStore store) {
         .toList();
   }
 
+  /** Returns the head that each generation had at the end of a time's day, oldest first. */
+  List<ArchivedBackup> headsAsOf(Instant time, RefusedManifests refused) {
+    var lastDays = new TreeMap<String, Day>();
+    days().stream()
+        .filter(day -> day.beginsBy(time))
+        .forEach(day -> lastDays.put(day.generation(), day));
+    return lastDays.values().stream()
+        .flatMap(day -> refused.skipping(() -> read(index().below(day.folder()))).stream())
+        .toList();
+  }
+
   /**
    * Returns the complete links of a head's generation that may continue a full backup, in order.
    */
   List<Place> linksAfter(ArchivedBackup full, ArchivedBackup head) {
+    return linksAfter(full, head, Instant.MAX);
+  }
+
+  private List<Place> linksAfter(ArchivedBackup full, ArchivedBackup head, Instant asOf) {
     Place folder = root().below(head.position(GENERATION));
     String first = folder.prefix() + TIME.format(earliestLink(full));
     var links = new ArrayList<Place>();
     for (Day day : days()) {
       if (day.generation().equals(head.position(GENERATION))
+          && day.beginsBy(asOf)
           && day.date().compareTo(dateOf(earliestLink(full))) >= 0) {
         linksOf(day).stream()
             .filter(link -> link.prefix().compareTo(first) >= 0)
@@ -245,11 +266,16 @@ record BinlogArchive(Place set, ObjectStore store) {
    * numbers. A refused one counts as missing.
    */
   boolean isComplete(ArchivedBackup full, ArchivedBackup head) {
+    return isComplete(full, head, Instant.MAX);
+  }
+
+  /** Does the same for one of the {@link #headsAsOf} a time, and lists no later days. */
+  boolean isComplete(ArchivedBackup full, ArchivedBackup head, Instant asOf) {
     if (full.gtids().contains(head.gtids())) {
       return true;
     }
     long previous = -1;
-    for (Place link : linksAfter(full, head)) {
+    for (Place link : linksAfter(full, head, asOf)) {
       if (sequenceOf(link) > previous + 1) {
         Optional<ArchivedBackup> found = new RefusedManifests().skipping(() -> read(link));
         if (found.isEmpty()) {
@@ -295,6 +321,17 @@ record BinlogArchive(Place set, ObjectStore store) {
       position.put(CatalogKeys.GAPS, withGap(head, full.until()));
     }
     return position;
+  }
+
+  /** Keeps the logs since a switchover for as long as the first backup after it. */
+  void pruneAfterRemoving(Place backup, Instance unit, Instant now) {
+    if (!SetHistories.mayContinueOtherSet(set, store)
+        || BackupArchive.open(set, store)
+            .oldestFull()
+            .filter(oldest -> oldest.place().prefix().compareTo(backup.prefix()) < 0)
+            .isEmpty()) {
+      prune(unit, now);
+    }
   }
 
   /**

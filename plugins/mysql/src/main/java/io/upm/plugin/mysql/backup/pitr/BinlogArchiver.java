@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
@@ -11,6 +12,7 @@ import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReport.State;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.instance.AgentContext;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Archives the binary logs while this unit is the source, checks the archive, and purges archived
@@ -71,6 +74,7 @@ public final class BinlogArchiver implements BackgroundWork {
   private volatile Optional<Instant> caughtUp = Optional.empty();
 
   private volatile String auditFinding = "";
+  private volatile ArchiveReport.@Nullable Start oldestBackup;
 
   /** Whether an upload and an audit have ended since this agent found its unit to be the source. */
   private volatile boolean isVerified;
@@ -208,11 +212,25 @@ public final class BinlogArchiver implements BackgroundWork {
   private boolean isRestorable(LogArchiveSettings settings, ArchivedBackup current, ServerLogs logs)
       throws SQLException {
     BinlogArchive archive = openArchive(settings);
-    Optional<ArchivedBackup> full = BackupArchive.open(archive.set(), archive.store()).newestFull();
-    if (full.isEmpty()) {
+    SetHistory history =
+        new SetHistories(archive.store(), settings.mountedSecret(agent)).read(archive.set());
+    var allLogs = new BinlogHistory(history, archive.store());
+    List<ArchivedBackup> fulls =
+        history.crossesFolders()
+            ? allLogs.fullBackups()
+            : BackupArchive.open(archive.set(), archive.store()).oldestAndNewestFull();
+    if (fulls.isEmpty()) {
+      oldestBackup = ArchiveReport.Start.NONE;
       return false;
     }
-    Map<String, String> position = archive.audit(full.get(), current, logs.executed());
+    oldestBackup =
+        new ArchiveReport.Start(
+            Optional.of(fulls.getFirst().until()),
+            !fulls.getFirst().place().parent().equals(archive.set()));
+    Map<String, String> position =
+        history.crossesFolders()
+            ? allLogs.audit(fulls, current, logs.executed())
+            : archive.audit(fulls.getLast(), current, logs.executed());
     if (!position.equals(current.manifest().position()) && logs.isWritable()) {
       uploader(settings).publishHead(position, agent.clock().instant());
     }
@@ -308,7 +326,8 @@ public final class BinlogArchiver implements BackgroundWork {
   private Health withReport(Health health, State state) {
     Instant end = head.filter(_ -> auditFinding.isEmpty()).map(ArchivedBackup::until).orElse(null);
     return ArchiveReportCodec.addTo(
-        health, new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of())));
+        health, new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of()))
+            .startingAt(isVerified ? oldestBackup : null));
   }
 
   @Override

@@ -69,17 +69,13 @@ public final class BinlogReplay {
     try (var downloads = plan.downloadInto(applier.file().resolveSibling(""))) {
       for (PointInTimePlan.LogFile file : plan.files()) {
         Files.move(downloads.next(), applier.file());
-        replay(
-            file,
-            plan.partial().filter(last -> last.place().equals(file.backup())).isPresent()
-                ? stop
-                : _ -> true);
+        replay(file, next -> file.isBeforeFork(next) && (!file.mayPassTarget() || stop.test(next)));
         if (stop.ended()) {
           return before.plus(stop.included());
         }
       }
     }
-    return plan.partial().map(ArchivedBackup::gtids).orElse(before);
+    return plan.gtidsAtEnd();
   }
 
   private void replay(PointInTimePlan.LogFile file, Predicate<CommittedTransaction> withinTarget)

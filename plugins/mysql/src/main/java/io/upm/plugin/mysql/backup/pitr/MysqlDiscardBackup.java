@@ -32,10 +32,9 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
     ActionResult result = discard.run(parameters, context);
-    new BinlogArchive(
-            Place.of("source", parameters.source()).parent(),
-            AuthenticatedStore.forHousekeeping(parameters.store(context)))
-        .prune(context.instance(), clock.instant());
+    Place backup = Place.of("source", parameters.source());
+    new BinlogArchive(backup.parent(), AuthenticatedStore.forHousekeeping(parameters.store(context)))
+        .pruneAfterRemoving(backup, context.instance(), clock.instant());
     return result;
   }
 }

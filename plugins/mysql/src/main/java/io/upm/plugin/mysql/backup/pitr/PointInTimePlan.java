@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.mysql.backup.MysqlRestoreRules;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,13 +31,24 @@ public final class PointInTimePlan {
   private final ActionContext context;
   private final List<LogFile> files = new ArrayList<>();
 
-  /** The last backup that is replayed completely. */
+  /** The last backup that was added. */
   private ArchivedBackup tip;
 
-  private Optional<ArchivedBackup> partial = Optional.empty();
+  /** The GTID set before the first file in which the recovery may stop. */
+  private Optional<GtidSet> beforePartial = Optional.empty();
 
-  /** One object of a backup. */
-  record LogFile(Place backup, String name, long bytes) {}
+  /**
+   * One object of a backup.
+   *
+   * @param mayPassTarget whether the recovery may stop in it
+   * @param fork the GTID set at which the history leaves it, if that is before its end
+   */
+  record LogFile(
+      Place backup, String name, long bytes, boolean mayPassTarget, Optional<GtidSet> fork) {
+    boolean isBeforeFork(CommittedTransaction next) {
+      return fork.map(kept -> kept.contains(GtidSet.parse(next.gtid()))).orElse(true);
+    }
+  }
 
   private PointInTimePlan(FoundBackup full, BinlogRecoveryTarget until, ActionContext context) {
     this.until = until;
@@ -49,14 +62,16 @@ public final class PointInTimePlan {
   }
 
   /** Returns the end of the archived logs, or empty if none is newer than the backup. */
-  public static Optional<BinlogRecoveryTarget> findLatest(FoundBackup full) {
+  public static Optional<BinlogRecoveryTarget> findLatest(FoundBackup full, SetHistory history) {
+    Place folder = full.place().parent();
     return Stream.of(
-            archiveOf(full).head(),
-            BackupArchive.open(full.place().parent(), full.store())
+            new BinlogHistory(history, full.storeForLogs()).end(),
+            BackupArchive.open(folder, full.store())
                 .newest()
-                .filter(ArchivedBackup::isBinlogBackup))
+                .filter(ArchivedBackup::isBinlogBackup)
+                .map(ArchivedBackup::until)
+                .filter(time -> history.includes(folder.toString(), time)))
         .flatMap(Optional::stream)
-        .map(ArchivedBackup::until)
         .max(Comparator.naturalOrder())
         .filter(ArchivedBackup.of(full).until()::isBefore)
         .map(BinlogRecoveryTarget.Time::new);
@@ -69,13 +84,14 @@ public final class PointInTimePlan {
    * @throws PluginException of kind USER if the target can't be reached on this unit
    */
   public static PointInTimePlan find(
-      FoundBackup full, BinlogRecoveryTarget until, String text, ActionContext context) {
+      FoundBackup full, SetHistory history, BinlogRecoveryTarget until, String text, ActionContext context) {
     ArchivedBackup base = ArchivedBackup.of(full);
     var ends = new ArrayList<ArchivedBackup>();
     var refused = new RefusedManifests();
-    for (ArchivedBackup head : archiveOf(full).headsFor(until, refused)) {
+    for (List<BinlogHistory.Generation> route :
+        new BinlogHistory(history, full.storeForLogs()).routesTo(until, refused)) {
       var plan = new PointInTimePlan(full, until, context);
-      if (plan.followGeneration(base, head, refused)) {
+      if (plan.follow(base, route, refused)) {
         return plan;
       }
       ends.add(plan.tip);
@@ -95,47 +111,96 @@ public final class PointInTimePlan {
     return plan;
   }
 
+  /** Adds the links of these generations until the target is reached, and returns whether it was. */
+  private boolean follow(
+      ArchivedBackup full, List<BinlogHistory.Generation> route, RefusedManifests refused) {
+    ArchivedBackup head = route.getLast().head();
+    for (BinlogHistory.Generation earlier : route.subList(0, route.size() - 1)) {
+      if (!tip.gtids().contains(earlier.head().gtidsWithin(head.gtids()))
+          && followLinks(full, earlier, refused, link -> addInherited(link, full, head.gtids()))) {
+        return true;
+      }
+    }
+    if (followLinks(full, route.getLast(), refused, link -> addLink(link, full))) {
+      return true;
+    }
+    // An idle source advances only the head.
+    if (head.gtids().equals(tip.gtids()) && head.until().isAfter(tip.until())) {
+      tip = head;
+    }
+    return isTargetAfter(full) && hasReachedTime();
+  }
+
   /**
-   * Adds links until the target is reached, and returns whether it was. Refused links are skipped,
-   * and the GTID sets show whether one was needed.
+   * Offers each link that continues the plan, until one reaches the target. Refused links are
+   * skipped, and the GTID sets show whether one was needed.
    */
-  private boolean followGeneration(
-      ArchivedBackup full, ArchivedBackup head, RefusedManifests refused) {
-    boolean isAfterBackup =
-        switch (until) {
-          case BinlogRecoveryTarget.Time(var time) -> !time.isBefore(full.until());
-          case BinlogRecoveryTarget.Transaction(var gtid) -> !full.maxGtids().contains(gtid);
-        };
-    List<Place> links = archive.linksAfter(full, head);
+  private boolean followLinks(
+      ArchivedBackup full,
+      BinlogHistory.Generation generation,
+      RefusedManifests refused,
+      Predicate<ArchivedBackup> addAndCheckTarget) {
+    List<Place> links = generation.archive().linksAfter(full, generation.head());
     try (var manifests = new ParallelTransfers<>(links.iterator(), PARALLEL_READS, archive::read)) {
       for (int done = 0; done < links.size(); done++) {
         context.progress(new ActionContext.Progress(done, links.size(), "finding the binary logs"));
         ArchivedBackup link = refused.skipping(manifests::next).orElse(null);
         // A source that was being replaced may have added a link that its successor doesn't
         // continue.
-        if (link == null
-            || !head.gtids().contains(link.gtids())
-            || !tip.gtids().contains(link.baseGtids())
-            || !link.gtids().contains(tip.gtids())
-            || refused.skipping(() -> open(link)).isEmpty()) {
-          continue;
-        }
-        addFilesOf(link);
-        if (isAfterBackup && BackupArchive.passesTarget(link, until)) {
-          partial = Optional.of(link);
-          return true;
-        }
-        tip = link;
-        if (isAfterBackup && hasReachedTime()) {
+        if (link != null
+            && generation.head().gtids().contains(link.gtids())
+            && tip.gtids().contains(link.baseGtids())
+            && link.gtids().contains(tip.gtids())
+            && refused.skipping(() -> open(link)).isPresent()
+            && addAndCheckTarget.test(link)) {
           return true;
         }
       }
     }
-    // An idle source advances only the head.
-    if (head.gtids().equals(tip.gtids()) && head.until().isAfter(tip.until())) {
-      tip = head;
+    return false;
+  }
+
+  private boolean addLink(ArchivedBackup link, ArchivedBackup full) {
+    boolean passesTarget = isTargetAfter(full) && BackupArchive.passesTarget(link, until);
+    if (passesTarget) {
+      beginPartial();
     }
-    return isAfterBackup && hasReachedTime();
+    addFilesOf(link, /* fork= */ Optional.empty());
+    tip = link;
+    return passesTarget || (isTargetAfter(full) && hasReachedTime());
+  }
+
+  /**
+   * Adds what a later source has of an earlier one's link. The link's end time proves nothing,
+   * because both may have been writable then.
+   */
+  private boolean addInherited(ArchivedBackup link, ArchivedBackup full, GtidSet history) {
+    ArchivedBackup kept = link.endingAt(link.gtidsWithin(history), link.baseUntil());
+    if (history.contains(link.gtids())) {
+      return addLink(kept, full);
+    }
+    if (tip.gtids().contains(kept.gtids()) || !history.contains(tip.gtids())) {
+      return false;
+    }
+    // Only the file itself shows whether a time is before the fork.
+    boolean mayPassTarget = isTargetAfter(full) && BackupArchive.passesTarget(kept, until);
+    if (mayPassTarget) {
+      beginPartial();
+    }
+    addFilesOf(link, Optional.of(kept.gtids()));
+    tip = kept;
+    return mayPassTarget && until instanceof BinlogRecoveryTarget.Transaction;
+  }
+
+  private void beginPartial() {
+    beforePartial = Optional.of(gtidsBeforePartial());
+  }
+
+  private boolean isTargetAfter(ArchivedBackup full) {
+    return switch (until) {
+      case BinlogRecoveryTarget.Time(var time) -> !time.isBefore(full.until());
+      case BinlogRecoveryTarget.Transaction(var gtid) -> !full.maxGtids().contains(gtid);
+    };
   }
 
   private boolean hasReachedTime() {
@@ -144,21 +209,23 @@ public final class PointInTimePlan {
 
   private void add(BackupChain.Route route) {
     for (ArchivedBackup link : route.links()) {
+      if (route.cut().equals(Optional.of(link))) {
+        beginPartial();
+      }
       boolean isNeeded = !route.full().gtids().contains(link.gtids());
       if (isNeeded || new RefusedManifests().skipping(() -> open(link)).isPresent()) {
-        addFilesOf(link);
+        addFilesOf(link, /* fork= */ Optional.empty());
       }
+      tip = link;
     }
-    tip = route.whole().isEmpty() ? route.full() : route.whole().getLast();
-    partial = route.cut();
   }
 
-  private void addFilesOf(ArchivedBackup link) {
+  private void addFilesOf(ArchivedBackup link, Optional<GtidSet> fork) {
     MysqlRestoreRules.checkVersion(link.manifest().version(), context.instance().version());
     open(link)
         .manifest()
         .objects()
-        .forEach(object -> files.add(new LogFile(link.place(), object.key(), object.bytes())));
+        .forEach(object -> files.add(new LogFile(link.place(), object.key(), object.bytes(), beforePartial.isPresent(), fork)));
   }
 
   private FoundBackup open(ArchivedBackup link) {
@@ -207,11 +274,11 @@ public final class PointInTimePlan {
 
   /** Returns the GTID set after the completely replayed backups. */
   GtidSet gtidsBeforePartial() {
-    return tip.gtids();
+    return beforePartial.orElse(tip.gtids());
   }
 
-  /** Returns the last backup, if it may be replayed only in part. */
-  Optional<ArchivedBackup> partial() {
-    return partial;
+  /** Returns the GTID set if the recovery stops in none of the files. */
+  GtidSet gtidsAtEnd() {
+    return tip.gtids();
   }
 }

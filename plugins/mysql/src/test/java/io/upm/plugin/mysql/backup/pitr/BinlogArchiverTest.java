@@ -60,7 +60,7 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
 
     runRound();
 
-    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "now");
+    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "now oldest=" + START);
   }
 
   @Test
@@ -74,7 +74,7 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
 
     onStoreAccess = () -> {};
     runRound();
-    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "now");
+    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "now oldest=" + START);
   }
 
   @Test
@@ -83,7 +83,7 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
     Instant uploaded = now;
     now = now.plusSeconds(61);
 
-    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, uploaded.toString());
+    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, uploaded + " oldest=" + START);
   }
 
   @ParameterizedTest
@@ -102,7 +102,7 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
 
     isReadOnly = false;
     runRound();
-    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "now");
+    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "now oldest=" + START);
 
     isReadOnly = true;
     runRound();

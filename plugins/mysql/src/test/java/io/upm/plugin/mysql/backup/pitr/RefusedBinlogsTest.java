@@ -7,6 +7,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.client.FakeSessions;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ProcessRunner;
@@ -78,7 +79,7 @@ class RefusedBinlogsTest extends BinlogArchiveFixture implements AgentContext {
     link(1);
 
     var target = BinlogRecoveryTarget.parse("3e11fa47-71ca-11e1-9e33-c80aa9429562:3").orElseThrow();
-    assertThat(plan(full(0), target).partial()).isPresent();
+    assertThat(plan(full(0), target).files().getLast().mayPassTarget()).isTrue();
   }
 
   @Test
@@ -189,7 +190,7 @@ class RefusedBinlogsTest extends BinlogArchiveFixture implements AgentContext {
             verifying.manifest(full.place().prefix()).orElseThrow(),
             verifying,
             context);
-    return PointInTimePlan.find(found, target, "target", context);
+    return PointInTimePlan.find(found, SetHistory.alone(SET.toString()), target, "target", context);
   }
 
   private LogArchiveSettings settings(boolean required) {
