@@ -47,7 +47,10 @@ final class StandbyFollower {
   private final FollowerMemory memory;
   private final IdleSource idle = new IdleSource();
   private Optional<PrimaryClaim> promotion = Optional.empty();
-  private Optional<Phase> lastPhase = Optional.empty();
+
+  /** The last target time that the unit was seen not to have passed. */
+  private Optional<Instant> reachableTarget = Optional.empty();
+
   private boolean hasAsked;
   private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
@@ -150,8 +153,7 @@ final class StandbyFollower {
   /** A promotion to a time must not fence the source for other data than the user has chosen. */
   private boolean mayBeForced(StandbySettings peer) {
     return !peer.detaches()
-        && (peer.targetTime().isEmpty()
-            || lastPhase.filter(phase -> phase != Phase.PAST_TARGET).isPresent());
+        && (peer.targetTime().isEmpty() || peer.targetTime().equals(reachableTarget));
   }
 
   private StandbyState force(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
@@ -189,7 +191,7 @@ final class StandbyFollower {
         state.detachedFrom().isPresent()
             ? FollowingTarget.DETACHED_DATA
             : idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
-    lastPhase = Optional.of(progress.phase());
+    reachableTarget = peer.targetTime().filter(_ -> progress.phase() != Phase.PAST_TARGET);
     var target = new FollowingTarget(peer, upstream, progress);
     if (target.isReadyToDetach()) {
       Round last = release(unit, state, state.epoch() + 1, upstream, progress);

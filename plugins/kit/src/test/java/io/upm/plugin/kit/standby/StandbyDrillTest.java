@@ -1,0 +1,179 @@
+package io.upm.plugin.kit.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kit.backup.MemoryBucket;
+import io.upm.records.standby.FollowerStatus;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.RuntimePoll;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
+import io.upm.spi.topology.StandbyProtocol;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StandbyDrillTest {
+  private static final String DETACH = "upm:standby.detach";
+  private static final String UNTIL = "upm:standby.until";
+
+  private final MemoryBucket bucket = new MemoryBucket();
+  private final List<SimulatedUnit> units = new ArrayList<>();
+  private SimulatedUnit east;
+  private SimulatedUnit west;
+  @TempDir Path volumes;
+
+  @BeforeEach
+  void pair() {
+    east = unit("east");
+    east.writable = true;
+    west = unit("west");
+    west.seedFrom(east);
+    run(10);
+  }
+
+  @Test
+  void aDetachedSetLeavesNoClaimAndNoHeartbeatWithItsSource() {
+    west.archived = 5;
+    detach();
+    assertThat(west.applied).isEqualTo(5);
+    assertThat(east.writable).isTrue();
+    assertThat(bucket.list("east/db_standby/claims/")).isEmpty();
+    assertThat(east.unit().ownRecords().retainedStandbys(east.now)).isEmpty();
+  }
+
+  @Test
+  void onlyAnExplicitFalseEndsTheIndependence() {
+    detach();
+    west.settings.remove(DETACH);
+    west.restartAgent();
+    run(60);
+    assertThat(west.writable).isTrue();
+    west.settings.put(DETACH, "false");
+    run(15);
+    assertThat(west.writable).isFalse();
+    assertThat(west.status).containsKey(StandbyProtocol.DIVERGED);
+  }
+
+  @Test
+  void theDataOfADrillIsNeverPromoted() {
+    detach();
+    west.settings.put(DETACH, "false");
+    run(5);
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "9");
+    run(120);
+    assertThat(west.state().isSource()).isFalse();
+    assertThat(east.writable).isTrue();
+  }
+
+  @Test
+  void aDetachmentWaitsUntilTheArchiveReachesItsTime() {
+    west.settings.putAll(Map.of(DETACH, "true", UNTIL, west.now.toString()));
+    run(60);
+    assertThat(west.state().isSource()).isFalse();
+    west.phase = StandbyProgress.Phase.AT_TARGET;
+    run(2);
+    assertThat(west.state().isSource()).isTrue();
+  }
+
+  @Test
+  void aTimeInTheFutureDoesNotEndTheDelay() {
+    west.settings.putAll(
+        Map.of(
+            StandbyProtocol.DELAY_SETTING, "1800", UNTIL, west.now.plusSeconds(3600).toString()));
+    run(5);
+    assertThat(west.followed).map(Upstream::delay).contains(Duration.ofMinutes(30));
+  }
+
+  @Test
+  void aPromotionToAPassedTimeFencesNothing() {
+    west.phase = StandbyProgress.Phase.PAST_TARGET;
+    west.settings.put(UNTIL, west.now.toString());
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(60);
+    assertThat(east.writable).isTrue();
+    assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains("already has commits after");
+  }
+
+  @Test
+  void aFencedSetResumesWithoutTheOtherSetsLogs() {
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    west.writable = true;
+    run(5);
+    east.archived = 9;
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(20);
+    assertThat(east.state().isSource()).isTrue();
+    assertThat(east.applied).isZero();
+    assertThat(west.writable).isFalse();
+  }
+
+  @Test
+  void aHandoverDoesNotPromoteACopyOfTheStandby() {
+    SimulatedUnit copy = unit("copy/west");
+    copy.seedFrom(east);
+    east.settings.put(StandbyProtocol.SOURCE_SETTING, west.folder());
+    west.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    run(15);
+    StandbyReply ready = StandbyCodec.decodeReply(east.status);
+    var claim =
+        new PrimaryClaim(ready.nextEpoch().orElseThrow(), west.folder(), Optional.of("0"))
+            .withSetId(ready.successorId());
+    east.poll.putAll(
+        StandbyCodec.encodePoll(new RuntimePoll(true, Optional.empty(), 0, Optional.of(claim))));
+    run(10);
+    assertThat(west.state().isSource()).isTrue();
+    west.writable = true;
+    run(120);
+    assertThat(copy.state().isSource()).isFalse();
+    assertThat(copy.status.get(StandbyProtocol.PROBLEM)).contains("a prefix of its own");
+  }
+
+  @Test
+  void aStandbyReportsWhetherItsSourceIsAlive() {
+    assertThat(liveness()).isEqualTo(FollowerStatus.Liveness.ALIVE);
+    east.reachesBucket = false;
+    run(40);
+    assertThat(liveness()).isEqualTo(FollowerStatus.Liveness.SILENT);
+    west.reachesBucket = false;
+    run(5);
+    assertThat(liveness()).isEqualTo(FollowerStatus.Liveness.UNKNOWN);
+  }
+
+  private FollowerStatus.Liveness liveness() {
+    return StandbyCodec.decodeReply(west.status).follower().source();
+  }
+
+  private void detach() {
+    west.settings.put(DETACH, "true");
+    run(5);
+    assertThat(west.state().isSource()).isTrue();
+    west.writable = true;
+    run(60);
+  }
+
+  private SimulatedUnit unit(String volume) {
+    var unit = new SimulatedUnit(volumes.resolve(volume), bucket);
+    unit.settings.putAll(StandbyCodec.encodeSetId(volume.replace('/', '-')));
+    units.add(unit);
+    return unit;
+  }
+
+  private void run(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      Instant now = east.now.plusSeconds(1);
+      for (SimulatedUnit one : units) {
+        one.now = now;
+        one.runRound();
+      }
+    }
+  }
+}
