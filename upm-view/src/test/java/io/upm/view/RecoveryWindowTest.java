@@ -7,9 +7,11 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Unit;
 import io.upm.records.catalog.ArchiveReport;
+import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.ArchiveConditions;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
+import io.upm.view.catalog.StoredSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +115,31 @@ class RecoveryWindowTest {
     for (String text : List.of("", "soon", "+1000000000-12-31T23:59:59Z")) {
       assertThat(window(primary(text), FULL).orElseThrow().unknown()).as(text).isTrue();
     }
+  }
+
+  @Test
+  void startsAtTheOldestBackupThatBothTheBucketAndTheClusterHave() {
+    Backup later = backup("db-backup", 4, "Succeeded", "");
+
+    assertThat(describe(primary("now oldest=" + hour(4)), FULL, later)).contains("from " + hour(4));
+    assertThat(describe(primary("now oldest=" + hour(1)), later)).contains("from " + hour(4));
+    assertThat(window(primary("backup oldest=none"), FULL)).isEmpty();
+  }
+
+  @Test
+  void aNewPrimaryHasAWindowBeforeItsFirstBackup() {
+    List<Unit> units = primary("now inherited=" + hour(0));
+    StoredSet set = CatalogCodec.fromObjects("shop", "db", List.of(FULL), units);
+
+    assertThat(describe(units)).endsWith("from %s to now.".formatted(hour(0)));
+    assertThat(RestoreChoice.needsInheritedBackup(set, "", hour(0))).isTrue();
+    assertThat(RestoreChoice.needsInheritedBackup(set, "", hour(2))).isFalse();
+  }
+
+  @Test
+  void omitsAGapOfLessThanASecond() {
+    assertThat(describe(primary("now %s/2026-11-22T02:00:00.4Z".formatted(hour(2))), FULL))
+        .endsWith("to now.");
   }
 
   private static Unit lostAt(int hour, String report) {

@@ -3,13 +3,18 @@ package io.upm.view.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStoreSpec;
 import io.upm.cli.status.StatusCommand;
 import io.upm.cli.text.BackupText;
 import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.standby.PrimaryClaim;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.testkit.engine.S3Server;
 import io.upm.view.backup.RestoreChoice;
+import io.upm.view.backup.RestoreManifest;
+import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredBackup.Content;
@@ -26,8 +31,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -166,6 +173,45 @@ class BackupCatalogIT {
             "to 2026-11-02T03:00:00Z, except between 2026-11-01T02:00:00Z and 2026-11-02T02:00:00Z.");
     assertThat(RecoveryWindow.of(readSet("old-carts")).orElseThrow().describe())
         .endsWith("from 2026-11-01T02:00:00Z to 2026-11-01T03:00:00Z.");
+  }
+
+  @Test
+  void bothSetsOfASwitchoverHaveTheSameWindow() throws IOException {
+    putBase("east", "one", 1);
+    putLogFile("east", "one", "01", "\"recoverableUntil\":\"%s\"".formatted(hour(2)));
+    putLogFile("west", "one", "02", "\"recoverableUntil\":\"%s\"".formatted(hour(8)));
+    putClaim("east", new PrimaryClaim(1, folder("west"), Optional.of("end")));
+    Optional<String> none = Optional.empty();
+    putClaim("west", new PrimaryClaim(1, folder("west"), none, none, Optional.of(folder("east")), none));
+
+    for (StoredSet set : List.of(readSet("east"), readSet("west"))) {
+      assertThat(RecoveryWindow.of(set).orElseThrow().describe())
+          .endsWith("from %s to %s.".formatted(hour(1), hour(8)));
+      assertThat(RestoreChoice.of(set, "", "", hour(9)).warnings(set)).isEmpty();
+    }
+    StoredSet west = readSet("west");
+    JsonNode empty = CatalogCodec.parse(new byte[] {'{', '}'});
+    JsonNode manifest =
+        RestoreManifest.build(empty, empty, "s3", west, RestoreChoice.of(west, "", "", hour(9)));
+    assertThat(manifest.findPath("source").asText()).startsWith(folder("east"));
+    assertThat(manifest.findPath("history").asText()).isEqualTo(folder("west"));
+    assertThat(BackupText.lines(List.of(west)).getLast()).contains(folder("east"));
+
+    var withKey = new HashMap<>(S3Server.KEYS);
+    withKey.put("encryptionKey", "A".repeat(43) + "=");
+    StoredSet strict = read("backups", endpoint(), withKey, "bank/west").getFirst();
+    assertThatThrownBy(() -> RestoreChoice.of(strict, "", "", hour(9)))
+        .hasMessageContaining("not authenticated");
+  }
+
+  private static String folder(String set) {
+    return "s3://backups/%sbank/%s/".formatted(PREFIX, set);
+  }
+
+  private void putClaim(String set, PrimaryClaim claim) throws IOException {
+    put(
+        "bank/%s_standby/claims/0000000001/manifest.json".formatted(set),
+        manifest(Serialization.asJson(StandbyCodec.encodeClaim(claim)).replaceAll("[{}]", "")));
   }
 
   private static List<String> warningsAt(StoredSet set, int hour) {

@@ -22,7 +22,7 @@ public record ArchiveReport(
    * The oldest usable backup in the bucket.
    *
    * @param time empty if there is none
-   * @param isInherited whether another set took it, so that this cluster has no Backup object for it
+   * @param isInherited whether another set may have taken it, so that there is no Backup object for it
    */
   public record Start(Optional<Instant> time, boolean isInherited) {
     public static final Start NONE = new Start(Optional.empty(), /* isInherited= */ false);

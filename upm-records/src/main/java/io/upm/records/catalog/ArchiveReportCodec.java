@@ -52,6 +52,11 @@ public final class ArchiveReportCodec {
         : null;
   }
 
+  /** Returns the text of the report in a primary's health. */
+  public static Optional<String> textIn(Health health) {
+    return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL));
+  }
+
   /** A text that can't be read counts as an archive that wasn't checked. */
   public static ArchiveReport parse(String text, @Nullable Instant lastObserved) {
     String end = text.split(" ", 2)[0];

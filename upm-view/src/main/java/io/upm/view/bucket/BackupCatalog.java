@@ -95,7 +95,7 @@ public final class BackupCatalog {
         archive =
             Optional.of(
                 new ArchiveListing(bucket::folders, (parent, id) -> backup(parent, id, skipped))
-                    .read(archivesOf(history), set.bases()));
+                    .read(archivesOf(history), basesIn(history, set)));
       } catch (ViewException e) {
         skipped.add(
             new Skipped(
@@ -114,6 +114,13 @@ public final class BackupCatalog {
         archive,
         List.copyOf(skipped),
         Optional.of(history).filter(one -> one.crossesFolders() || one.fencedBy().isPresent()));
+  }
+
+  /** The backups of a past drill say nothing about the logs of the history around it. */
+  private static List<StoredBackup> basesIn(SetHistory history, StoredSet set) {
+    return set.bases().stream()
+        .filter(base -> !history.crossesFolders() || history.includes(base.folder(), base.time()))
+        .toList();
   }
 
   private List<String> archivesOf(SetHistory history) {

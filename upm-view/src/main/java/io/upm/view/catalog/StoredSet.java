@@ -89,7 +89,7 @@ public record StoredSet(
    */
   public Optional<StoredBackup> lastOfPreviousGeneration(StoredBackup backup) {
     return bases().reversed().stream()
-        .filter(other -> other.time().isBefore(backup.time()))
+        .filter(other -> other.time().isBefore(backup.time()) && leadsTo(backup.time(), other))
         .filter(other -> !other.generation().isEmpty() && !backup.generation().isEmpty())
         .filter(other -> !other.generation().equals(backup.generation()))
         .findFirst();

@@ -178,8 +178,12 @@ final class StandbySite implements AutoCloseable {
   }
 
   String password() {
+    return passwordOf(SET);
+  }
+
+  private String passwordOf(String set) {
     Secret secret =
-        cluster.client.secrets().inNamespace(cluster.namespace).withName(SET + "-secret").require();
+        cluster.client.secrets().inNamespace(cluster.namespace).withName(set + "-secret").require();
     return new String(
         Base64.getDecoder().decode(secret.getData().get(administrator())), StandardCharsets.UTF_8);
   }
@@ -189,9 +193,13 @@ final class StandbySite implements AutoCloseable {
   }
 
   Ledger ledgerAt(String address) {
+    return ledgerOf(SET, address);
+  }
+
+  Ledger ledgerOf(String set, String address) {
     return isMysql()
-        ? new MysqlLedger(DatabaseClient.at(address).as(administrator(), password()))
-        : new PostgresLedger(address, password());
+        ? new MysqlLedger(DatabaseClient.at(address).as(administrator(), passwordOf(set)))
+        : new PostgresLedger(address, passwordOf(set));
   }
 
   Ledger readWrite() {

@@ -58,7 +58,7 @@ final class ClaimPublisher {
             || (state.detachedFrom().isPresent() && !unit.isNamedBy(stored.value()));
     if (stored.value().epoch() < state.epoch() || (needsRewrite && !hasPublishedOwnClaim)) {
       hasPublishedOwnClaim = true;
-      unit.ownRecords().publish(state.ownClaim(unit), unit);
+      unit.ownRecords().publish(state.ownClaim(unit), state.release(), unit);
     }
   }
 

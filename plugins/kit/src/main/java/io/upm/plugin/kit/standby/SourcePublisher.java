@@ -143,6 +143,7 @@ final class SourcePublisher {
     Instant time = unit.now();
     description.putAll(unit.engine().describePrimary(unit.instance(), health));
     var values = new HashMap<>(description);
+    values.putAll(RelayedWindow.valuesOf(health));
     Optional<String> ca =
         CertificateFiles.of(unit.instance())
             .flatMap(CertificateFiles::authority)

@@ -121,7 +121,7 @@ public final class StandbyAgent implements AutoCloseable {
         || !last.unit().desired().equals(unit.desired())) {
       wakeUps.release();
     }
-    Health reported = health;
+    Health reported = rounds.window().addTo(health, unit);
     for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) {
       reported = reported.withFact(value.getKey(), value.getValue());
     }

@@ -65,6 +65,10 @@ final class StandbyFollower {
             source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
   }
 
+  void relayWindowTo(RelayedWindow window, StandbyUnit unit) {
+    window.observe(unit, source.folder(), source.report().filter(_ -> source.failure().isEmpty()));
+  }
+
   boolean follows(Place folder) {
     return source.folder().equals(folder);
   }

@@ -3,7 +3,8 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.Futures;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.PrimaryClaim;
-import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -30,7 +31,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
   /** Retention no longer keeps logs for a standby that is further behind. */
   static final Duration MAX_LAG = Duration.ofDays(14);
 
-  private static final String CLAIMS = "claims";
+  private static final String CLAIMS = StoredClaimCodec.CLAIMS;
   private static final String STANDBYS = "standbys";
 
   /** The store retries for much longer, and a promotion must not wait for a lost bucket. */
@@ -99,6 +100,11 @@ public record StandbyRecords(Place set, ObjectStore store) {
    * loses no data.
    */
   void publish(PrimaryClaim claim, StandbyUnit author) {
+    publish(claim, StandbyReply.NONE, author);
+  }
+
+  /** Also records when and with which data the author stopped following, for restores. */
+  void publish(PrimaryClaim claim, StandbyReply release, StandbyUnit author) {
     String kind = claim.names(set.toString()) ? "own" : "peer";
     String name =
         String.format(
@@ -108,7 +114,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
             claim.isHandover() ? "planned" : kind,
             claim.primary().hashCode());
     write(
-        root().below(CLAIMS).below(name), author.manifest(StandbyCodec.encodeClaim(claim)), author);
+        root().below(CLAIMS).below(name), author.manifest(StoredClaimCodec.encode(claim, release)), author);
     announce(author);
   }
 
@@ -200,6 +206,6 @@ public record StandbyRecords(Place set, ObjectStore store) {
   }
 
   private Place root() {
-    return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_standby/"));
+    return new Place(set.bucket(), set.prefix().replaceFirst("/$", StoredClaimCodec.RECORDS_SUFFIX + "/"));
   }
 }

@@ -33,6 +33,7 @@ final class StandbyRounds {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
 
   private final StandbyStateFile file;
+  private final RelayedWindow window = new RelayedWindow();
   private Optional<SourcePublisher> publisher = Optional.empty();
   private Optional<StandbyFollower> follower = Optional.empty();
   private Instant lastClaimCheck = Instant.EPOCH;
@@ -53,6 +54,10 @@ final class StandbyRounds {
   void forgetProgress(Instance instance) {
     follower = Optional.empty();
     FollowerMemory.delete(instance);
+  }
+
+  RelayedWindow window() {
+    return window;
   }
 
   boolean hasStandbys() {
@@ -220,6 +225,7 @@ final class StandbyRounds {
       unit.engine().reset();
       follower = Optional.of(new StandbyFollower(file, unit, StandbyUnit.folderOf(peer)));
     }
+    follower.orElseThrow().relayWindowTo(window, unit);
     // A fenced unit follows only a set that its spec names.
     return follower
         .orElseThrow()

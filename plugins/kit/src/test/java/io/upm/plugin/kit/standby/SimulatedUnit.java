@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Account;
@@ -55,6 +56,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   Duration pause = Duration.ZERO;
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
+  Health health = Health.down("");
   long archived;
   long applied;
   String name = "db-0";
@@ -112,6 +114,10 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString()));
   }
 
+  Optional<String> relayedWindow() {
+    return ArchiveReportCodec.textIn(rounds.window().addTo(Health.down(""), unit()));
+  }
+
   boolean doubtsRole() {
     return rounds.doubtsRole();
   }
@@ -124,7 +130,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   void runRound() {
     try {
-      var round = rounds.run(unit(), Health.down(""), StandbyCodec.decodePoll(poll).orElseThrow());
+      var round = rounds.run(unit(), health, StandbyCodec.decodePoll(poll).orElseThrow());
       status = StandbyCodec.encodeReply(round.status());
       refusal = round.status().refusal().orElse("");
       pause = round.pause();

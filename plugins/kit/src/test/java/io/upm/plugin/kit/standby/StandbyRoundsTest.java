@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.MemoryBucket;
+import io.upm.records.standby.SetHistory;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.StandbyProtocol;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +52,38 @@ class StandbyRoundsTest {
 
     run(30, east);
     assertThat(east.status).doesNotContainKey(StandbyProtocol.NEXT_EPOCH);
+  }
+
+  @Test
+  void afterASwitchoverBothSetsHaveOneHistoryAndOneRecoveryWindow() {
+    handOver(east, west);
+    run(10, east, west);
+    west.writable = true;
+    west.health = west.health.withFact(Health.RESTORABLE_UNTIL, "now oldest=2026-12-01T00:00:00Z");
+    run(60, east, west);
+
+    assertThat(historyOf(west).folders()).containsExactly(east.folder(), west.folder());
+    assertThat(historyOf(east).terms()).isEqualTo(historyOf(west).terms());
+    assertThat(east.relayedWindow()).contains("now inherited=2026-12-01T00:00:00Z");
+    run(40, east);
+    assertThat(east.relayedWindow()).isEmpty();
+  }
+
+  @Test
+  void onlyThePromotedSetsHistoryCrossesAForcedPromotion() throws IOException {
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(15, west, east);
+    west.writable = true;
+    run(5, west);
+
+    assertThat(historyOf(west).folders()).containsExactly(east.folder(), west.folder());
+    assertThat(historyOf(east).crossesFolders()).isFalse();
+    west.addKey("encryptionKey", 1);
+    assertThat(historyOf(west).crossesFolders()).as("with unauthenticated claims").isFalse();
+  }
+
+  private SetHistory historyOf(SimulatedUnit set) {
+    return new SetHistories(bucket, set.unit().context()).read(set.unit().folder());
   }
 
   @Test

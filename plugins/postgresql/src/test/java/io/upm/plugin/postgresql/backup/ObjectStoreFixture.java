@@ -58,11 +58,15 @@ final class ObjectStoreFixture implements AutoCloseable {
   }
 
   PostgresUnit archiving(PostgresUnit unit) {
+    return archiving(unit, DESTINATION);
+  }
+
+  PostgresUnit archiving(PostgresUnit unit, String destination) {
     secret.forEach((key, value) -> mount(unit, key, value));
     Map<String, String> settings =
         Map.of(
             "WAL_DESTINATION",
-            DESTINATION,
+            destination,
             "WAL_ENDPOINT",
             endpoint(unit),
             "WAL_ENCRYPTION",
@@ -139,8 +143,9 @@ final class ObjectStoreFixture implements AutoCloseable {
   }
 
   Map<String, String> backUp(PostgresUnit unit, String type, Runnable beforePublishing) {
+    String destination = unit.instance().settings().getOrDefault("WAL_DESTINATION", DESTINATION);
     var wanted =
-        new BaseBackup.Parameters(DESTINATION, endpoint(unit), null, null, "AES256", type, null);
+        new BaseBackup.Parameters(destination, endpoint(unit), null, null, "AES256", type, null);
     return unit.run("physical-backup", wanted, context(unit, beforePublishing)).values();
   }
 
