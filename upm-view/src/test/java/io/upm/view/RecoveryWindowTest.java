@@ -137,6 +137,14 @@ class RecoveryWindowTest {
   }
 
   @Test
+  void theBackupOfAPastDrillIsNotTakenForThePrimarys() {
+    List<Unit> units = primary("now inherited=%1$s elsewhere=%1$s,%2$s".formatted(hour(0), hour(2)));
+    StoredSet set = CatalogCodec.fromObjects("shop", "db", List.of(FULL), units);
+
+    assertThat(RestoreChoice.needsInheritedBackup(set, "", "latest")).isTrue();
+  }
+
+  @Test
   void omitsAGapOfLessThanASecond() {
     assertThat(describe(primary("now %s/2026-11-22T02:00:00.4Z".formatted(hour(2))), FULL))
         .endsWith("to now.");

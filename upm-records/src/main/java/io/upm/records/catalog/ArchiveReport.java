@@ -1,6 +1,9 @@
 package io.upm.records.catalog;
 
+import io.upm.records.standby.SetHistory;
+import io.upm.records.standby.SetHistory.Term;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +26,31 @@ public record ArchiveReport(
    *
    * @param time empty if there is none
    * @param isInherited whether another set may have taken it, so that there is no Backup object for it
+   * @param elsewhere the periods in which another set was the primary. The set's own backups of
+   *     those, as from a drill, are no part of its history
    */
-  public record Start(Optional<Instant> time, boolean isInherited) {
-    public static final Start NONE = new Start(Optional.empty(), /* isInherited= */ false);
+  public record Start(Optional<Instant> time, boolean isInherited, List<Gap> elsewhere) {
+    public static final Start NONE = new Start(Optional.empty(), /* isInherited= */ false, List.of());
+
+    /** Describes the oldest backup of a history, which is in the given folder. */
+    public static Start of(Instant time, String folder, SetHistory history) {
+      var elsewhere = new ArrayList<Gap>();
+      Instant previousEnd = Instant.EPOCH;
+      for (Term term : history.terms()) {
+        if (!term.folder().equals(history.set()) && term.until().isAfter(time)) {
+          elsewhere.add(new Gap(previousEnd, term.until()));
+        }
+        previousEnd = term.until();
+      }
+      return new Start(Optional.of(time), !folder.equals(history.set()), elsewhere);
+    }
+
+    public boolean wasElsewhereAt(Instant when) {
+      return elsewhere.stream().anyMatch(one -> when.isAfter(one.from()) && when.isBefore(one.until()));
+    }
   }
 
-  /** A period that can't be restored. */
+  /** A period that the set's logs don't cover. */
   public record Gap(Instant from, Instant until) {}
 
   /** The states of an archive, from the worst to the best. */

@@ -24,6 +24,8 @@ public final class ArchiveReportCodec {
   /** 0.3.0 ignores a word without a slash. */
   private static final Pattern START = Pattern.compile(" (oldest|inherited)=(\\S+)");
 
+  private static final Pattern ELSEWHERE = Pattern.compile(" elsewhere=([^\\s,]++),(\\S+)");
+
   private ArchiveReportCodec() {}
 
   /** Adds a primary's report to its health. */
@@ -42,13 +44,25 @@ public final class ArchiveReportCodec {
     return start == null
         ? ""
         : (start.isInherited() ? " inherited=" : " oldest=")
-            + start.time().map(Instant::toString).orElse("none");
+            + start.time().map(Instant::toString).orElse("none")
+            + start.elsewhere().stream()
+                .map(one ->
+                    " elsewhere=%s,%s"
+                        .formatted(one.from(), one.until().equals(Instant.MAX) ? NOW : one.until()))
+                .collect(Collectors.joining());
   }
 
   private static ArchiveReport.@Nullable Start parseStart(String text) {
     Matcher word = START.matcher(text);
+    List<Gap> elsewhere =
+        ELSEWHERE
+            .matcher(text)
+            .results()
+            .map(one ->
+                new Gap(time(one.group(1)).orElse(Instant.EPOCH), time(one.group(2)).orElse(Instant.MAX)))
+            .toList();
     return word.find()
-        ? new ArchiveReport.Start(time(word.group(2)), word.group(1).equals("inherited"))
+        ? new ArchiveReport.Start(time(word.group(2)), word.group(1).equals("inherited"), elsewhere)
         : null;
   }
 

@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.RecoveryWindow;
@@ -83,11 +84,14 @@ public record RestoreChoice(StoredBackup base, String until) {
         .orElse(target.equalsIgnoreCase(LATEST) || !id.isBlank());
   }
 
-  /** Whether only another set's backup is early enough. Takes the arguments of {@link #of}. */
+  /** Whether the set's own backups don't lead to a target. Takes the arguments of {@link #of}. */
   public static boolean needsInheritedBackup(StoredSet set, String id, String until) {
+    Optional<ArchiveReport.Start> start = set.archive().map(ArchiveReport::start);
     return id.isBlank()
-        && set.inheritedSince().isPresent()
-        && newestFor(parseTime(until.strip()).orElse(Instant.MAX), set, set.bases()).isEmpty();
+        && start.isPresent()
+        && newestFor(parseTime(until.strip()).orElse(Instant.MAX), set, set.bases())
+            .map(own -> start.get().wasElsewhereAt(own.time()))
+            .orElse(start.get().isInherited());
   }
 
   private static List<StoredBackup> bases(StoredSet set, String id) {

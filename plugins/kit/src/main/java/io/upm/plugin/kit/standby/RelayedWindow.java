@@ -18,7 +18,7 @@ final class RelayedWindow {
   private static final String KEY = "upm:archive";
 
   private String checkedTerm = "";
-  private boolean sharesHistory;
+  private volatile Optional<SetHistory> shared = Optional.empty();
   private volatile Optional<SourceReport> relayed = Optional.empty();
 
   /** Returns what a primary adds to its report. */
@@ -35,14 +35,14 @@ final class RelayedWindow {
         StandbyRecords own = unit.ownRecords();
         SetHistory history =
             own.bounded(() -> new SetHistories(own.store(), unit.context()).read(own.set()));
-        sharesHistory = history.includes(source.toString(), Instant.MAX);
+        shared = Optional.of(history).filter(one -> one.includes(source.toString(), Instant.MAX));
         checkedTerm = term;
       } catch (PluginException e) {
         // The follower reports a failing bucket.
-        sharesHistory = false;
+        shared = Optional.empty();
       }
     }
-    relayed = report.filter(_ -> sharesHistory);
+    relayed = report;
   }
 
   /** Any thread may call this. */
@@ -50,15 +50,17 @@ final class RelayedWindow {
     return relayed
         .filter(report -> report.isFresh(unit) && !unit.engine().isWritable(health))
         .map(report -> ArchiveReportCodec.parse(report.value(KEY), /* lastObserved= */ null))
-        .map(report -> ArchiveReportCodec.addTo(health, asInherited(report)))
+        .flatMap(report -> shared.map(history -> forOwnSet(report, history)))
+        .map(report -> ArchiveReportCodec.addTo(health, report))
         .orElse(health);
   }
 
-  /** This cluster's Backup objects may begin later than the source's history. */
-  private static ArchiveReport asInherited(ArchiveReport report) {
-    ArchiveReport.Start start = report.start();
-    return start == null || start.time().isEmpty()
-        ? report
-        : report.startingAt(new ArchiveReport.Start(start.time(), /* isInherited= */ true));
+  private static ArchiveReport forOwnSet(ArchiveReport report, SetHistory history) {
+    return Optional.ofNullable(report.start())
+        .flatMap(ArchiveReport.Start::time)
+        // Either set may have the oldest backup, and this one's Backup objects may be gone.
+        .map(time -> ArchiveReport.Start.of(time, history.terms().getLast().folder(), history))
+        .map(report::startingAt)
+        .orElse(report);
   }
 }

@@ -64,7 +64,8 @@ class StandbyRoundsTest {
 
     assertThat(historyOf(west).folders()).containsExactly(east.folder(), west.folder());
     assertThat(historyOf(east).terms()).isEqualTo(historyOf(west).terms());
-    assertThat(east.relayedWindow()).contains("now inherited=2026-12-01T00:00:00Z");
+    assertThat(east.relayedWindow().orElseThrow())
+        .matches("now inherited=2026-12-01T00:00:00Z elsewhere=2027.*,now");
     run(40, east);
     assertThat(east.relayedWindow()).isEmpty();
   }

@@ -39,7 +39,7 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
     Place setLocation = settings.backupLocation(store);
     SetHistory history = new SetHistories(store, settings.mountedSecret(agent)).read(setLocation);
     List<BaseBackups.Entry> backups = known.list(history, store);
-    ArchiveReport.Start start = startOf(backups, setLocation);
+    ArchiveReport.Start start = startOf(backups, history);
     Optional<BaseBackups.Entry> newest =
         history.crossesFolders() || !known.hasManifests()
             ? backups.reversed().stream()
@@ -75,12 +75,12 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
     return new Result(advice, findGaps(history, backups, store), /* hasBaseBackup= */ true, start);
   }
 
-  private static ArchiveReport.Start startOf(List<BaseBackups.Entry> backups, Place set) {
-    return backups.isEmpty()
-        ? ArchiveReport.Start.NONE
-        : new ArchiveReport.Start(
-            Optional.of(backups.getFirst().point().time()),
-            !backups.getFirst().place().parent().equals(set));
+  private static ArchiveReport.Start startOf(List<BaseBackups.Entry> backups, SetHistory history) {
+    return backups.stream()
+        .findFirst()
+        .map(oldest ->
+            ArchiveReport.Start.of(oldest.point().time(), oldest.place().parent().toString(), history))
+        .orElse(ArchiveReport.Start.NONE);
   }
 
   /** Either set's retention may delete the WAL between the backups around a switchover. */

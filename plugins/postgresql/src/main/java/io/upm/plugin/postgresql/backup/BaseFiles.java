@@ -84,7 +84,7 @@ public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
    *
    * @param set the folder of the set whose history is wanted; null for the backup's own
    */
-  WalHistory wal(@Nullable String set, ActionContext context) {
+  public WalHistory wal(@Nullable String set, ActionContext context) {
     SetHistory history =
         new SetHistories(backup.store(), context).continuing(backup.place(), point().time(), set);
     return new WalHistory(history, point().generation(), backup.storeForLogs());

@@ -153,11 +153,11 @@ class RefusedWalTest implements AgentContext {
     var files =
         BaseFiles.of(
             FoundBackup.of(base.place(), base.manifest(), settings.store(this), context), context);
-    assertThatThrownBy(() -> files.archive().file(CURRENT, context))
+    assertThatThrownBy(() -> files.wal(/* set= */ null, context).file(CURRENT, context))
         .hasMessageContainingAll("not encrypted", "allowUnencryptedLogs");
 
     Files.writeString(secret.resolve("allowUnencryptedLogs"), "true");
-    assertThat(files.archive().file(CURRENT, context).bytes()).isOne();
+    assertThat(files.wal(/* set= */ null, context).file(CURRENT, context).bytes()).isOne();
   }
 
   private void addEmptyManifest(String folder) {

@@ -13,6 +13,7 @@ import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
 import io.upm.records.standby.StoredClaimCodec;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
@@ -107,7 +108,12 @@ class PostgresSwitchoverRestoreIT {
   private String switchOver(String from, String to) {
     primary.stop();
     try (var archiver = new WalArchiver(primary.agent())) {
-      archiver.finishWithShutdownCheckpoint(primary.instance(), PostgresUnit.PATIENCE);
+      // The unit's own archiver may release a file first.
+      Awaitility.await()
+          .atMost(PostgresUnit.PATIENCE)
+          .ignoreException(PluginException.class)
+          .untilAsserted(() ->
+              archiver.finishWithShutdownCheckpoint(primary.instance(), PostgresUnit.PATIENCE));
     }
     String inPause = Instant.now().toString();
     recordTakeover(folder(from), folder(to), /* fork= */ Optional.empty());
@@ -142,7 +148,8 @@ class PostgresSwitchoverRestoreIT {
       return Awaitility.await()
           .atMost(PostgresUnit.PATIENCE)
           .until(() -> ArchiveReportCodec.textIn(archiver.report(Health.down(""))), Optional::isPresent)
-          .orElseThrow();
+          .orElseThrow()
+          .replaceFirst(" elsewhere=.*", "");
     }
   }
 

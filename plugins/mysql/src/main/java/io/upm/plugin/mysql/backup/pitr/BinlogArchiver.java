@@ -196,8 +196,10 @@ public final class BinlogArchiver implements BackgroundWork {
               ? ""
               : "The archived binary logs don't lead from the newest backup to the current state. "
                   + backupAdvice(settings.instance());
+      // A promoted set may not have recorded its predecessor before its first audit.
+      Duration retry = isVerified ? ROTATION_INTERVAL : Duration.ZERO;
       isVerified = true;
-      nextAudit = now.plus(auditFinding.isEmpty() ? AUDIT_INTERVAL : ROTATION_INTERVAL);
+      nextAudit = now.plus(auditFinding.isEmpty() ? AUDIT_INTERVAL : retry);
     }
   }
 
@@ -224,9 +226,8 @@ public final class BinlogArchiver implements BackgroundWork {
       return false;
     }
     oldestBackup =
-        new ArchiveReport.Start(
-            Optional.of(fulls.getFirst().until()),
-            !fulls.getFirst().place().parent().equals(archive.set()));
+        ArchiveReport.Start.of(
+            fulls.getFirst().until(), fulls.getFirst().place().parent().toString(), history);
     Map<String, String> position =
         history.crossesFolders()
             ? allLogs.audit(fulls, current, logs.executed())
