@@ -32,7 +32,7 @@ public final class StoreOptions {
   public static final String ENDPOINT_DESCRIPTION =
       "URL at which this machine reaches the object store. Default: the store's endpoint.";
   static final String DESCRIPTION =
-      "BackupStore. Default: that of the set's spec.backup, or the only one in the namespace without asOf.";
+      "BackupStore. Default: that of the set's spec.backup, or the only one in the namespace.";
 
   @Option(names = "--store", paramLabel = "NAME", description = DESCRIPTION)
   private @Nullable String store;

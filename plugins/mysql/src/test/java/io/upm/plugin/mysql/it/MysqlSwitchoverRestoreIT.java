@@ -14,6 +14,7 @@ import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
 import io.upm.records.standby.StoredClaimCodec;
+import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -160,7 +161,12 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
   }
 
   private ActionContext context() {
-    return new MysqlUnitContext(unit).withStore(store);
+    return new MysqlUnitContext(unit) {
+      @Override
+      public Optional<Password> secret(String key) {
+        return Optional.empty();
+      }
+    }.withStore(store);
   }
 
   @Override

@@ -79,7 +79,8 @@ class RefusedBinlogsTest extends BinlogArchiveFixture implements AgentContext {
     link(1);
 
     var target = BinlogRecoveryTarget.parse("3e11fa47-71ca-11e1-9e33-c80aa9429562:3").orElseThrow();
-    assertThat(plan(full(0), target).files().getLast().mayPassTarget()).isTrue();
+    PointInTimePlan plan = plan(full(0), target);
+    assertThat(plan.gtidsBeforePartial()).isNotEqualTo(plan.gtidsAtEnd());
   }
 
   @Test
