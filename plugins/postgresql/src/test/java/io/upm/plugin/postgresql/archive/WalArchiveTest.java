@@ -214,8 +214,12 @@ class WalArchiveTest {
 
     new ArchivePruner(set, store(), _ -> true, Instant.EPOCH).afterRemoving(backup);
     assertThat(serving.has(needed)).isTrue();
-    new ArchivePruner(set, store(), _ -> true, Instant.EPOCH.plus(Duration.ofDays(15)))
-        .afterRemoving(backup);
+    var later = new ArchivePruner(set, store(), _ -> true, Instant.EPOCH.plus(Duration.ofDays(15)));
+    store().publish("shop/pg_standby/claims/1/", withoutObjects("standby", Map.of()));
+    var second = new BasePoint("7", 1, 3L << 32, Instant.EPOCH, 16 << 20);
+    later.afterRemoving(withoutObjects(BaseBackups.METHOD, second.position()));
+    assertThat(serving.has(needed)).as("between a switchover and the first backup").isTrue();
+    later.afterRemoving(backup);
     assertThat(serving.has(needed)).isFalse();
   }
 

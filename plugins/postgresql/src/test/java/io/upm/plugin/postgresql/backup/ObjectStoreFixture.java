@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -12,13 +14,14 @@ import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.S3Server;
-import io.upm.testkit.engine.S3Store;
 import io.upm.testkit.engine.StoreRuleProxy;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -34,6 +37,10 @@ import java.util.stream.Stream;
 final class ObjectStoreFixture implements AutoCloseable {
   static final String DESTINATION = "s3://backups/postgresql/";
   static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+
+  private static final String BUCKET = "s3://backups/";
+  private static final JsonMapper JSON =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   private final Map<String, String> secret = new HashMap<>(S3Server.KEYS);
   private final List<PostgresUnit> units = new ArrayList<>();
@@ -55,6 +62,46 @@ final class ObjectStoreFixture implements AutoCloseable {
   PostgresUnit unit(String mode, int ordinal) {
     units.add(new PostgresUnit(image, mode, ordinal, 0));
     return units.getLast();
+  }
+
+  /**
+   * Creates a unit that takes listings and manifests from the object store's files. Each request
+   * otherwise starts a process in its container, which is too slow for hundreds of them.
+   */
+  PostgresUnit unitWithFastCatalog() {
+    PostgresUnit unit = unit();
+    unit.wrapStores(this::withFastCatalog);
+    return unit;
+  }
+
+  private ObjectStore withFastCatalog(ObjectStore real) {
+    InvocationHandler handler =
+        (_, method, given) ->
+            switch (method.getName()) {
+              case "list" -> listFiles((String) given[0]);
+              case "manifest" -> readManifest(given[0] + BackupManifest.NAME);
+              default -> {
+                Object result = method.invoke(real, given);
+                yield result instanceof ObjectStore derived ? withFastCatalog(derived) : result;
+              }
+            };
+    return (ObjectStore)
+        Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
+  }
+
+  private List<String> listFiles(String prefix) throws IOException {
+    return files(BUCKET + prefix.substring(0, prefix.lastIndexOf('/') + 1), ".*").stream()
+        .map(file -> server.file(BUCKET, "").relativize(file).toString())
+        .filter(key -> key.startsWith(prefix))
+        .sorted()
+        .toList();
+  }
+
+  private Optional<BackupManifest> readManifest(String key) throws IOException {
+    Path file = server.file(BUCKET, key);
+    return Files.exists(file)
+        ? Optional.of(JSON.readValue(file.toFile(), BackupManifest.class))
+        : Optional.empty();
   }
 
   PostgresUnit archiving(PostgresUnit unit) {
@@ -115,7 +162,7 @@ final class ObjectStoreFixture implements AutoCloseable {
 
       @Override
       public ObjectStore store(StoreLocation location) {
-        return withHook(new S3Store(unit.box(), location));
+        return withHook(unit.agent().store(location));
       }
 
       private ObjectStore withHook(ObjectStore real) {

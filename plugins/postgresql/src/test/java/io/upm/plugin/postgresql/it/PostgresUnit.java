@@ -44,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** A server in a container. This class stands in for its agent. */
 public final class PostgresUnit implements AutoCloseable {
@@ -73,12 +74,13 @@ public final class PostgresUnit implements AutoCloseable {
   private final AgentContext agent;
   private final EngineLifecycle lifecycle;
   private Instance instance;
+  private volatile UnaryOperator<ObjectStore> storeWrapper = UnaryOperator.identity();
 
-  private record Agent(EngineBox processes, Accounts accounts, Clock clock)
+  private record Agent(EngineBox processes, Accounts accounts, Clock clock, UnaryOperator<ObjectStore> wrap)
       implements AgentContext {
     @Override
     public ObjectStore store(StoreLocation location) {
-      return new S3Store(processes, location);
+      return wrap.apply(new S3Store(processes, location));
     }
   }
 
@@ -109,7 +111,7 @@ public final class PostgresUnit implements AutoCloseable {
             Map.of(),
             Map.of(PostgresEngine.PORT.name(), box.port()),
             List.of());
-    agent = new Agent(box, context().accounts(), Clock.systemUTC());
+    agent = new Agent(box, context().accounts(), Clock.systemUTC(), store -> storeWrapper.apply(store));
     lifecycle = plugin.lifecycle(agent);
   }
 
@@ -127,6 +129,11 @@ public final class PostgresUnit implements AutoCloseable {
             instance.ports(),
             peers);
     return this;
+  }
+
+  /** Puts something before each object store that the agent opens. */
+  public void wrapStores(UnaryOperator<ObjectStore> wrapper) {
+    storeWrapper = wrapper;
   }
 
   /** Changes the mode, as a running agent learns it. */

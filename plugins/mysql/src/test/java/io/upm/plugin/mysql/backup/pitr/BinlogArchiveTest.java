@@ -78,6 +78,20 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
   }
 
   @Test
+  void theLogsSinceASwitchoverStayAsLongAsTheFirstBackup() {
+    store.publish("shop/orders_standby/claims/1/", manifest("standby", 1));
+    Place bridge = link(1);
+    Place first = full(2).place();
+    full(3);
+
+    archive.pruneAfterRemoving(SET.below("20261104"), unit(Map.of()), MUCH_LATER);
+    assertThat(store.list(bridge.prefix())).isNotEmpty();
+    store.remove(first.prefix());
+    archive.pruneAfterRemoving(first, unit(Map.of()), MUCH_LATER);
+    assertThat(store.list(bridge.prefix())).isEmpty();
+  }
+
+  @Test
   void aStandbyContinuesOnTheFirstDayThatItLacks() {
     List<Place> links = List.of(link(1), link(2), link(3));
     ArchivedBackup head = archive.head().orElseThrow();
