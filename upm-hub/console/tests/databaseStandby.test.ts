@@ -69,3 +69,23 @@ test('a standby whose source is unreachable is still shown, also in Chinese', as
   expect(await button(page, '切换到此备库').count()).toBe(0);
   await checkPage(page, 'database-standby-unreachable');
 });
+
+test('a held standby shows its time, and a detaching one offers no switchover', async () => {
+  const [source, standby] = await pair();
+  const held = { ...standby, held: true, until: '2027-01-01T07:00:00Z' };
+  const detaching = { ...standby, row: { ...standby.row, name: 'drill' }, reason: 'Detaching' };
+  const page = await openAs('admin', ORDERS, { before: serving({ members: [source, held, detaching] }) });
+
+  await see(page.getByText('Held standby'));
+  await see(page.getByText(held.until));
+  await see(page.getByText('Detaching'));
+  expect(await button(page, SWITCH_OVER).count()).toBe(1);
+});
+
+test('a detached database says so, also in Chinese', async () => {
+  const [source] = await pair();
+  const before = serving({ members: [{ ...source, reason: 'Detached' }] });
+  const page = await openAs('admin', ORDERS, { before, locale: 'zh-CN' });
+
+  await see(page.getByText('已分离'));
+});

@@ -3437,7 +3437,7 @@ components:
       properties:
         row: {$ref: '#/components/schemas/UnitSetRow'}
         role: {type: string, enum: [source, standby]}
-        reason: {type: string, description: 'The reason of its condition Standby, such as Following or Fenced. Empty without that condition.'}
+        reason: {type: string, description: 'The reason of its condition Standby, such as Following, Fenced, Detaching or Detached. A detached set has the role source. Empty without that condition.'}
         message: {type: string}
         units:
           type: array
@@ -3452,6 +3452,8 @@ components:
         dataUntil: {type: string, format: date-time, description: The time up to which its most current unit has every commit.}
         streaming: {type: boolean}
         delay: {type: string}
+        held: {type: boolean, description: The standby has spec.standbyOf.hold or spec.standbyOf.until.}
+        until: {type: string, description: The time after which a held standby applies no commits.}
       additionalProperties: false
     SwitchoverPeer:
       type: object

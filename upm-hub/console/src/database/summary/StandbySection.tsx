@@ -21,6 +21,13 @@ const REFRESH_MILLIS = 10_000;
 /** With any other reason, the condition's message says what the database is waiting for. */
 const SETTLED_REASONS = ['Source', 'Following'];
 
+/** These reasons replace the role's name. None of these databases can take over in a switchover. */
+const SPECIAL_ROLES: Partial<Record<string, 'fenced' | 'detaching' | 'detached'>> = {
+  Fenced: 'fenced',
+  Detaching: 'detaching',
+  Detached: 'detached',
+};
+
 /** Shows a source and its standbys, on the page of each of them. */
 export function StandbySection() {
   const { t } = useTranslation('database');
@@ -32,7 +39,7 @@ export function StandbySection() {
   const { members, sourceFolder, unreachableClusters } = data;
   const source = members.find(({ role }) => role === 'source');
   const standbys = members.filter((member) => member !== source);
-  if (standbys.length === 0 && unreachableClusters.length === 0) return null;
+  if (standbys.length === 0 && unreachableClusters.length === 0 && source?.reason !== 'Detached') return null;
   return (
     <Section title={t('standby.title')}>
       {unreachableClusters.map((cluster) => (
@@ -61,14 +68,14 @@ export function StandbySection() {
   );
 }
 
-function ReplicationLink({ standby: { row, reason, streaming, lagSeconds } }: { standby: StandbyMember }) {
+function ReplicationLink({ standby: { row, reason, streaming, lagSeconds, held } }: { standby: StandbyMember }) {
   const { t } = useTranslation('database');
   const lagText = useLagText();
-  if (row.health === 'stopped' || reason === 'Fenced' || lagSeconds === undefined)
+  if (row.health === 'stopped' || SPECIAL_ROLES[reason] || lagSeconds === undefined)
     return <div className="upm-db-site-link">{t('standby.notFollowing')}</div>;
   return (
     <div className="upm-db-site-link">
-      <span>{streaming ? t('standby.streaming') : t('standby.throughBucket')}</span>
+      <span>{held ? t('standby.held') : streaming ? t('standby.streaming') : t('standby.throughBucket')}</span>
       <LongArrowAltRightIcon />
       <span>{t('standby.lag', { lag: lagText(lagSeconds) })}</span>
     </div>
@@ -96,7 +103,7 @@ function MemberCard({ member, source }: { member: StandbyMember; source?: Standb
       <div className="upm-row">
         <strong>{isCurrent ? row.name : <Link to={databasePath(row)}>{row.name}</Link>}</strong>
         <Label variant="outline" color={role === 'source' ? 'blue' : 'grey'}>
-          {t(`standby.role.${reason === 'Fenced' ? 'fenced' : role}`)}
+          {t(`standby.role.${SPECIAL_ROLES[reason] ?? (member.held ? 'held' : role)}`)}
         </Label>
         <HealthLabel health={row.health} stale={row.stale} />
       </div>
@@ -107,10 +114,12 @@ function MemberCard({ member, source }: { member: StandbyMember; source?: Standb
           [t('unit.units'), row.health !== 'stopped' && units.length > 0 && unitList],
           [t('standby.dataUntil'), dataUntil && <Time key="until" value={dataUntil} absolute />],
           [t('standby.delay'), member.delay],
+          [t('standby.until'), member.until],
         ]}
       />
       {message && <p className="upm-message upm-small">{message}</p>}
-      {source && reason !== 'Fenced' && <SwitchoverButton source={source} standby={member} />}
+      {reason === 'Detached' && <p className="upm-small">{t('standby.whatIsDetached')}</p>}
+      {source && !SPECIAL_ROLES[reason] && <SwitchoverButton source={source} standby={member} />}
     </div>
   );
 }

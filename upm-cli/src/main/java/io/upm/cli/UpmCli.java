@@ -41,6 +41,7 @@ import io.upm.cli.ticket.TicketCommand;
 import io.upm.cli.topology.FenceCommand;
 import io.upm.cli.topology.PromoteCommand;
 import io.upm.cli.topology.RebuildCommand;
+import io.upm.cli.topology.StandbyCommand;
 import io.upm.cli.topology.SwitchoverCommand;
 import io.upm.cli.topology.TopologyCommand;
 import io.upm.cli.topology.UnfenceCommand;
@@ -79,6 +80,7 @@ import picocli.CommandLine.Command;
       TopologyCommand.class,
       SwitchoverCommand.class,
       PromoteCommand.class,
+      StandbyCommand.class,
       FenceCommand.class,
       UnfenceCommand.class,
       RebuildCommand.class,

@@ -335,6 +335,35 @@ class StandbyApiIT extends WithFreshRecording {
     }
 
     @Test
+    void aDetachedSetIsIndependentAndCannotTakeOver() {
+      patch(STANDBY_SET, "{'spec':{'standbyOf':{'detach':true,'hold':true,'delay':'1h'}}}");
+      assertRefused(Reason.CONFLICT, "is being detached");
+      runtime.report("sandbox", StandbyReasons.DETACHED);
+      assertRefused(Reason.CONFLICT, "upm standby attach orders -n sandbox");
+      assertProblem(
+          admin.get(STANDBY + "/switchover-check?peerCluster=local&peerProject=shop"),
+          Reason.CONFLICT,
+          "not a running standby");
+
+      JsonNode members = admin.get(STANDBY + "/standbys").ok().path("members");
+      assertThat(members).hasSize(1);
+      assertHas(members.get(0), "{'role':'source','reason':'Detached','held':false,'delay':null}");
+      JsonNode attachment =
+          admin.patch(STANDBY + "?dryRun", json("{'spec':{'standbyOf':{'detach':false}}}")).ok();
+      assertThat(attachment.path("risks").findValuesAsText("kind")).contains("losesData");
+    }
+
+    @Test
+    void showsAHeldStandbyAndWarnsThatASwitchoverEndsTheHold() {
+      patch(STANDBY_SET, "{'spec':{'standbyOf':{'until':'2026-01-01T00:00:00Z'}}}");
+
+      assertHas(
+          one(admin.get(STANDBY + "/standbys").ok().path("members"), "role", "standby"),
+          "{'held':true,'until':'2026-01-01T00:00:00Z'}");
+      assertThat(promote(admin).ok().path("warnings").toString()).contains("The standby is held");
+    }
+
+    @Test
     void refusesAStandbyOfAnotherSource() {
       patch(STANDBY_SET, "{'spec':{'standbyOf':{'source':'s3://backups/other/shop/orders'}}}");
       assertRefused(Reason.CONFLICT, SOURCE_FOLDER);

@@ -44,6 +44,13 @@ public final class PlanRunner {
    * @throws CliException if the user declines
    */
   public void present(OperationPlan... plans) {
+    if (preview(plans)) {
+      confirm("Go ahead anyway?", plans);
+    }
+  }
+
+  /** Prints each warning, risk and refusal once, and returns whether there was a new refusal. */
+  public boolean preview(OperationPlan... plans) {
     boolean refused = false;
     for (OperationPlan plan : plans) {
       plan.warnings().forEach(warning -> show("Warning: " + warning));
@@ -54,12 +61,17 @@ public final class PlanRunner {
         refused |= show("Warning: " + refusal.message());
       }
     }
+    return refused;
+  }
+
+  /** Like {@link #present}, but asks on a terminal even without a refusal. */
+  public void confirm(String question, OperationPlan... plans) {
+    preview(plans);
     UserTerminal terminal = UserTerminal.of(command);
-    if (refused
-        && !Stream.of(plans).allMatch(OperationPlan::changesNothing)
+    if (!Stream.of(plans).allMatch(OperationPlan::changesNothing)
         && terminal.isInteractive()
         && !command.commandLine().getParseResult().matchedOptionValue("--yes", false)
-        && !terminal.ask("Go ahead anyway? [y/N] ").strip().matches("(?i)y|yes")) {
+        && !terminal.ask(Printable.line(question) + " [y/N] ").strip().matches("(?i)y|yes")) {
       throw Confirmation.declined("yes");
     }
   }
@@ -106,6 +118,26 @@ public final class PlanRunner {
       case MERGE -> patch(write, patch.withPatchType(PatchType.JSON_MERGE));
       case EDIT -> patch(write, patch.withPatchType(PatchType.JSON).withFieldValidation("Strict"));
       case DELETE -> delete(write);
+    }
+  }
+
+  /** Sends a merge patch with fields that an older CRD would drop silently. */
+  public void sendNewFields(ObjectWrite write) {
+    try {
+      patch(
+          write,
+          new PatchContext.Builder()
+              .withFieldManager(Patches.FIELD_MANAGER)
+              .withPatchType(PatchType.JSON_MERGE)
+              .withFieldValidation("Strict"));
+    } catch (KubernetesClientException e) {
+      if (!String.valueOf(e.getMessage()).contains("unknown field")) {
+        throw e;
+      }
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "nothing was changed, because this cluster's CRD of %s lacks a field of %s. Upgrade UPM and its CRDs first."
+              .formatted(write.kind(), write.body()));
     }
   }
 

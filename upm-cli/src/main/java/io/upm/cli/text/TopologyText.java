@@ -3,6 +3,7 @@ package io.upm.cli.text;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.FailoverRecord;
 import io.upm.api.FailoverRecordSpec;
 import io.upm.cli.text.Table.Column;
@@ -62,6 +63,8 @@ public final class TopologyText {
     if (!message.isEmpty()) {
       lines.add(message);
     }
+    Conditions.find(Fields.conditions(topology), ConditionTypes.STANDBY)
+        .ifPresent(role -> lines.add("%s: %s".formatted(role.getReason(), role.getMessage())));
     lines.add("");
     lines.addAll(nodes());
     lines.addAll(inProgress());

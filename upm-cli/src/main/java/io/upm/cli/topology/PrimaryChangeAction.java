@@ -13,6 +13,7 @@ import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.Fields;
 import io.upm.view.operation.Poller;
+import io.upm.view.operation.StandbyObservation;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.operation.TopologyProgress;
@@ -48,7 +49,7 @@ final class PrimaryChangeAction {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.findByName(name);
-      if (StandbyChange.isStandby(topology)) {
+      if (StandbyObservation.isStandby(topology)) {
         throw new CliException(
             ExitCodes.FAILURE,
             "%1$s is a standby of another set, so none of its units is a primary. Run upm switchover with --to-context on its source. If that is lost, run: upm promote %1$s -n %2$s"

@@ -1,5 +1,6 @@
 package io.upm.cli.topology;
 
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Option;
           + " fail over automatically, because it can't prove that the unit has all"
           + " writes or that the old primary has stopped. The request is used once, and"
           + " only in the topology's current epoch.",
-      "Without --to, it promotes a standby set whose source in another cluster is lost."
+      "Without --to, it promotes a standby set whose source in another cluster is lost. That fences the source, even if it is alive. For a drill, use upm standby detach. A fenced set resumes with its own data, and fences the other one."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
@@ -48,10 +49,20 @@ public final class PromoteCommand implements Callable<Integer> {
               + " promoted only if it provably has all of them.")
   private boolean acceptDataLoss;
 
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Time of the last commit that a standby set applies, with its zone.")
+  private @Nullable String until;
+
   @Override
   public Integer call() throws InterruptedException {
+    if (to != null && until != null) {
+      throw new CliException(
+          ExitCodes.USAGE, "--until is for a standby set, so it can't be combined with --to.");
+    }
     return to == null
-        ? takeOver.betweenSets().promote(acceptDataLoss)
+        ? takeOver.betweenSets().promote(acceptDataLoss, Optional.ofNullable(until).map(StandbyCommand::parseUntil))
         : takeOver.run(Optional.of(to), (planner, unit) -> planner.promote(unit, acceptDataLoss));
   }
 }

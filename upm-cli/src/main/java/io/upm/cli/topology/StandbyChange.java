@@ -1,40 +1,29 @@
 package io.upm.cli.topology;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.BackupStore;
-import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
-import io.upm.records.standby.FollowedSource;
-import io.upm.view.Fields;
-import io.upm.view.operation.Poller;
 import io.upm.view.operation.StandbySwitchover;
-import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
-import io.upm.view.planner.ObjectWrite;
+import io.upm.view.planner.ForcedPromotionPlanner;
 import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.StandbyPlanner;
 import io.upm.view.planner.TopologyPlanner;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /** Makes a standby in another cluster the primary. */
 record StandbyChange(CommandLine command, Connection connection, WaitOptions waiting, String name) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
   private record Side(PlanRunner runner, String name) {
     UnitSet read() {
       return runner.cluster().require(UnitSet.class, name);
@@ -97,100 +86,70 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
     }
   }
 
-  int promote(boolean acceptsDataLoss) throws InterruptedException {
+  int promote(boolean acceptsDataLoss, Optional<Instant> until) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       var standby = side(client, connection.namespace(client), name);
-      var finder = new TopologyFinder(client, standby.namespace());
-      Found topology = finder.findByName(name);
-      if (!isStandby(topology)) {
+      PlanRunner runner = standby.runner();
+      StandbySession session = sessionOf(standby);
+      Found topology = session.finder().findByName(name);
+      if (runner.cluster().find(UnitSet.class, name).isEmpty()) {
         throw new CliException(
-            ExitCodes.USAGE,
-            "%s is not a standby of another set. To promote one of its units, add --to UNIT."
-                .formatted(name));
+            ExitCodes.USAGE, "To promote a unit of %s, add --to UNIT.".formatted(topology.displayName()));
       }
-      new TopologyPlanner(topology.kind(), finder.progress(topology)).requireNotPaused();
-      JsonNode units =
-          client
-              .getKubernetesSerialization()
-              .convertValue(topology.object(), JsonNode.class)
-              .at("/status/topology");
-      List<FollowedSource> followed = StandbySwitchover.followedSources(units);
-      long epoch =
-          followed.stream()
-              .map(FollowedSource::epoch)
-              .max(Comparator.naturalOrder())
-              .orElseThrow(() ->
-                  new CliException(
-                      ExitCodes.FAILURE,
-                      "No unit of %1$s is running. See: upm status %1$s -n %2$s"
-                          .formatted(name, standby.namespace())));
-      followed.stream()
-          .flatMap(unit -> unit.dataUntil().stream())
-          .max(Comparator.naturalOrder())
-          .ifPresent(time ->
-              standby
-                  .runner()
-                  .print(
-                      "%s has its source's commits up to at least %s. A promotion first applies what else the bucket has."
-                          .formatted(name, time)));
+      var planner = new ForcedPromotionPlanner(session.observe(), until);
+      OperationPlan promotion = planner.promotion();
+      new TopologyPlanner(topology.kind(), session.finder().progress(topology)).requireNotPaused();
+      OperationPlan limit = planner.limit();
+      planner.summary().ifPresent(runner::print);
+      runner.preview(promotion, limit);
       if (!acceptsDataLoss) {
         throw new CliException(
             ExitCodes.FAILURE,
-            "A promotion without the source loses the commits that the source has not archived. If the source is lost, add --accept-data-loss. Otherwise use upm switchover with --to-context.");
+            planner.resumesWithOwnData()
+                ? "Nothing was changed. To resume %s and fence the other set, add --accept-data-loss.".formatted(name)
+                : "A promotion without the source loses the commits that the source has not archived. If the source is lost, add --accept-data-loss. Otherwise use upm switchover with --to-context.");
       }
-      client
-          .resource(topology.object())
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              "{\"metadata\":{\"annotations\":{\"%s\":\"%d\"}}}"
-                  .formatted(Names.ANNOTATION_PROMOTE_STANDBY, epoch));
-      standby.runner().send(ObjectWrite.merge(standby.read(), StandbySwitchover.standbyPatch()));
-      return await(() -> awaitedPromotion(standby), standby);
+      runner.confirm(
+          "Promote %s, and fence %s?".formatted(name, planner.standby().source()), promotion);
+      limit.writes().forEach(runner::sendNewFields);
+      if (planner.effectiveUntil().isPresent() || planner.standby().reportedUntil().isPresent()) {
+        awaitLimit(session, planner.effectiveUntil());
+      }
+      promotion.writes().forEach(runner::send);
+      return await(() -> session.awaitedPrimary(session.observe()), standby);
     }
   }
 
-  static boolean isStandby(Found topology) {
-    return "standby".equals(Fields.at(topology.object(), "status", "facts", "standby.role"));
+  /**
+   * An agent that gets the promotion first would stop at another commit, so this waits even with
+   * {@code --wait=false}.
+   */
+  private void awaitLimit(StandbySession session, Optional<Instant> until)
+      throws InterruptedException {
+    try {
+      session.await(now -> now.awaitedEcho(until));
+    } catch (CliException timeout) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s was not promoted, because its units have not confirmed spec.standbyOf within --timeout. Repeat the command, or see: %s"
+              .formatted(name, session.observe().role().command("status")));
+    }
   }
 
-  /** After a disaster other units may stay down, so this waits only for the primary. */
-  private Optional<String> awaitedPromotion(Side standby) {
-    var finder = new TopologyFinder(standby.runner().cluster().client(), standby.namespace());
-    Found topology = finder.findByName(name);
-    if (isStandby(topology) || StandbySwitchover.isStandby(standby.read())) {
-      return Optional.of(Fields.text(Fields.at(topology.object(), "status", "message")));
-    }
-    var progress =
-        finder
-            .progress(topology)
-            .ofPrimaryChange(Fields.text(Fields.at(topology.object(), "status", "source")));
-    return Optional.of(progress.message()).filter(_ -> !progress.done());
+  private StandbySession sessionOf(Side side) {
+    return new StandbySession(side.runner(), side.name(), waiting.timeout());
   }
 
-  private int await(Supplier<Optional<String>> awaited, Side primary) throws InterruptedException {
-    if (!waiting.waits()) {
-      return ExitCodes.OK;
+  private int await(Supplier<Optional<String>> awaited, Side primary)
+      throws InterruptedException {
+    if (waiting.waits()) {
+      sessionOf(primary).poll(awaited, Function.identity());
+      String role =
+          StandbySwitchover.conditionOf(primary.read()).map(Condition::getMessage).orElse("");
+      primary
+          .runner()
+          .print("%s/%s accepts writes. %s".formatted(primary.namespace(), primary.name(), role));
     }
-    primary
-        .runner()
-        .await(
-            () -> Thread.sleep(POLL_INTERVAL),
-            waiting.timeout(),
-            "upm status " + primary.name(),
-            () -> {
-              Optional<String> message = awaited.get();
-              return new Poller.Result<>(message, message.isEmpty(), message.orElse(""));
-            });
-    primary
-        .runner()
-        .print(
-            "%s/%s accepts writes. %s"
-                .formatted(
-                    primary.namespace(),
-                    primary.name(),
-                    StandbySwitchover.conditionOf(primary.read())
-                        .map(Condition::getMessage)
-                        .orElse("")));
     return ExitCodes.OK;
   }
 }

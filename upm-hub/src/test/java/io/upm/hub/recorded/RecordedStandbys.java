@@ -49,7 +49,8 @@ public record RecordedStandbys(DirectApiServer server) {
   /** Reports that orders in a project is ready, with this reason of its condition Standby. */
   public void report(String project, String reason) {
     boolean isStandby =
-        !List.of(StandbyReasons.SOURCE, StandbyReasons.SWITCHOVER_PENDING).contains(reason);
+        !List.of(StandbyReasons.SOURCE, StandbyReasons.SWITCHOVER_PENDING, StandbyReasons.DETACHED)
+            .contains(reason);
     ObjectNode patch = HubJson.object();
     ObjectNode status =
         patch

@@ -158,7 +158,8 @@ public record RestoreChoice(StoredBackup base, String until) {
         ViewException.Kind.REFUSED, "--until: %s can't be restored: %s".formatted(time, reason));
   }
 
-  private static Optional<Instant> parseTime(String text) {
+  /** Parses a time with its zone, in the forms that people type. */
+  public static Optional<Instant> parseTime(String text) {
     Matcher parts = TIME.matcher(text);
     try {
       if (!parts.matches()) {

@@ -53,18 +53,26 @@ public record StandbySwitchover(
 
   /** Whether a set is a standby, or is being seeded as one. */
   public static boolean isOrBecomesStandby(UnitSet set) {
-    return isStandby(set) || (set.getSpec().standbyOf() != null && conditionOf(set).isEmpty());
+    return isStandby(set)
+        || (set.getSpec().standbyOf() != null
+            && conditionOf(set).isEmpty()
+            && !new StandbyRole(set).requestsDetachment());
   }
 
   /** Whether both specs ask for the switchover. */
   public boolean isRequested() {
-    return names(source, standbyFolder) && standby.getSpec().standbyOf() == null;
+    return names(source, standbyFolder)
+        && standby.getSpec().standbyOf() == null
+        && !new StandbyRole(standby).isOrBecomesDetached()
+        // A detached set still names its previous source, which is not its standby.
+        && (isStandby(standby) || !new StandbyRole(source).isOrBecomesDetached());
   }
 
   /** Returns why the switchover can't start. One that was started can be requested again. */
   public Optional<String> obstacle() {
-    if (isRequested()) {
-      return Optional.empty();
+    Optional<String> detached = new StandbyRole(standby).takeoverObstacle();
+    if (detached.isPresent() || isRequested()) {
+      return detached;
     }
     if (isStandby(source)) {
       return Optional.of(
@@ -94,8 +102,12 @@ public record StandbySwitchover(
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode field = patch.putObject("spec").putObject("standbyOf").put("source", standbyFolder);
     // An abandoned request may have left the settings for another standby.
-    if (source.getSpec().standbyOf() != null) {
+    StandbyOfSpec previous = source.getSpec().standbyOf();
+    if (previous != null) {
       field.putNull("delay").putNull("address");
+      if (previous.hold() != null || previous.until() != null || previous.detach() != null) {
+        field.putNull("hold").putNull("until").putNull("detach");
+      }
     }
     address.ifPresent(value -> field.put("address", value));
     return patch;

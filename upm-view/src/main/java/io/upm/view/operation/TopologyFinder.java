@@ -41,8 +41,12 @@ public final class TopologyFinder {
    * @throws ViewException if there is none
    */
   public Found findByName(String name) {
-    return find(object -> object.getMetadata().getName().equals(name))
+    return findIfPresent(name)
         .orElseThrow(() -> ViewException.notFound("topology", name, namespace));
+  }
+
+  public Optional<Found> findIfPresent(String name) {
+    return find(object -> object.getMetadata().getName().equals(name));
   }
 
   /**

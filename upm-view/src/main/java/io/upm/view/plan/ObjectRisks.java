@@ -190,6 +190,7 @@ public final class ObjectRisks {
     if (deletes) {
       return;
     }
+    checkDetachment();
     add(
         before.has("networkPolicy") && changes("/networkPolicy"),
         WIDENS_ACCESS,
@@ -211,6 +212,17 @@ public final class ObjectRisks {
           "deletes its backups and logs after %s instead of %s"
               .formatted(retention(after), retention(before)));
     }
+  }
+
+  private void checkDetachment() {
+    add(
+        before.has("standbyOf") && turnsOn("/standbyOf/detach"),
+        REDUCES_RECOVERY,
+        "no longer protects its source");
+    // A set stays detached without the field, so the previous value may be missing.
+    boolean attaches = !before.isEmpty() && turnsOff("/standbyOf/detach");
+    add(attaches, INTERRUPTS_CLIENTS, "becomes read-only if it is detached");
+    add(attaches, LOSES_DATA, "sets aside what was written to it while it was detached");
   }
 
   private static String retention(JsonNode spec) {

@@ -10,6 +10,7 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.view.ViewException;
+import io.upm.view.operation.StandbyRole;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
 import io.upm.view.status.ClusterReader;
@@ -100,6 +101,12 @@ public record StandbyPlanner(Side source, Side standby) {
             "The standby first applies the commits that its delay of %s holds back. The new standby has no delay."
                 ::formatted)
         .ifPresent(plan::warn);
+    new StandbyRole(standby.set())
+        .limit()
+        .map(
+            "The standby is held (%s). A switchover ends that, and first applies every commit of the source."
+                ::formatted)
+        .ifPresent(plan::warn);
     return plan.write(ObjectWrite.merge(standby.set(), StandbySwitchover.standbyPatch()));
   }
 
@@ -120,7 +127,10 @@ public record StandbyPlanner(Side source, Side standby) {
     if (switchover().isRequested()) {
       return plan;
     }
-    boolean follows = StandbySwitchover.isOrBecomesStandby(standby.set()) && followsSource();
+    boolean follows =
+        StandbySwitchover.isOrBecomesStandby(standby.set())
+            && !new StandbyRole(standby.set()).isOrBecomesDetached()
+            && followsSource();
     // After the first patch, one missed probe must not leave the request half made.
     if (!follows
         || !StandbySwitchover.names(source.set(), standby.folder())

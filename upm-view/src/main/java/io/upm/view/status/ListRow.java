@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.StandbyReasons;
 import io.upm.view.DurationText;
 import io.upm.view.Fields;
 import java.time.DateTimeException;
@@ -65,6 +67,7 @@ public record ListRow(
         Stream.of(
                 (Fields.text(Fields.at(object, "spec", "type")) + " " + version(object)).strip(),
                 orDefault(object, Fields.at(object, "spec", "topology", "mode"), "mode"),
+                standbyRole(object),
                 Boolean.TRUE.equals(Fields.at(object, "spec", "pause")) ? "paused" : "")
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
@@ -74,6 +77,20 @@ public record ListRow(
         "",
         details,
         now);
+  }
+
+  private static String standbyRole(GenericKubernetesResource set) {
+    boolean isHeld =
+        Boolean.TRUE.equals(Fields.at(set, "spec", "standbyOf", "hold"))
+            || Fields.at(set, "spec", "standbyOf", "until") != null;
+    return Conditions.find(Fields.conditions(set), ConditionTypes.STANDBY)
+        .map(role ->
+            switch (Fields.text(role.getReason())) {
+              case StandbyReasons.DETACHING, StandbyReasons.DETACHED, StandbyReasons.FENCED ->
+                  role.getReason().toLowerCase(Locale.ROOT);
+              default -> !role.getStatus().equals("True") ? "" : isHeld ? "held standby" : "standby";
+            })
+        .orElse("");
   }
 
   private static String version(GenericKubernetesResource set) {

@@ -13,7 +13,10 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.Rebuild;
+import io.upm.view.operation.StandbyObservation;
+import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.operation.TopologyProgress;
+import io.upm.view.planner.ForcedPromotionPlanner;
 import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.TopologyPlanner;
 import io.upm.view.status.ServiceRows;
@@ -51,22 +54,26 @@ final class TopologyOperations {
     this.nodes = List.copyOf(Fields.entries(Fields.at(topology, "status", "topology")).keySet());
     this.replicas = nodes.stream().filter(node -> !node.equals(primary(topology))).toList();
     String[] api = topology.getApiVersion().split("/", 2);
-    this.planner =
-        new TopologyPlanner(
-            new ResourceDefinitionContext.Builder()
-                .withGroup(api[0])
-                .withVersion(api[1])
-                .withKind(kind.kind())
-                .withPlural(kind.plural())
-                .build(),
-            progress);
+    ResourceDefinitionContext type =
+        new ResourceDefinitionContext.Builder()
+            .withGroup(api[0])
+            .withVersion(api[1])
+            .withKind(kind.kind())
+            .withPlural(kind.plural())
+            .build();
+    this.planner = new TopologyPlanner(type, progress);
+    var standby = new StandbyObservation(set.set(), Optional.of(new Found(type, topology)));
     this.topologyObstacle =
         planner
             .pause()
-            .or(() ->
-                Optional.of(
-                        "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby. If its source is lost, use upm promote.")
-                    .filter(_ -> set.isStandby()));
+            .or(() -> set.isStandby() ? Optional.of(standbyObstacle(standby)) : Optional.empty());
+  }
+
+  private static String standbyObstacle(StandbyObservation standby) {
+    return standby.role().isOrBecomesDetached()
+        ? "The set is being detached from its source, and has no primary yet."
+        : "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby. If its source is lost, use upm promote. "
+            + new ForcedPromotionPlanner(standby, Optional.empty()).fencingWarning();
   }
 
   /**

@@ -90,7 +90,11 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
    */
   void requireMovable() {
     var obstacles = new ArrayList<String>();
-    if (set.isStandby() || set.desiredSource().isPresent()) {
+    if (set.standbyRole().isOrBecomesDetached() && set.standbyRole().field().isPresent()) {
+      obstacles.add(
+          "%s is a detached standby. To move it as an independent database, remove its spec.standbyOf once it accepts writes."
+              .formatted(set.name()));
+    } else if (set.isStandby() || set.desiredSource().isPresent()) {
       obstacles.add(
           "%s is a standby, or is becoming one, and only a primary moves. Use the workflow switch-over-to-standby to change its role."
               .formatted(set.name()));

@@ -19,6 +19,7 @@ import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.StandbyRole;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.Redaction;
 import io.upm.view.planner.KnownEngine;
@@ -58,9 +59,16 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     return StandbySwitchover.isOrBecomesStandby(set);
   }
 
-  /** Returns the folder in {@code spec.standbyOf}. */
+  /** Returns the folder in {@code spec.standbyOf}, unless the set is detached from it. */
   public Optional<String> desiredSource() {
-    return Optional.ofNullable(set.getSpec().standbyOf()).map(StandbyOfSpec::sourceFolder);
+    return standbyRole()
+        .field()
+        .filter(_ -> isStandby() || !standbyRole().isOrBecomesDetached())
+        .map(StandbyOfSpec::sourceFolder);
+  }
+
+  public StandbyRole standbyRole() {
+    return new StandbyRole(set);
   }
 
   public UnitSetSpec spec() {
@@ -145,7 +153,7 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
     return switch (StandbySwitchover.conditionOf(set).map(Condition::getReason).orElse("")) {
       case StandbyReasons.PROMOTION_PENDING, StandbyReasons.PROMOTING -> true;
       case StandbyReasons.FENCED -> false;
-      default -> desiredSource().isEmpty();
+      default -> desiredSource().isEmpty() || standbyRole().isOrBecomesDetached();
     };
   }
 

@@ -12,6 +12,7 @@ import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.StandbyRole;
 import io.upm.view.operation.StandbySwitchover;
 import java.time.Instant;
 import java.util.Comparator;
@@ -38,7 +39,9 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
       @Nullable Long lagSeconds,
       @Nullable String dataUntil,
       boolean streaming,
-      @Nullable String delay) {}
+      @Nullable String delay,
+      boolean held,
+      @Nullable String until) {}
 
   private record MemberUnit(String name, String role, boolean ready) {}
 
@@ -146,6 +149,7 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
   private static Member describe(StandbyStatus status) {
     RequestedSet set = status.set();
     Optional<Condition> condition = StandbySwitchover.conditionOf(set.set());
+    Optional<StandbyRole> standby = Optional.of(set.standbyRole()).filter(_ -> set.isStandby());
     return new Member(
         UnitSetRow.of(set.cluster().cluster(), set.set()),
         set.isStandby() ? "standby" : "source",
@@ -163,6 +167,8 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
         status.lagSeconds().orElse(null),
         status.dataUntil().map(Instant::toString).orElse(null),
         status.isStreaming(),
-        Optional.ofNullable(set.spec().standbyOf()).map(StandbyOfSpec::delay).orElse(null));
+        standby.flatMap(StandbyRole::field).map(StandbyOfSpec::delay).orElse(null),
+        standby.flatMap(StandbyRole::limit).isPresent(),
+        standby.flatMap(StandbyRole::until).orElse(null));
   }
 }

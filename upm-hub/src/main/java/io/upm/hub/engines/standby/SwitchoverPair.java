@@ -107,6 +107,9 @@ public record SwitchoverPair(RequestedSet source, RequestedSet standby, StandbyP
   }
 
   private Optional<String> failure() {
+    if (standby.standbyRole().isOrBecomesDetached()) {
+      return standby.standbyRole().takeoverObstacle();
+    }
     if (!planner.switchover().isRequested()) {
       return Optional.of(
           "The specs don't ask for this switchover: %s must name %s in spec.standbyOf, and that set must not have the field. Request a new ticket."
