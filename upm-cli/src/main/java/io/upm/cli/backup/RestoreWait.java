@@ -77,6 +77,9 @@ record RestoreWait(PlanRunner runner, RestoreTarget target) {
     String step = Objects.requireNonNullElse(message, "").replaceFirst("^waiting ", "");
     long done = progress == null ? 0 : Objects.requireNonNullElse(progress.done(), 0L);
     long total = progress == null ? 0 : Objects.requireNonNullElse(progress.total(), 0L);
+    if (step.isBlank() && (total > 0 || done > 0)) {
+      step = "in progress";
+    }
     if (total > 0) {
       return "%s (%d%%%s)"
           .formatted(

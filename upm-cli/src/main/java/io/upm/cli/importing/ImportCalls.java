@@ -125,7 +125,7 @@ final class ImportCalls {
         call,
         false,
         isNews
-            ? Fields.text(status.message())
+            ? (Fields.text(status.message()).isBlank() ? "in progress" : status.message())
                 + (percent == null ? "" : " (%d %%)".formatted(percent / 10 * 10))
             : "");
   }

@@ -77,7 +77,7 @@ public record MoveMark(String target, Optional<String> finalPosition) {
   public static boolean startsAsStandby(UnitSet set) {
     return set.getSpec().hibernate()
         && set.getSpec().standbyOf() != null
-        && !new StandbyRole(set).isOrBecomesDetached()
+        && !new UnitSetRole(set).isOrBecomesDetached()
         && !set.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_MOVED_POSITION);
   }
 }

@@ -56,21 +56,21 @@ public record StandbySwitchover(
     return isStandby(set)
         || (set.getSpec().standbyOf() != null
             && conditionOf(set).isEmpty()
-            && !new StandbyRole(set).requestsDetachment());
+            && !new UnitSetRole(set).requestsDetachment());
   }
 
   /** Whether both specs ask for the switchover. */
   public boolean isRequested() {
     return names(source, standbyFolder)
         && standby.getSpec().standbyOf() == null
-        && !new StandbyRole(standby).isOrBecomesDetached()
+        && !new UnitSetRole(standby).isOrBecomesDetached()
         // A detached set still names its previous source, which is not its standby.
-        && (isStandby(standby) || !new StandbyRole(source).isOrBecomesDetached());
+        && (isStandby(standby) || !new UnitSetRole(source).isOrBecomesDetached());
   }
 
   /** Returns why the switchover can't start. One that was started can be requested again. */
   public Optional<String> obstacle() {
-    Optional<String> detached = new StandbyRole(standby).takeoverObstacle();
+    Optional<String> detached = new UnitSetRole(standby).takeoverObstacle();
     if (detached.isPresent() || isRequested()) {
       return detached;
     }

@@ -7,7 +7,7 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
 import io.upm.view.ViewException;
 import io.upm.view.operation.StandbyObservation;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
 
   /** Plans the annotation that forces the promotion, and the removal of {@code spec.standbyOf}. */
   public OperationPlan promotion() {
-    StandbyRole role = standby.role();
+    UnitSetRole role = standby.role();
     role.takeoverObstacle()
         .ifPresent(message -> {
           throw new ViewException(ViewException.Kind.REFUSED, message);
@@ -99,7 +99,7 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
   }
 
   private Optional<String> dataWarning() {
-    StandbyRole role = standby.role();
+    UnitSetRole role = standby.role();
     if (resumesWithOwnData()) {
       return Optional.of(
           standby.hasOldAgents()

@@ -13,7 +13,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.UndrainedSet;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +100,7 @@ public record SetPlanner(
                   .formatted(database.get()));
     }
     var plan = new OperationPlan().write(ObjectWrite.delete(set));
-    new StandbyRole(set).deletionWarning().ifPresent(plan::warn);
+    new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
     SetDeletion deletion = SetDeletion.of(snapshot, cluster.pvcsOf(name()), deleteVolumes, secrets);
     inventory.accept(deletion);

@@ -8,7 +8,7 @@ import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.StandbyObservation;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
 import java.time.Instant;
@@ -182,7 +182,7 @@ public record StandbyControlPlanner(StandbyObservation standby) {
     return role().field().map(StandbyOfSpec::delay);
   }
 
-  private StandbyRole role() {
+  private UnitSetRole role() {
     return standby.role();
   }
 

@@ -10,7 +10,7 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.view.ViewException;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
 import io.upm.view.status.ClusterReader;
@@ -101,7 +101,7 @@ public record StandbyPlanner(Side source, Side standby) {
             "The standby first applies the commits that its delay of %s holds back. The new standby has no delay."
                 ::formatted)
         .ifPresent(plan::warn);
-    new StandbyRole(standby.set())
+    new UnitSetRole(standby.set())
         .limit()
         .map(
             "The standby is held (%s). A switchover ends that, and first applies every commit of the source."
@@ -129,7 +129,7 @@ public record StandbyPlanner(Side source, Side standby) {
     }
     boolean follows =
         StandbySwitchover.isOrBecomesStandby(standby.set())
-            && !new StandbyRole(standby.set()).isOrBecomesDetached()
+            && !new UnitSetRole(standby.set()).isOrBecomesDetached()
             && followsSource();
     // After the first patch, one missed probe must not leave the request half made.
     if (!follows

@@ -27,7 +27,7 @@ import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
 import io.upm.view.advice.WaitingRollout;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -234,7 +234,7 @@ public final class StatusAssembly {
                     !Set.of(StandbyReasons.SOURCE, StandbyReasons.FOLLOWING)
                         .contains(role.getReason()))
                 .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
-            snapshot.set().map(StandbyRole::new).flatMap(StandbyRole::holdWarning),
+            snapshot.set().map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning),
             storeRules(),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),

@@ -22,7 +22,7 @@ import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.Snapshot;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -193,7 +193,7 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
   private void checkName(MoveMethod method, List<String> obstacles) {
     Optional<UnitSet> existing = cluster.find(UnitSet.class, objects.project(), source.name());
     if (existing
-        .filter(set -> !new StandbyRole(set).isOrBecomesDetached())
+        .filter(set -> !new UnitSetRole(set).isOrBecomesDetached())
         .map(set -> set.getSpec().standbyOf())
         .filter(field -> field.sourceFolder().equals(sourceFolder()))
         .isPresent()) {

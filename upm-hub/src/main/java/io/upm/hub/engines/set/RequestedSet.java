@@ -19,7 +19,7 @@ import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.Redaction;
 import io.upm.view.planner.KnownEngine;
@@ -67,8 +67,8 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
         .map(StandbyOfSpec::sourceFolder);
   }
 
-  public StandbyRole standbyRole() {
-    return new StandbyRole(set);
+  public UnitSetRole standbyRole() {
+    return new UnitSetRole(set);
   }
 
   public UnitSetSpec spec() {

@@ -12,7 +12,7 @@ import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.view.operation.StandbyRole;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
 import java.time.Instant;
 import java.util.Comparator;
@@ -149,7 +149,7 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
   private static Member describe(StandbyStatus status) {
     RequestedSet set = status.set();
     Optional<Condition> condition = StandbySwitchover.conditionOf(set.set());
-    Optional<StandbyRole> standby = Optional.of(set.standbyRole()).filter(_ -> set.isStandby());
+    Optional<UnitSetRole> standby = Optional.of(set.standbyRole()).filter(_ -> set.isStandby());
     return new Member(
         UnitSetRow.of(set.cluster().cluster(), set.set()),
         set.isStandby() ? "standby" : "source",
@@ -167,8 +167,8 @@ public record StandbyTopologyRoutes(RequestedSet.Finder sets) {
         status.lagSeconds().orElse(null),
         status.dataUntil().map(Instant::toString).orElse(null),
         status.isStreaming(),
-        standby.flatMap(StandbyRole::field).map(StandbyOfSpec::delay).orElse(null),
-        standby.flatMap(StandbyRole::limit).isPresent(),
-        standby.flatMap(StandbyRole::until).orElse(null));
+        standby.flatMap(UnitSetRole::field).map(StandbyOfSpec::delay).orElse(null),
+        standby.flatMap(UnitSetRole::limit).isPresent(),
+        standby.flatMap(UnitSetRole::until).orElse(null));
   }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
  * Reads from a UnitSet whether it is held, detached or fenced. {@code spec.standbyOf} alone doesn't
  * make a standby, because a detached set keeps that field. It does no I/O.
  */
-public record StandbyRole(UnitSet set) {
+public record UnitSetRole(UnitSet set) {
   public Optional<StandbyOfSpec> field() {
     return Optional.ofNullable(set.getSpec().standbyOf());
   }
