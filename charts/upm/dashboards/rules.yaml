@@ -50,6 +50,13 @@
       annotations:
         summary: "The standby {{ $labels.set_namespace }}/{{ $labels.set }} is more than five minutes behind its source"
         description: "A promotion would lose the newer commits. Check the source, and run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
+    - alert: UpmBackupFolderShared
+      expr: 'max by (set_namespace, set) (upm_backup_folder_shared) > 0'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.set_namespace }}/{{ $labels.set }} has the same backup folder as a set in another cluster"
+        description: "Only one of them is backed up, and the other's logs fill its volumes. Give the copy's BackupStore its own prefix. To see which is the copy, run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmStandbyRecordRefused
       expr: 'max by (set_namespace, set) (upm_standby_record_refused) > 0'
       for: 5m

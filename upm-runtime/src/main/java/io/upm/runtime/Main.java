@@ -374,6 +374,7 @@ public final class Main {
       ScheduleReconciler schedules) {
     metrics.backups(schedules.ages());
     metrics.recoveryWindows(schedules.recoveryWindows(units.index()));
+    metrics.sharedFolders(units.index().setsWithSharedFolder());
     metrics.unitSets(sets.readiness());
     metrics.units(units.index().phases());
     metrics.agents(agents.states());

@@ -41,8 +41,8 @@ public final class NamedMetrics {
   /** Returns the metrics of one engine, and those that belong to no engine. */
   public static List<String> servedWith(String engine) throws IOException {
     return named().stream()
-        // These exist only for a standby, or while a set refuses a record.
-        .filter(name -> !name.startsWith("upm_standby_"))
+        // These exist only for a standby, or while a set refuses a record or has a copy.
+        .filter(name -> !name.startsWith("upm_standby_") && !name.endsWith("_folder_shared"))
         .filter(name ->
             name.startsWith(engine + "_")
                 || !name.matches(

@@ -8,9 +8,11 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -31,6 +33,7 @@ public final class RuntimeMetrics {
   private final MultiGauge dueTimes;
   private final MultiGauge restorableTimes;
   private final MultiGauge recoveryGaps;
+  private final MultiGauge sharedFolders;
   private final Map<String, Map<String, Long>> phases = new ConcurrentHashMap<>();
 
   public RuntimeMetrics(MeterRegistry registry) {
@@ -64,6 +67,10 @@ public final class RuntimeMetrics {
         MultiGauge.builder("upm_backup_recovery_gaps")
             .description("Periods in a set's recovery window whose logs are missing")
             .register(registry);
+    this.sharedFolders =
+        MultiGauge.builder("upm_backup_folder_shared")
+            .description("A set in another cluster has the same backup folder; always 1")
+            .register(registry);
     this.dueTimes =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
             .description("When the first backup after the last successful one is due")
@@ -95,6 +102,15 @@ public final class RuntimeMetrics {
     restorableTimes.register(
         windows.stream().map(one -> one.row(one.until().getEpochSecond())).toList(), true);
     recoveryGaps.register(windows.stream().map(one -> one.row(one.gaps())).toList(), true);
+  }
+
+  /** Replaces the sets that share their backup folder, which are given by namespace. */
+  public void sharedFolders(Map<String, Set<String>> names) {
+    var rows = new ArrayList<MultiGauge.Row<?>>();
+    names.forEach((namespace, inNamespace) ->
+        inNamespace.forEach(
+            set -> rows.add(MultiGauge.Row.of(Tags.of("set_namespace", namespace, "set", set), 1))));
+    sharedFolders.register(rows, true);
   }
 
   /** Replaces the metrics of all schedules. */

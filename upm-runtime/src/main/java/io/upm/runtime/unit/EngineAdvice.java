@@ -1,7 +1,10 @@
 package io.upm.runtime.unit;
 
 import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Unit;
+import io.upm.records.standby.FolderCodec;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,6 +17,8 @@ import java.util.stream.Stream;
  */
 public final class EngineAdvice {
 
+  private static final String FOLDER_SHARED = "BackupFolderShared";
+
   private EngineAdvice() {}
 
   /** Returns the condition only while it is false. It has all messages, and the first's reason. */
@@ -23,9 +28,23 @@ public final class EngineAdvice {
                 .map(message -> unhealthy("VersionMismatch", message)),
             ImageConditions.missingPrograms(view)
                 .map(message -> unhealthy("ProgramMissing", message)),
-            pluginAdvice(view).map(message -> unhealthy("NeedsAttention", message)))
+            pluginAdvice(view).map(message -> unhealthy(adviceReason(view), message)))
         .flatMap(Optional::stream)
         .reduce((first, next) -> unhealthy(first.reason(), first.message() + " " + next.message()));
+  }
+
+  /** Whether a Unit reports that a set in another cluster has the same backup folder. */
+  static boolean sharesBackupFolder(Unit unit) {
+    return Optional.ofNullable(unit.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.HEALTHY))
+        .filter(condition -> FOLDER_SHARED.equals(condition.getReason()))
+        .isPresent();
+  }
+
+  private static String adviceReason(UnitView view) {
+    return view.currentReport().filter(one -> FolderCodec.hasConflict(one.health())).isPresent()
+        ? FOLDER_SHARED
+        : "NeedsAttention";
   }
 
   private static DesiredCondition unhealthy(String reason, String message) {

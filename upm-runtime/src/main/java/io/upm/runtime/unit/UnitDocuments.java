@@ -3,9 +3,11 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.EngineContainer;
 import io.upm.api.Names;
+import io.upm.api.Owners;
 import io.upm.api.ResourceSpec;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.Unit;
@@ -14,6 +16,7 @@ import io.upm.api.VolumeNames;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
 import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.JsonAnnotations;
@@ -24,6 +27,7 @@ import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.SetGroup;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +56,7 @@ public final class UnitDocuments {
         .flatMap(AllowedStandbys::parse)
         .map(StandbyCodec::encodeAllowed)
         .ifPresent(settings::putAll);
+    settings.putAll(origin(subject));
     return new InstanceDocument(
         0,
         container.type(),
@@ -72,6 +77,26 @@ public final class UnitDocuments {
             .orElse(""),
         cipherPath(unit, container),
         subject.engine().plugin());
+  }
+
+  /**
+   * Returns the settings that distinguish a set from a copy of its manifests. A plugin without
+   * standbys gets none, because it might render unknown settings into its server's configuration.
+   */
+  private static Map<String, String> origin(UnitSubject subject) {
+    var settings = new TreeMap<String, String>();
+    if (!subject.engine().standbyModes().isEmpty()) {
+      Owners.controllerOf(subject.unit())
+          .map(OwnerReference::getUid)
+          .map(StandbyCodec::encodeSetId)
+          .ifPresent(settings::putAll);
+      subject.clusterId().map(FolderCodec::encodeClusterId).ifPresent(settings::putAll);
+      Optional.ofNullable(subject.unit().getMetadata().getCreationTimestamp())
+          .map(Instant::parse)
+          .map(FolderCodec::encodeUnitCreation)
+          .ifPresent(settings::putAll);
+    }
+    return settings;
   }
 
   /** Returns the replication or cluster mode. An empty string means the engine's first mode. */

@@ -13,6 +13,7 @@ import io.upm.runtime.engine.SetRef;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -71,6 +72,18 @@ public final class UnitIndex {
   /** Calls the listener when a Unit's engine has started or stopped, or the Unit is deleted. */
   public void onEngineChange(Consumer<Unit> listener) {
     listeners.add(listener);
+  }
+
+  /** Returns the names of the sets whose backup folder another set uses too, by namespace. */
+  public Map<String, Set<String>> setsWithSharedFolder() {
+    return all()
+        .filter(EngineAdvice::sharesBackupFolder)
+        .collect(
+            Collectors.groupingBy(
+                unit -> unit.getMetadata().getNamespace(),
+                Collectors.mapping(
+                    unit -> UnitLabels.set(unit).orElse(unit.getMetadata().getName()),
+                    Collectors.toSet())));
   }
 
   /** Counts the Units in each phase. */

@@ -38,6 +38,7 @@ final class UnitObserver {
   private final EngineRegistry engines;
   private final Agents agents;
   private final PlacementReader placement;
+  private final ClusterIdReader clusterId;
   private final AgentImage agentImage;
   private final InstantSource clock;
   private final BooleanSupplier watchesCalls;
@@ -58,6 +59,7 @@ final class UnitObserver {
     this.engines = engines;
     this.agents = agents;
     this.placement = placement;
+    this.clusterId = new ClusterIdReader(client);
     this.agentImage = agentImage;
     this.clock = environment.clock();
     this.watchesCalls = watchesCalls;
@@ -121,7 +123,7 @@ final class UnitObserver {
             SharedConfig.parameters(data(unit, unit.getSpec().configTemplateName(), missing), type),
             SharedConfig.parameters(data(unit, unit.getSpec().configValueName(), missing), type));
     var ports = SharedConfig.ports(data(unit, unit.getSpec().sharedConfigName(), missing), type);
-    return new UnitView.Sources(parameters, ports, missing);
+    return new UnitView.Sources(parameters, ports, missing, clusterId.read());
   }
 
   private Map<String, String> data(Unit unit, @Nullable String name, ArrayList<String> missing) {

@@ -93,7 +93,8 @@ public final class UnitRules {
       return new Verdict.Invalid(List.copyOf(problems));
     }
     var subject =
-        new UnitSubject(unit, container, engine, version.get(), parameters, sources.ports());
+        new UnitSubject(
+            unit, container, engine, version.get(), parameters, sources.ports(), sources.clusterId());
     InstanceDocument document = UnitDocuments.of(subject);
     problems.addAll(EngineRules.parameters(engine, version.get(), document.parameters()));
     ParameterValues.withoutRejected(problems, parameters)

@@ -6,6 +6,7 @@ import io.upm.api.Unit;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.engine.EngineVersion;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A Unit whose engine and version a plugin supports.
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param version its engine version
  * @param parameters its parameter values from all sources, as written
  * @param ports the port numbers from the shared configuration, by name
+ * @param clusterId the id of its Kubernetes cluster, if that is known
  */
 public record UnitSubject(
     Unit unit,
@@ -23,9 +25,10 @@ public record UnitSubject(
     Engine engine,
     EngineVersion version,
     Map<String, JsonNode> parameters,
-    Map<String, Integer> ports) {
+    Map<String, Integer> ports,
+    Optional<String> clusterId) {
 
   UnitSubject withParameters(Map<String, JsonNode> others) {
-    return new UnitSubject(unit, container, engine, version, others, ports);
+    return new UnitSubject(unit, container, engine, version, others, ports, clusterId);
   }
 }

@@ -53,15 +53,24 @@ public record UnitView(
   }
 
   /**
-   * The content of the ConfigMaps that a Unit refers to.
+   * The content of the ConfigMaps that a Unit refers to, and its cluster's id.
    *
    * @param parameters the values from its template ConfigMap, overridden by its value ConfigMap
    * @param ports the port numbers from the shared configuration
    * @param missing the names of the ConfigMaps that don't exist
    */
   public record Sources(
-      Map<String, JsonNode> parameters, Map<String, Integer> ports, List<String> missing) {
+      Map<String, JsonNode> parameters,
+      Map<String, Integer> ports,
+      List<String> missing,
+      Optional<String> clusterId) {
     public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of());
+
+    /** Creates the sources in a cluster whose id is unknown. */
+    public Sources(
+        Map<String, JsonNode> parameters, Map<String, Integer> ports, List<String> missing) {
+      this(parameters, ports, missing, Optional.empty());
+    }
   }
 
   /**

@@ -56,6 +56,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile Optional<BackupProfile> backupProfile = Optional.empty();
   private volatile Optional<BackupProfile> profileOfNewSets = Optional.empty();
   private volatile boolean votes;
+  private volatile boolean hasStandbys;
   private volatile boolean cache;
   private volatile boolean grouped;
   private volatile boolean hasTwin;
@@ -199,6 +200,15 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   public AcmeEngine votes(boolean value) {
     votes = value;
     return this;
+  }
+
+  public void offerStandbys() {
+    hasStandbys = true;
+  }
+
+  @Override
+  public boolean supportsStandby(String mode) {
+    return hasStandbys;
   }
 
   public AcmeEngine installed(boolean value) {

@@ -3,6 +3,7 @@ package io.upm.runtime.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -10,6 +11,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.Names;
 import io.upm.api.TestManifests;
 import io.upm.host.document.InstanceDocument;
+import io.upm.records.standby.FolderCodec;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +42,26 @@ class DecideUnitTest {
     assertThat(document.settings()).containsExactly(Map.entry("ADM_USER", "boss"));
     assertThat(document.ports()).containsEntry("acme", 7000).containsEntry("peer", 7001);
     assertThat(document.peers()).hasSize(1);
+  }
+
+  @Test
+  void runningPodLearnsTheIdOfEachSetThatAdoptsItsUnit() {
+    var views = new UnitViews();
+    views.sources = new UnitView.Sources(Map.of(), Map.of(), List.of(), Optional.of("east"));
+    views.runPod();
+    assertThat(document(views.decide()).settings()).containsOnlyKeys("ADM_USER");
+    views.engine.offerStandbys();
+
+    for (String id : List.of("first", "second")) {
+      var owner = new OwnerReferenceBuilder().withUid(id).withController(true).build();
+      views.unit.getMetadata().setOwnerReferences(List.of(owner));
+      UnitDecision decision = views.decideAndKeepDocument();
+
+      assertThat(document(decision).settings())
+          .containsAllEntriesOf(StandbyCodec.encodeSetId(id))
+          .containsAllEntriesOf(FolderCodec.encodeClusterId("east"));
+      assertThat(((PodStep.Keep) decision.pod()).current()).isTrue();
+    }
   }
 
   @Test

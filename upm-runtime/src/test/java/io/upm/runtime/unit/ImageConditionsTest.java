@@ -6,6 +6,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.RunningVersion;
+import io.upm.records.standby.FolderCodec;
 import io.upm.runtime.agent.ContainerFindings;
 import io.upm.spi.instance.Health;
 import java.util.List;
@@ -40,6 +41,15 @@ class ImageConditionsTest {
     assertThat(problem())
         .startsWith("VersionMismatch: The server runs version 2.0.1, but spec.version is 1.2.3")
         .endsWith(". The disk is slow");
+  }
+
+  @Test
+  void sharedBackupFolderHasItsOwnReason() {
+    views.agentReports(FolderCodec.withConflict(ready("1.2.3"), "There is a copy."));
+    views.unit.setStatus(views.status());
+
+    assertThat(problem()).isEqualTo("BackupFolderShared: There is a copy.");
+    assertThat(EngineAdvice.sharesBackupFolder(views.unit)).isTrue();
   }
 
   @Test
