@@ -4,6 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +51,31 @@ public record StandbyOfSpec(
   /** Returns the source without blanks and repeated slashes, and with a final slash. */
   public String sourceFolder() {
     return (source.strip() + "/").replaceAll("/+", "/").replaceFirst("(?i)^s3:/", "s3://");
+  }
+
+  /**
+   * Returns empty if the time is absent or malformed. It needs a zone, because a guess could apply
+   * the mistake that the user wants to avoid.
+   */
+  public Optional<Instant> untilTime() {
+    String typed =
+        Objects.requireNonNullElse(until, "")
+            .replaceAll("[\"']", "")
+            .replaceAll("\\p{Pd}", "-")
+            .strip()
+            .toUpperCase(Locale.ROOT);
+    String clean =
+        typed
+            .replaceFirst("^([\\d-]{10})\\s+", "$1T")
+            .replaceAll("\\s", "")
+            .replaceFirst("(UTC|GMT)$", "Z")
+            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
+    try {
+      return Optional.of(OffsetDateTime.parse(clean).toInstant())
+          .filter(Instant.EPOCH::isBefore);
+    } catch (DateTimeParseException malformed) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the {@link #sourceFolder} that names a set with this store. */

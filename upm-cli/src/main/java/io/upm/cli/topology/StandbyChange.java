@@ -112,7 +112,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
       runner.confirm(
           "Promote %s, and fence %s?".formatted(name, planner.standby().source()), promotion);
       limit.writes().forEach(runner::sendNewFields);
-      if (planner.effectiveUntil().isPresent() || planner.standby().reportedUntil().isPresent()) {
+      if (planner.needsEcho()) {
         awaitLimit(session, planner.effectiveUntil());
       }
       promotion.writes().forEach(runner::send);

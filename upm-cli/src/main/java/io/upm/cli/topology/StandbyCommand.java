@@ -7,6 +7,7 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
+import io.upm.records.standby.StandbySettings;
 import io.upm.view.operation.StandbyObservation;
 import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.StandbyControlPlanner;
@@ -160,7 +161,7 @@ public final class StandbyCommand {
 
     @Override
     Optional<String> awaited(StandbyObservation now, StandbySession session) {
-      return now.awaitedStop(Instant.EPOCH);
+      return now.awaitedStop(StandbySettings.HOLD);
     }
 
     @Override

@@ -24,10 +24,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -237,7 +239,7 @@ class StandbyCommandIT {
     StandbyOfSpec before = field();
     var command = CompletableFuture.supplyAsync(() -> run(words, more));
     await().atMost(Duration.ofMinutes(1)).until(() -> command.isDone() || !field().equals(before));
-    return command.orTimeout(1, java.util.concurrent.TimeUnit.MINUTES);
+    return command.orTimeout(1, TimeUnit.MINUTES);
   }
 
   private StandbyOfSpec field() {
@@ -274,7 +276,7 @@ class StandbyCommandIT {
   private void report(String reason, FollowerStatus follower) {
     boolean isStandby = !List.of(StandbyReasons.DETACHED, StandbyReasons.SOURCE).contains(reason);
     var unit =
-        new java.util.HashMap<>(
+        new HashMap<>(
             StandbyCodec.encodeStatus(
                 new FollowedSource(SOURCE, 3, /* isStreaming= */ false, Optional.of(TIME), follower)));
     unit.put("ready", true);

@@ -13,11 +13,16 @@ public record FollowerStatus(Liveness source, Optional<Instant> until, Target ta
   public static final FollowerStatus NONE =
       new FollowerStatus(Liveness.UNKNOWN, Optional.empty(), Target.NOT_REACHED);
 
+  public static final FollowerStatus FENCED =
+      new FollowerStatus(Liveness.NOT_CHECKED, Optional.empty(), Target.NOT_REACHED);
+
   /** Whether the source has reported to the bucket in the last 30 seconds. */
   public enum Liveness {
     UNKNOWN,
     ALIVE,
-    SILENT
+    SILENT,
+    /** The unit is fenced. Unlike one of 0.3.0, it would resume with its own data only. */
+    NOT_CHECKED
   }
 
   /** Where the unit's data is, compared with {@code until}. */

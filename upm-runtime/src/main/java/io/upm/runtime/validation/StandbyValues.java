@@ -6,8 +6,6 @@ import io.upm.records.standby.StandbySettings;
 import io.upm.runtime.kube.DurationParser;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -36,28 +34,8 @@ public record StandbyValues(StandbyOfSpec field) {
     return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
   }
 
-  /**
-   * Returns empty if the time is absent or malformed. It needs a zone, because a guess could apply
-   * the mistake that the user wants to avoid.
-   */
+  /** Returns empty if the time is absent or malformed. */
   public Optional<Instant> until() {
-    String typed =
-        Objects.requireNonNullElse(field.until(), "")
-            .replaceAll("[\"']", "")
-            .replaceAll("\\p{Pd}", "-")
-            .strip()
-            .toUpperCase(Locale.ROOT);
-    String clean =
-        typed
-            .replaceFirst("^([\\d-]{10})\\s+", "$1T")
-            .replaceAll("\\s", "")
-            .replaceFirst("(UTC|GMT)$", "Z")
-            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
-    try {
-      return Optional.of(OffsetDateTime.parse(clean).toInstant())
-          .filter(StandbySettings.HOLD::isBefore);
-    } catch (DateTimeParseException malformed) {
-      return Optional.empty();
-    }
+    return field.untilTime();
   }
 }

@@ -30,7 +30,9 @@ public record UnitSetRole(UnitSet set) {
 
   /** Whether the set is independent of the source that it had. */
   public boolean isDetached() {
-    return hasReason(StandbyReasons.DETACHED);
+    // With standbys of its own, it has the reason of any other source.
+    return hasReason(StandbyReasons.DETACHED)
+        || (requestsDetachment() && hasReason(StandbyReasons.SOURCE, StandbyReasons.STANDBY_REFUSED));
   }
 
   public boolean isOrBecomesDetached() {
@@ -75,7 +77,7 @@ public record UnitSetRole(UnitSet set) {
 
   /** Returns what the set's deletion means for other sets. */
   public Optional<String> deletionWarning() {
-    if (isOrBecomesDetached()) {
+    if (hasReason(StandbyReasons.DETACHED)) {
       return Optional.of(
           "%s is a detached standby. Its own writes exist in no other set.".formatted(name()));
     }

@@ -5,10 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
+import io.upm.records.standby.StandbySettings;
 import io.upm.view.ViewException;
 import io.upm.view.operation.StandbyObservation;
-import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.plan.GitOpsTools;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +22,10 @@ import java.util.Optional;
 public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instant> until) {
   /** Plans the time limit. The agents must have confirmed it before the promotion is sent. */
   public OperationPlan limit() {
+    if (hasBegun()) {
+      return new OperationPlan()
+          .warnIf(until.isPresent(), "The promotion has begun already, so --until changes nothing.");
+    }
     // A repeated command finds spec.standbyOf removed, and only the agents still know the time.
     boolean isRepeated = standby.role().field().isEmpty() && standby.reportedUntil().equals(until);
     return until
@@ -29,7 +34,16 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
         .orElseGet(OperationPlan::new);
   }
 
-  /** Returns where the promotion stops applying commits; {@link Instant#EPOCH} for a hold. */
+  /** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
+  public boolean needsEcho() {
+    return !hasBegun() && effectiveUntil().or(standby::reportedUntil).isPresent();
+  }
+
+  private boolean hasBegun() {
+    return standby.role().hasReason(StandbyReasons.PROMOTING);
+  }
+
+  /** Returns where the promotion stops applying commits; {@link StandbySettings#HOLD} for a hold. */
   public Optional<Instant> effectiveUntil() {
     return until.or(
         standby.role().field().isPresent() ? standby::desiredUntil : standby::reportedUntil);
@@ -48,7 +62,13 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
           "%s is not a standby of another set. To promote one of its units, add --to UNIT."
               .formatted(role.name()));
     }
-    if (effectiveUntil().isPresent()) {
+    if (role.until().isPresent() && effectiveUntil().isEmpty()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "spec.standbyOf.until: \"%s\" is not a time with its zone. Remove it, or add --until TIME."
+              .formatted(role.until().orElseThrow()));
+    }
+    if (needsEcho()) {
       standby.requireCapableAgents();
     }
     ObjectWrite removal = ObjectWrite.merge(standby.set(), StandbySwitchover.standbyPatch());
@@ -102,22 +122,22 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
     UnitSetRole role = standby.role();
     if (resumesWithOwnData()) {
       return Optional.of(
-          standby.hasOldAgents()
-              ? "%s runs an older plugin, which first applies the logs of %s, with all writes and deletions made there. To resume with only its own data, upgrade UPM and the plugin first."
+          standby.mayHaveOldAgents()
+              ? "%s may run a plugin of UPM 0.3.0, which first applies the logs of %s, with all writes and deletions made there. To resume with only its own data, upgrade UPM and the plugin first."
                   .formatted(role.name(), standby.source())
               : "%s resumes with its own data only. It gets none of the commits that were made on %s."
                   .formatted(role.name(), standby.source()));
     }
     if (isFenced()) {
       return Optional.of(
-          "%s first applies the logs of %s, because its spec.standbyOf names that set."
+          "%s first applies the logs of %s, because its spec.standbyOf names that set. A unit that has not received that field yet keeps only its own data."
               .formatted(role.name(), role.field().orElseThrow().sourceFolder()));
     }
     if (until.isPresent()) {
       return role.limit().map("--until replaces %s."::formatted);
     }
     return effectiveUntil()
-        .map(time -> time.equals(Instant.EPOCH) ? "hold: true" : "until: " + time)
+        .map(time -> time.equals(StandbySettings.HOLD) ? "hold: true" : "until: " + time)
         .map(limit ->
             "%s is held (spec.standbyOf.%s), so it is promoted without its source's later commits. To apply them, first run: %s"
                 .formatted(role.name(), limit, role.command("standby resume")))

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.standby.StandbyFollower.Round;
 import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyReply;
@@ -213,7 +214,9 @@ final class StandbyRounds {
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
         && !poll.forcesPromotionAt(before.epoch())) {
-      return new Round(StandbyReply.NONE, PRIMARY_INTERVAL);
+      var status = new StandbyReply.Draft();
+      status.follower = FollowerStatus.FENCED;
+      return new Round(status.build(), PRIMARY_INTERVAL);
     }
     StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
