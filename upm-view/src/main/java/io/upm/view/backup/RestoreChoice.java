@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.RecoveryWindow;
@@ -13,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,7 +53,7 @@ public record RestoreChoice(StoredBackup base, String until) {
       return new RestoreChoice(bases.getLast(), "");
     }
     if (target.isEmpty() || target.equalsIgnoreCase(LATEST)) {
-      return latest(set, bases.getLast());
+      return latest(set, newestFor(Instant.MAX, set, bases).orElseThrow());
     }
     Optional<Instant> time = parseTime(target);
     if (time.isPresent()) {
@@ -82,6 +84,16 @@ public record RestoreChoice(StoredBackup base, String until) {
         .orElse(target.equalsIgnoreCase(LATEST) || !id.isBlank());
   }
 
+  /** Whether the set's own backups don't lead to a target. Takes the arguments of {@link #of}. */
+  public static boolean needsInheritedBackup(StoredSet set, String id, String until) {
+    Optional<ArchiveReport.Start> start = set.archive().map(ArchiveReport::start);
+    return id.isBlank()
+        && start.isPresent()
+        && newestFor(parseTime(until.strip()).orElse(Instant.MAX), set, set.bases())
+            .map(own -> start.get().wasElsewhereAt(own.time()))
+            .orElse(start.get().isInherited());
+  }
+
   private static List<StoredBackup> bases(StoredSet set, String id) {
     List<StoredBackup> bases =
         set.bases().stream()
@@ -100,6 +112,14 @@ public record RestoreChoice(StoredBackup base, String until) {
               .formatted(set.path(), id.isEmpty() ? "" : " \"" + id + "\"", set.path()));
     }
     return bases;
+  }
+
+  /** A backup that a forced promotion has left behind is taken only if there is no other. */
+  private static Optional<StoredBackup> newestFor(
+      Instant target, StoredSet set, List<StoredBackup> bases) {
+    return bases.reversed().stream()
+        .filter(backup -> !backup.time().isAfter(target))
+        .max(Comparator.comparing(backup -> set.leadsTo(target, backup)));
   }
 
   /** The end of log backups is fixed here, so that all units of the new set restore the same. */
@@ -130,9 +150,7 @@ public record RestoreChoice(StoredBackup base, String until) {
           time, "it is in the future. Omit --until to restore everything that was archived.");
     }
     StoredBackup base =
-        bases.reversed().stream()
-            .filter(backup -> !backup.time().isAfter(time))
-            .findFirst()
+        newestFor(time, set, bases)
             .orElseThrow(() ->
                 refusal(
                     time,
@@ -158,7 +176,8 @@ public record RestoreChoice(StoredBackup base, String until) {
         ViewException.Kind.REFUSED, "--until: %s can't be restored: %s".formatted(time, reason));
   }
 
-  private static Optional<Instant> parseTime(String text) {
+  /** Parses a time with its zone, in the forms that people type. */
+  public static Optional<Instant> parseTime(String text) {
     Matcher parts = TIME.matcher(text);
     try {
       if (!parts.matches()) {
@@ -196,7 +215,9 @@ public record RestoreChoice(StoredBackup base, String until) {
             "%s: logs are missing between %s and %s. A restore that needs them fails."
                 .formatted(set.path(), gap.from(), gap.until()))
         .forEach(warnings::add);
-    if (window.until() != null && target.isAfter(window.until())) {
+    set.fencedWarning().ifPresent(warnings::add);
+    boolean isIntactLatest = time.isEmpty() && !window.failing() && !window.unknown();
+    if (window.until() != null && target.isAfter(window.until()) && !isIntactLatest) {
       warnings.add(
           "%s: %s%s"
               .formatted(

@@ -144,6 +144,7 @@ final class SourcePublisher {
     description.putAll(unit.engine().describePrimary(unit.instance(), health));
     var values = new HashMap<>(description);
     values.putAll(SharedParameters.publish(unit));
+    values.putAll(RelayedWindow.valuesOf(health));
     Optional<String> ca =
         CertificateFiles.of(unit.instance())
             .flatMap(CertificateFiles::authority)
