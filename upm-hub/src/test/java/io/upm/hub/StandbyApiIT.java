@@ -268,7 +268,7 @@ class StandbyApiIT extends WithFreshRecording {
       patch(
           "sandbox/postgresreplications/orders/status",
           "{'status':{'topology':{'orders-1':{'differingParameters':'work_mem differs.'}}}}");
-      JsonNode request = tree("{'role':'primary','peerCluster':'local','peerProject':'shop'}");
+      JsonNode request = tree("{'role':'source','peerCluster':'local','peerProject':'shop'}");
       assertThat(admin.post(STANDBY + "/switchover?dryRun", request).ok().path("warnings").toString())
           .contains("work_mem differs.");
     }

@@ -104,6 +104,10 @@ record PoolerFiles(Instance instance, Accounts accounts) {
     owned.putAll(serverVerification(configured));
     String logins = login(admin(), adminPassword());
     String target = state.routing().target(pooler);
+    if (state.authUser().startsWith(LookupRole.FOR_STANDBYS)) {
+      // A database that is in use takes another auth_user only when its own line changes.
+      target += " auth_user=" + state.authUser();
+    }
     if (state.missing().isEmpty()) {
       owned.put("auth_user", state.authUser());
       owned.put("auth_dbname", "postgres");
