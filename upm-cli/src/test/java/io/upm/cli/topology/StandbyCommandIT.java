@@ -278,7 +278,7 @@ class StandbyCommandIT {
     var unit =
         new HashMap<>(
             StandbyCodec.encodeStatus(
-                new FollowedSource(SOURCE, 3, /* isStreaming= */ false, Optional.of(TIME), follower)));
+                new FollowedSource(SOURCE, 3, /* isStreaming= */ false, Optional.of(TIME), follower, Optional.empty())));
     unit.put("ready", true);
     String status =
         isStandby
