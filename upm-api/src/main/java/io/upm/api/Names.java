@@ -48,6 +48,12 @@ public final class Names {
    */
   public static final String ANNOTATION_ROTATE_PASSWORD = "upm.io/rotate-password";
 
+  /**
+   * On a DatabaseUser of a promoted standby: the epoch of the promotion after which its Secret may
+   * be applied. UPM sets it once that can't bring back a revoked password.
+   */
+  public static final String ANNOTATION_PASSWORD_EPOCH = "upm.io/password-epoch";
+
   /** On a GrpcCall: the Backup that it takes or deletes. */
   public static final String LABEL_BACKUP = "upm.io/backup";
 
@@ -249,6 +255,11 @@ public final class Names {
   /** The key of the password in a DatabaseUser's generated Secret. */
   public static final String KEY_PASSWORD = "password";
 
+  /** The keys of the address for reads, in the connection Secrets of a standby and its source. */
+  public static final String KEY_READ_ONLY_HOST = "readonly-host";
+
+  public static final String KEY_READ_ONLY_PORT = "readonly-port";
+
   /** On an object that a workflow of the hub has written: the last run and step that did. */
   public static final String ANNOTATION_LAST_RUN = "upm.io/last-run";
 
@@ -361,6 +372,10 @@ public final class Names {
   /** Returns the name of the Service of a set's primary. */
   public static String readWriteService(String set) {
     return set + "-readwrite";
+  }
+
+  public static String readOnlyService(String set) {
+    return set + "-readonly";
   }
 
   /** Returns the name of the Secret with a set's generated passwords. */

@@ -123,6 +123,7 @@ final class RunningControllers implements AutoCloseable {
                 new DatabaseUserReconciler(
                     environment(client, "databaseuser", metrics),
                     engine,
+                    agents,
                     units.index(),
                     new NoTopologies()),
                 Optional.empty()));
@@ -178,6 +179,9 @@ final class RunningControllers implements AutoCloseable {
     /** The node fitness that tests want reported, by namespace. */
     static final Map<String, Map<String, NodeFitness>> FITNESS = new ConcurrentHashMap<>();
 
+    /** The topology state that tests want reported, by namespace. */
+    static final Map<String, TopologyState> STATES = new ConcurrentHashMap<>();
+
     @Override
     public Map<String, NodeFitness> fitness(String namespace) {
       return FITNESS.getOrDefault(namespace, Map.of());
@@ -198,7 +202,7 @@ final class RunningControllers implements AutoCloseable {
 
     @Override
     public Optional<TopologyState> state(String engine, String namespace, String name) {
-      return Optional.empty();
+      return Optional.ofNullable(STATES.get(namespace));
     }
 
     @Override

@@ -110,6 +110,7 @@ final class RunningPlugins implements AutoCloseable {
                 new DatabaseUserReconciler(
                     RunningControllers.environment(client, "databaseuser", metrics),
                     plugins,
+                    agents,
                     units.index(),
                     new RunningControllers.NoTopologies()),
                 Optional.of(

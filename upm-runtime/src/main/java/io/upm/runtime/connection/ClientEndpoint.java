@@ -1,5 +1,7 @@
 package io.upm.runtime.connection;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
@@ -56,6 +58,21 @@ public record ClientEndpoint(
         + "."
         + namespace
         + ".svc";
+  }
+
+  /**
+   * Returns the host for reads of a set that is or has a standby. A single unit has a read-only
+   * Service only while it is a standby.
+   */
+  public static Optional<String> readOnlyHost(UnitSet set) {
+    String name = set.getMetadata().getName();
+    return Optional.ofNullable(set.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.STANDBY))
+        .map(standby ->
+            Conditions.TRUE.equals(standby.getStatus()) || set.getSpec().units() > 1
+                ? Names.readOnlyService(name)
+                : Names.readWriteService(name))
+        .map(service -> service + "." + set.getMetadata().getNamespace() + ".svc");
   }
 
   private String unitHost(int ordinal) {
@@ -121,6 +138,11 @@ public record ClientEndpoint(
               .mapToObj(ordinal -> unitHost(ordinal) + ":" + profile.port())
               .collect(Collectors.joining(",")));
     }
+    readOnlyHost(set)
+        .ifPresent(host -> {
+          entries.put(Names.KEY_READ_ONLY_HOST, host);
+          entries.put(Names.KEY_READ_ONLY_PORT, Integer.toString(profile.port()));
+        });
     if (!login.user().isEmpty()) {
       entries.put("username", login.user());
     }

@@ -20,6 +20,7 @@ import io.upm.runtime.kube.SharedConfig;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.spi.engine.ConnectionProfile;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -75,14 +76,14 @@ public final class ConnectionSecrets {
 
   /** Writes the Secret of a DatabaseUser. */
   public Optional<BindingStatus> publishForUser(
-      DatabaseUser user, UnitSet set, Engine engine, Login login, Optional<String> directUri) {
+      DatabaseUser user, UnitSet set, Engine engine, Login login, Map<String, String> direct) {
     var entries =
         new ClientEndpoint(set, engine, sharedPorts(set))
             .entries(
                 login,
                 caCertificate(
                     set, Optional.of(Names.caCertificateSecret(set.getMetadata().getName()))));
-    directUri.ifPresent(uri -> entries.put("direct-uri", uri));
+    entries.putAll(direct);
     return publish(
         user,
         Names.connectionSecret(user.getMetadata().getName()),
@@ -91,15 +92,19 @@ public final class ConnectionSecrets {
   }
 
   /**
-   * Returns the URI that bypasses a database's proxy, for migrations and dumps, which leave state
-   * in pooled sessions.
+   * Returns the entries that bypass a database's proxy: the read-only address, and a URI for
+   * migrations and dumps, which leave state in pooled sessions.
    */
-  public Optional<String> directUri(UnitSet database, Engine engine, Login login) {
-    return Optional.ofNullable(database.getSpec().proxy())
-        .map(_ ->
-            new ClientEndpoint(database, engine, sharedPorts(database))
-                .entries(login, Optional.empty())
-                .get(ConnectionProfile.URI));
+  public Map<String, String> directEntries(UnitSet database, Engine engine, Login login) {
+    if (database.getSpec().proxy() == null) {
+      return Map.of();
+    }
+    var entries =
+        new ClientEndpoint(database, engine, sharedPorts(database)).entries(login, Optional.empty());
+    Optional<String> uri = Optional.ofNullable(entries.get(ConnectionProfile.URI));
+    entries.keySet().retainAll(List.of(Names.KEY_READ_ONLY_HOST, Names.KEY_READ_ONLY_PORT));
+    uri.ifPresent(direct -> entries.put("direct-uri", direct));
+    return entries;
   }
 
   /**

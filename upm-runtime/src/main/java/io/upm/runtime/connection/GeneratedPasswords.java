@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.UnitSet;
@@ -42,6 +44,14 @@ public final class GeneratedPasswords {
   private final KubernetesClient client;
   private final GeneratedSecrets secrets;
 
+  /** What becomes of a request to rotate a password. */
+  public enum RotationRequest {
+    APPLY,
+    /** A standby can't change a password, and gets the same manifests as its source. */
+    DISMISS,
+    POSTPONE
+  }
+
   public GeneratedPasswords(KubernetesClient client, GeneratedSecrets secrets) {
     this.client = client;
     this.secrets = secrets;
@@ -76,7 +86,15 @@ public final class GeneratedPasswords {
     if (GeneratedSecrets.isGenerated(live)) {
       Optional<Account> administrator = engine.account("admin");
       if (administrator.isPresent()) {
-        live = rotateIfRequested(set, live, AccountUsers.of(administrator.get(), set.getSpec()));
+        boolean isStandby =
+            set.getStatus() != null
+                && Conditions.isTrue(set.getStatus().conditions(), ConditionTypes.STANDBY);
+        live =
+            rotateIfRequested(
+                set,
+                live,
+                AccountUsers.of(administrator.get(), set.getSpec()),
+                isStandby ? RotationRequest.DISMISS : RotationRequest.APPLY);
       }
       secrets.extend(live, missing(users, existing), owners(set, live));
     } else if (!existing.containsAll(AccountUsers.required(engine, set.getSpec()))) {
@@ -88,7 +106,7 @@ public final class GeneratedPasswords {
    * Ensures the password of a DatabaseUser. A Secret of that name that the user created is used as
    * it is.
    */
-  public void ensureForUser(HasMetadata user) {
+  public void ensureForUser(HasMetadata user, RotationRequest request) {
     String name = Names.userPasswordSecret(user.getMetadata().getName());
     List<String> keys = List.of(Names.KEY_PASSWORD);
     Secret live =
@@ -98,7 +116,7 @@ public final class GeneratedPasswords {
                 secrets.create(
                     GeneratedSecrets.build(user, name, CONTENT, missing(keys, Set.of()))));
     if (GeneratedSecrets.isGenerated(live)) {
-      live = rotateIfRequested(user, live, Names.KEY_PASSWORD);
+      live = rotateIfRequested(user, live, Names.KEY_PASSWORD, request);
       secrets.extend(
           live, missing(keys, SecretData.values(live).keySet()), List.of(Owners.reference(user)));
     }
@@ -141,9 +159,10 @@ public final class GeneratedPasswords {
   }
 
   /** One write has both the password and the request, so that each request takes effect once. */
-  private Secret rotateIfRequested(HasMetadata owner, Secret live, String key) {
+  private Secret rotateIfRequested(
+      HasMetadata owner, Secret live, String key, RotationRequest request) {
     String requested = rotationOf(owner);
-    if (requested.isEmpty() || requested.equals(rotationOf(live))) {
+    if (request == RotationRequest.POSTPONE || requested.isEmpty() || requested.equals(rotationOf(live))) {
       return live;
     }
     var patch =
@@ -154,7 +173,7 @@ public final class GeneratedPasswords {
                     live.getMetadata().getResourceVersion(),
                     "annotations",
                     Map.of(Names.ANNOTATION_ROTATE_PASSWORD, requested)),
-            "data", SecretData.encode(Map.of(key, newPassword())));
+            "data", SecretData.encode(request == RotationRequest.APPLY ? Map.of(key, newPassword()) : Map.of()));
     return client
         .resource(live)
         .patch(PatchContext.of(PatchType.JSON_MERGE), CanonicalJson.tree(patch).toString());

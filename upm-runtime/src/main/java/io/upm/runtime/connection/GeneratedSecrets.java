@@ -131,7 +131,18 @@ public final class GeneratedSecrets {
         .patch(PatchContext.of(PatchType.JSON), CanonicalJson.tree(patch).toString());
   }
 
-  static boolean isGenerated(Secret secret) {
+  /** Replaces one value. Fails with a conflict if the Secret has changed. */
+  public Secret replaceValue(Secret live, String key, String value) {
+    var patch =
+        Map.of(
+            "metadata", Map.of("resourceVersion", live.getMetadata().getResourceVersion()),
+            "data", SecretData.encode(Map.of(key, value)));
+    return client
+        .resource(live)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), CanonicalJson.tree(patch).toString());
+  }
+
+  public static boolean isGenerated(Secret secret) {
     return secret.getMetadata().getLabels() != null
         && secret.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED);
   }

@@ -15,7 +15,6 @@ import io.upm.api.DatabaseUserSpec.GrantSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
-import io.upm.api.ProvisionStatus.AppliedStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Adoption;
 import io.upm.runtime.kube.Applier;
@@ -82,7 +81,7 @@ final class DatabaseOwners implements ClientAccess {
   }
 
   @Override
-  public Outcome complete(Declaration declared, AppliedStatus applied, Engine engine) {
+  public Outcome complete(Declaration declared, Optional<String> secretVersion, Engine engine) {
     Long generation = declared.meta().getGeneration();
     if (declared.owner().isEmpty() && generation <= 1) {
       return new Outcome(Optional.empty(), Optional.empty());

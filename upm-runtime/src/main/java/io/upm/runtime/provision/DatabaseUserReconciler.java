@@ -9,6 +9,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
+import io.upm.runtime.agent.Agents;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.topology.TopologyObjects;
@@ -29,6 +30,7 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
   public DatabaseUserReconciler(
       ReconcilerEnvironment environment,
       EngineRegistry engines,
+      Agents agents,
       UnitIndex units,
       TopologyObjects topologies) {
     this.provisioning =
@@ -43,7 +45,7 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
                 FIELD_MANAGER,
                 DatabaseUser::new,
                 Declaration::of,
-                new UserAccess(environment, engines)));
+                new UserAccess(environment, engines, agents)));
   }
 
   @Override

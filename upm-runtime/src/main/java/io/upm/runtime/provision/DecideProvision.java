@@ -94,6 +94,12 @@ final class DecideProvision {
         : decide.ensureApplied().withFinalizer(decide.finalizerChange());
   }
 
+  /** Decides for a declaration that must not be applied yet. */
+  static ProvisionDecision blocked(ProvisionView view, Blocker blocker) {
+    var decide = new DecideProvision(view);
+    return decide.blockedBy(blocker).withFinalizer(decide.finalizerChange());
+  }
+
   /**
    * Returns the calls to delete: those that are replaced, whose result is recorded, or that have no
    * unit to run on.
@@ -148,7 +154,7 @@ final class DecideProvision {
           .recheckAfter(SECRET_POLL_INTERVAL);
     }
     if (declared.password().isPresent() && view.secretVersion().isEmpty()) {
-      return blockedBy(noPassword());
+      return blockedBy(noPassword(declared));
     }
     if (view.primary().isStandby()) {
       // GitOps tools would otherwise wait for this object for as long as the set is a standby.
@@ -421,7 +427,7 @@ final class DecideProvision {
             new Blocker(view.primary().awaited(), "upm status " + declared.spec().unitSet()));
   }
 
-  private Blocker noPassword() {
+  static Blocker noPassword(Declaration declared) {
     var where = declared.password().orElseThrow();
     return new Blocker(
         "there is a Secret %s with a value for the key %s".formatted(where.name(), where.key()),

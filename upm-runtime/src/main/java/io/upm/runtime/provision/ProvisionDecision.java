@@ -86,6 +86,11 @@ record ProvisionDecision(
         step, next, ready, reason, message, order, known, blocker, recheck);
   }
 
+  ProvisionDecision withWarning(String warning) {
+    return new ProvisionDecision(
+        step, finalizer, ready, reason, message + " " + warning, order, known, blocker, recheck);
+  }
+
   ProvisionDecision waiting(Blocker blocker) {
     return new ProvisionDecision(
         step, finalizer, ready, reason, message, order, known, Optional.of(blocker), recheck);

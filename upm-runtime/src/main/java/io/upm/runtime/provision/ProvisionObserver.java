@@ -13,6 +13,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.Provision;
 import io.upm.runtime.kube.ReconcilerEnvironment;
@@ -23,6 +24,7 @@ import io.upm.runtime.provision.ProvisionView.Server;
 import io.upm.runtime.provision.ProvisionView.Timing;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Collects the inputs of a decision about a declared database or user. */
 final class ProvisionObserver {
@@ -95,6 +98,39 @@ final class ProvisionObserver {
         clock.instant(),
         duplicates.stream().anyMatch(other -> !other.isBeingDeleted()),
         timing(declared, units, primary));
+  }
+
+  ProvisionedSet role(Declaration declared) {
+    String namespace = declared.meta().getNamespace();
+    String set = declared.spec().unitSet();
+    List<Unit> units = units(namespace, set);
+    Optional<TopologyState> topology =
+        units.stream()
+            .findFirst()
+            .flatMap(EngineContainer::of)
+            .flatMap(container -> topologies.state(container.type(), namespace, set));
+    StandbyRole role = topology.map(TopologyState::standby).orElse(StandbyRole.NONE);
+    return new ProvisionedSet(
+        role.isStandby(),
+        role.epoch(),
+        units.stream()
+            .map(unit -> new UnitKey(namespace, unit.getMetadata().getName()))
+            .collect(Collectors.toSet()),
+        topology
+            .map(TopologyState::source)
+            .filter(name -> !name.isEmpty())
+            .map(name -> new UnitKey(namespace, name)),
+        engine(declared)
+            .map(engine -> engine.provisions().get(declared.subject()))
+            .map(Provision::anywhere)
+            .orElse(""));
+  }
+
+  /** Reads the version of a declaration's Secret again, which may just have been written. */
+  void refreshSecret(Declaration declared) {
+    declared
+        .password()
+        .ifPresent(where -> secrets.of(declared.meta().getNamespace(), where.name(), Duration.ZERO));
   }
 
   /** Returns the engine of the object's UnitSet; empty while that has no Unit or no plugin. */

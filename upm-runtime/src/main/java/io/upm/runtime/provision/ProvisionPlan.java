@@ -36,6 +36,12 @@ record ProvisionPlan(
   /** One decision with its inputs. */
   record UnitDecision(ProvisionView view, ProvisionDecision decision) {}
 
+  static ProvisionPlan of(ProvisionView view, ClientAccess.Preparation preparation) {
+    return preparation instanceof ClientAccess.MustWait wait && view.problems().isEmpty()
+        ? new ProvisionPlan(List.of(), DecideProvision.blocked(view, wait.blocker()), List.of())
+        : of(view);
+  }
+
   static ProvisionPlan of(ProvisionView view) {
     ProvisionStatus status = view.status();
     List<UnitProvision> before = status == null ? List.of() : status.units();

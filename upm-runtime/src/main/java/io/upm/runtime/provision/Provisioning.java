@@ -32,6 +32,7 @@ import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -164,9 +165,9 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     if (declared.isBeingDeleted() && !declared.hasDropFinalizer()) {
       return UpdateControl.noUpdate();
     }
-    if (!declared.isBeingDeleted()) {
-      kind.access().prepare(declared);
-    }
+    ProvisionedSet set = observer.role(declared);
+    ClientAccess.Preparation preparation =
+        declared.isBeingDeleted() ? new ClientAccess.MayApply() : kind.access().prepare(declared, set);
     ProvisionView view =
         observer.observe(
             declared,
@@ -177,6 +178,11 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     if (stopping) {
       return UpdateControl.noUpdate();
     }
+    // What was prepared for a standby doesn't allow applying anything after its promotion.
+    if (preparation instanceof ClientAccess.ObjectChanged || !set.equals(observer.role(declared))) {
+      observer.refreshSecret(declared);
+      return UpdateControl.<R>noUpdate().rescheduleAfter(DecideProvision.IMMEDIATE_REQUEUE);
+    }
     if (!view.problems().isEmpty()) {
       // An older object that is being deleted must not go on to drop what this one declares.
       withSameName(declared)
@@ -184,13 +190,16 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
           .map(Declaration::object)
           .forEach(trigger::requestReconcile);
     }
-    ProvisionPlan plan = ProvisionPlan.of(view);
+    ProvisionPlan plan = ProvisionPlan.of(view, preparation);
     ProvisionDecision decision = plan.decision();
     act(view, plan);
     if (declared.isBeingDeleted() && decision.finalizer() == FinalizerChange.REMOVE) {
       return UpdateControl.noUpdate();
     }
-    ClientAccess.Outcome access = completeAccess(declared, decision);
+    if (preparation instanceof ClientAccess.OnStandby standby && decision.ready()) {
+      decision = standby.warning().map(decision::withWarning).orElse(decision);
+    }
+    ClientAccess.Outcome access = completeAccess(declared, decision, preparation);
     decision = access.awaited().map(decision::awaitingAccess).orElse(decision);
     ProvisionStatus status =
         ProvisionReport.status(view, decision, plan.units())
@@ -202,15 +211,18 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
         : statuses.writeImmediately(object, status, decision.recheck());
   }
 
-  private ClientAccess.Outcome completeAccess(Declaration declared, ProvisionDecision decision) {
-    return decision
-        .known()
-        .applied()
+  private ClientAccess.Outcome completeAccess(
+      Declaration declared, ProvisionDecision decision, ClientAccess.Preparation preparation) {
+    Optional<ProvisionStatus.AppliedStatus> applied = decision.known().applied();
+    Optional<String> secretVersion =
+        preparation instanceof ClientAccess.OnStandby standby
+            ? standby.secretVersion()
+            : applied.map(ProvisionStatus.AppliedStatus::secretVersion);
+    return observer
+        .engine(declared)
         .filter(_ -> decision.ready())
-        .flatMap(applied ->
-            observer
-                .engine(declared)
-                .map(engine -> kind.access().complete(declared, applied, engine)))
+        .filter(_ -> applied.isPresent() || preparation instanceof ClientAccess.OnStandby)
+        .map(engine -> kind.access().complete(declared, secretVersion, engine))
         .orElseGet(() -> ClientAccess.Outcome.unchanged(declared));
   }
 

@@ -8,9 +8,10 @@ import io.upm.api.DatabaseUserSpec.GrantSpec;
 import io.upm.api.DatabaseUserSpec.PasswordReference;
 import io.upm.api.Names;
 import io.upm.api.Owners;
-import io.upm.api.ProvisionStatus.AppliedStatus;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
+import io.upm.runtime.agent.Agents;
+import io.upm.runtime.connection.ClientEndpoint;
 import io.upm.runtime.connection.ConnectionSecrets;
 import io.upm.runtime.connection.GeneratedPasswords;
 import io.upm.runtime.connection.GeneratedSecrets;
@@ -34,41 +35,52 @@ final class UserAccess implements ClientAccess {
   private final SecretKeys secretKeys;
   private final GeneratedPasswords passwords;
   private final ConnectionSecrets connections;
+  private final FollowedUserPasswords followed;
   private final RecentResults<Boolean> generated;
   private final RecentResults<Outcome> published;
 
-  UserAccess(ReconcilerEnvironment environment, EngineRegistry engines) {
+  UserAccess(ReconcilerEnvironment environment, EngineRegistry engines, Agents agents) {
     this.client = environment.client();
     this.engines = engines;
     this.secretKeys = new SecretKeys(client);
     this.secrets = new GeneratedSecrets(client, DatabaseUserReconciler.FIELD_MANAGER);
     this.passwords = new GeneratedPasswords(client, secrets);
     this.connections = new ConnectionSecrets(client, secrets);
+    this.followed =
+        new FollowedUserPasswords(client, secrets, new UnitPasswords(agents), environment.clock());
     this.generated = new RecentResults<>(environment.clock(), SecretKeys.LONG_TTL);
     this.published = new RecentResults<>(environment.clock(), ConnectionSecrets.CHECK_INTERVAL);
   }
 
   @Override
-  public void prepare(Declaration declared) {
+  public ClientAccess.Preparation prepare(Declaration declared, ProvisionedSet set) {
+    GeneratedPasswords.RotationRequest request = followed.rotationRequest(declared, set);
     List<Object> inputs =
-        List.of(declared.meta().getGeneration(), GeneratedPasswords.rotationOf(declared.object()));
+        List.of(
+            declared.meta().getGeneration(),
+            GeneratedPasswords.rotationOf(declared.object()),
+            request);
     if (spec(declared).secretRef() == null && generated.find(declared.object(), inputs).isEmpty()) {
-      passwords.ensureForUser(declared.object());
+      passwords.ensureForUser(declared.object(), request);
       generated.put(declared.object(), inputs, true);
     }
+    return followed.reconcile(declared, set);
   }
 
   @Override
-  public Outcome complete(Declaration declared, AppliedStatus applied, Engine engine) {
-    Optional<UnitSet> set =
-        find(declared, declared.spec().unitSet()).map(database -> entryPoint(declared, database));
-    if (set.isEmpty()) {
+  public Outcome complete(Declaration declared, Optional<String> secretVersion, Engine engine) {
+    Optional<UnitSet> own = find(declared, declared.spec().unitSet());
+    Optional<String> readOnlyHost = own.flatMap(ClientEndpoint::readOnlyHost);
+    Optional<UnitSet> set = own.map(database -> entryPoint(declared, database));
+    if (set.isEmpty() || secretVersion.isEmpty()) {
       return Outcome.unchanged(declared);
     }
     List<Object> inputs =
         List.of(
             declared.meta().getGeneration(),
-            applied.hash(),
+            declared.applyAt(),
+            secretVersion,
+            readOnlyHost,
             set.get().getMetadata().getUid(),
             set.get().getSpec(),
             caVersion(set.get()));
@@ -76,7 +88,7 @@ final class UserAccess implements ClientAccess {
         .find(declared.object(), inputs)
         .orElseGet(() -> {
           Optional<Outcome> outcome =
-              login(declared, applied)
+              login(declared, secretVersion.get())
                   .flatMap(login ->
                       engineOf(set.get(), engine)
                           .map(serving ->
@@ -86,9 +98,7 @@ final class UserAccess implements ClientAccess {
                                       set.get(),
                                       serving,
                                       login,
-                                      find(declared, spec(declared).unitSet())
-                                          .flatMap(database ->
-                                              connections.directUri(database, engine, login))),
+                                      connections.directEntries(own.orElseThrow(), engine, login)),
                                   Optional.empty())));
           outcome.ifPresent(result -> published.put(declared.object(), inputs, result));
           return outcome.orElseGet(() -> Outcome.unchanged(declared));
@@ -125,7 +135,7 @@ final class UserAccess implements ClientAccess {
    * Returns empty while the Secret has a newer password than the engine, with which no login would
    * succeed.
    */
-  private Optional<Login> login(Declaration declared, AppliedStatus applied) {
+  private Optional<Login> login(Declaration declared, String secretVersion) {
     DatabaseUserSpec spec = spec(declared);
     PasswordReference where = declared.password().orElseThrow();
     String database =
@@ -138,7 +148,7 @@ final class UserAccess implements ClientAccess {
             .orElse("");
     return secrets
         .find(declared.object(), where.name())
-        .filter(secret -> secret.getMetadata().getResourceVersion().equals(applied.secretVersion()))
+        .filter(secret -> secret.getMetadata().getResourceVersion().equals(secretVersion))
         .map(secret -> new Login(declared.name(), Login.password(secret, where.key()), database));
   }
 

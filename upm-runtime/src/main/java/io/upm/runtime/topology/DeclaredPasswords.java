@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads the passwords of a namespace's DatabaseUser objects, for proxies that need plain text. */
-record DeclaredPasswords(KubernetesClient client, String namespace) {
+public record DeclaredPasswords(KubernetesClient client, String namespace) {
 
   /** A missing Secret or key is skipped, because the DatabaseUser reports it. */
   Map<String, List<Password>> read(Set<String> users) {
@@ -38,7 +38,8 @@ record DeclaredPasswords(KubernetesClient client, String namespace) {
     return passwords;
   }
 
-  private Optional<Password> password(DatabaseUserSpec.PasswordReference key) {
+  /** Returns a password, which it decrypts if necessary. */
+  public Optional<Password> password(DatabaseUserSpec.PasswordReference key) {
     var reference = new CredentialRef("user", key.name(), key.key(), Optional.empty());
     try {
       return Optional.of(

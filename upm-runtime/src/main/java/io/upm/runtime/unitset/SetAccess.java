@@ -103,6 +103,7 @@ final class SetAccess {
         view.references().ports(),
         passwordVersion,
         caVersion(view),
+        ClientEndpoint.readOnlyHost(set),
         view.units().stream().allMatch(UnitState::isReady),
         view.units().stream().filter(UnitState::hasNode).count());
   }

@@ -1,6 +1,8 @@
 package io.upm.runtime.testing;
 
 import io.upm.host.document.InstanceDocuments;
+import io.upm.records.standby.PasswordQuery;
+import io.upm.records.standby.PasswordQueryCodec;
 import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +37,20 @@ public final class SimulatedAgents implements Agents {
   private final Map<UnitKey, String> digests = new ConcurrentHashMap<>();
   private final Map<String, SimulatedOperation> operations = new ConcurrentHashMap<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
+  private volatile Optional<Function<PasswordQuery, PasswordQuery.Answer>> passwords = Optional.empty();
+
+  /** Makes the agents that are attached afterwards answer queries about passwords. */
+  public void answerPasswordQueries(Function<PasswordQuery, PasswordQuery.Answer> answers) {
+    passwords = Optional.of(answers);
+  }
+
+  @Override
+  public Map<String, String> control(UnitKey unit, Map<String, String> request) {
+    return passwords
+        .flatMap(answers -> PasswordQueryCodec.decode(request).map(answers))
+        .map(PasswordQueryCodec::encodeAnswer)
+        .orElseGet(() -> Agents.super.control(unit, request));
+  }
 
   @Override
   public void attach(UnitKey unit, AgentTarget target, DesiredAgent wanted) {
@@ -158,8 +175,9 @@ public final class SimulatedAgents implements Agents {
         .collect(Collectors.groupingBy(zip -> zip.key().version(), Collectors.counting()));
   }
 
-  private static AgentView.Report report(
+  private AgentView.Report report(
       String digest, DesiredAgent wanted, AgentView.Process process, boolean serves) {
+    var health = new Health(serves, serves, "source", "", Map.of(), Map.of());
     return new AgentView.Report(
         "0.1.0",
         "acme@1.0.0",
@@ -168,7 +186,7 @@ public final class SimulatedAgents implements Agents {
         process,
         "",
         1,
-        new Health(serves, serves, "source", "", Map.of(), Map.of()),
+        passwords.isPresent() ? PasswordQueryCodec.announceIn(health) : health,
         AgentView.Config.applied("cd".repeat(32), wanted.revision()),
         AgentView.Accounts.APPLIED);
   }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
-import io.upm.api.DatabaseUser;
-import io.upm.api.DatabaseUserSpec.PasswordReference;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
@@ -13,11 +11,8 @@ import io.upm.view.ViewException;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
 import io.upm.view.status.ClusterReader;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Plans a {@link StandbySwitchover} between two clusters: a check, and a patch for each set. */
 public record StandbyPlanner(Side source, Side standby) {
@@ -29,20 +24,6 @@ public record StandbyPlanner(Side source, Side standby) {
   public record Side(NamespaceReader cluster, UnitSet set, BackupStoreSpec store, String label) {
     public String folder() {
       return StandbyOfSpec.folderOf(store, set);
-    }
-
-    private Map<String, PasswordReference> passwordsByUser() {
-      var references = new TreeMap<String, PasswordReference>();
-      cluster.list(DatabaseUser.class, Map.of()).stream()
-          .filter(user -> user.getSpec().unitSet().equals(set.getMetadata().getName()))
-          .forEach(user -> references.put(user.getMetadata().getName(), user.passwordReference()));
-      return references;
-    }
-
-    private Optional<String> password(PasswordReference reference) {
-      return cluster
-          .find(Secret.class, reference.name())
-          .map(secret -> secret.getData().get(reference.key()));
     }
   }
 
@@ -83,7 +64,7 @@ public record StandbyPlanner(Side source, Side standby) {
             .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
             .warn(
                 "Any other standby stops following until its spec.standbyOf names the new primary.");
-    NamespaceReader.ifReadable(this::changingPasswords)
+    NamespaceReader.ifReadable(new SwitchoverPasswords(source, standby)::warnings)
         .orElse(
             List.of(
                 "The users' Secrets can't be read, so it is unknown whether their passwords change."))
@@ -159,26 +140,5 @@ public record StandbyPlanner(Side source, Side standby) {
         .ifPresent(obstacle -> {
           throw new ViewException(ViewException.Kind.REFUSED, obstacle);
         });
-  }
-
-  /**
-   * A promoted standby applies its own passwords, which can undo a rotation. It may have the Secret
-   * of a Database's owner before it has that DatabaseUser.
-   */
-  private List<String> changingPasswords() {
-    Map<String, PasswordReference> declared = standby.passwordsByUser();
-    var warnings = new ArrayList<String>();
-    source
-        .passwordsByUser()
-        .forEach((user, current) -> {
-          PasswordReference next = declared.getOrDefault(user, current);
-          Optional<String> password = standby.password(next);
-          if (password.isPresent() && !password.equals(source.password(current))) {
-            warnings.add(
-                "The password of DatabaseUser %s changes, because Secret %s of %s has another one. To keep it, first copy the source's password into that Secret."
-                    .formatted(user, next.name(), standby.label()));
-          }
-        });
-    return warnings;
   }
 }

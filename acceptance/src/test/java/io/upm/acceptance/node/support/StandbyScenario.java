@@ -103,9 +103,9 @@ public abstract class StandbyScenario extends StandbyFixture {
         });
     Set<Long> rows = source.writeRows();
 
+    flushArchive();
     standby.cluster.await(
         "the source's password", () -> standby.password().equals(source.password()));
-    flushArchive();
     standby.awaitRowsOnAllUnits(rows);
   }
 

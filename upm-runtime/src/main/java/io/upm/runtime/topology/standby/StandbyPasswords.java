@@ -5,9 +5,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
+import io.upm.records.standby.StandbyReply;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.SecretData;
-import java.util.HashMap;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a standby's generated Secret the passwords of its source. The user's own Secret is never
+ * Gives a standby's generated Secret the passwords of its data. The user's own Secret is never
  * changed.
  */
 public record StandbyPasswords(KubernetesClient client, String namespace) {
@@ -26,8 +28,7 @@ public record StandbyPasswords(KubernetesClient client, String namespace) {
    * retried.
    */
   public void adopt(String secret, List<StandbyNode> units) {
-    var passwords = new HashMap<String, String>();
-    units.forEach(unit -> passwords.putAll(unit.reply().passwords()));
+    Map<String, String> passwords = ofMostAdvanced(units);
     try {
       if (!passwords.isEmpty()) {
         update(secret, passwords)
@@ -40,6 +41,16 @@ public record StandbyPasswords(KubernetesClient client, String namespace) {
           secret,
           e.getCode());
     }
+  }
+
+  /** A unit that lags would otherwise set the Secret back. */
+  static Map<String, String> ofMostAdvanced(List<StandbyNode> units) {
+    return units.stream()
+        .map(StandbyNode::reply)
+        .filter(reply -> reply.position().isPresent())
+        .max(Comparator.comparing(reply -> reply.dataUntil().orElse(Instant.EPOCH)))
+        .map(StandbyReply::passwords)
+        .orElse(Map.of());
   }
 
   /** Returns the Secret's new resource version, if it was changed. */

@@ -37,6 +37,20 @@ class StandbyDecisionsTest {
   private static final StandbyMemory STANDBY = new StandbyMemory(SOURCE.standby(1));
 
   @Test
+  void aUnitThatLagsDoesNotSetTheSecretBack() {
+    var reply = new StandbyReply.Draft();
+    reply.position = Optional.of("1");
+    reply.dataUntil = Optional.of(Instant.ofEpochSecond(20));
+    var ahead = new StandbyNode("orders-1", reply.build());
+    reply.dataUntil = Optional.of(Instant.ofEpochSecond(10));
+    reply.passwords = Map.of("admin", "previous");
+    var behind = new StandbyNode("orders-0", reply.build());
+
+    assertThat(StandbyPasswords.ofMostAdvanced(List.of(behind, ahead))).isEmpty();
+    assertThat(StandbyPasswords.ofMostAdvanced(List.of(behind))).isEqualTo(reply.passwords);
+  }
+
+  @Test
   void aReturningSourceWaitsUntilAnAgentHasReadTheBucket() {
     assertThat(source(SOURCE, NOW, null).decide(PROMOTE, Optional.empty()))
         .isInstanceOf(Decision.WaitFor.class);

@@ -15,6 +15,7 @@ import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.StoredObject;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,9 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Passes the passwords of UPM's accounts from a source to its standbys, whose data has them too.
- * They are encrypted with the key in the store's Secret, and aren't shared without one.
+ * Passes passwords from a source to its standbys, whose data has them too: the current ones of
+ * UPM's accounts, and the {@link PasswordHistory}. They are encrypted with the key in the store's
+ * Secret, and aren't shared without one.
  */
 final class SharedPasswords {
   static final String OBJECT = "passwords";
@@ -32,6 +34,10 @@ final class SharedPasswords {
   /** Keeps the checksum in the manifest from confirming a guess. No user has this name. */
   private static final String SALT = "/salt";
 
+  /** 0.3.0 looks this up in its Secret, so it must be a valid file name. No Secret has the key. */
+  private static final String HISTORY = "upm:history";
+
+  private PasswordHistory history = PasswordHistory.EMPTY;
   private Map<String, String> passwords = Map.of();
   private List<StoredObject> objects = List.of();
   private String keyId = "";
@@ -40,12 +46,14 @@ final class SharedPasswords {
   SourceReport attachTo(StandbyUnit unit, Instant time, Map<String, String> values) {
     Optional<EncryptionKey> key = Place.encryptionKey(unit.context());
     Map<String, String> current = inUse(unit);
+    PasswordHistory known = remember(unit);
     if (key.isEmpty()) {
       objects = List.of();
-    } else if (!current.equals(passwords) || !key.get().id().equals(keyId)) {
+    } else if (!current.equals(passwords) || !known.equals(history) || !key.get().id().equals(keyId)) {
       StandbyRecords records = unit.ownRecords();
       var salted = new HashMap<>(current);
       salted.put(SALT, UUID.randomUUID().toString());
+      salted.put(HISTORY, known.text());
       objects =
           withPrivateFile(
               unit,
@@ -64,8 +72,14 @@ final class SharedPasswords {
               });
     }
     passwords = current;
+    history = known;
     keyId = key.map(EncryptionKey::id).orElse("");
     return new SourceReport(unit.manifest(time, values, keyId, objects));
+  }
+
+  /** Records a source's passwords, because a later standby may be seeded from today's backup. */
+  static PasswordHistory remember(StandbyUnit unit) {
+    return PasswordHistoryFile.add(unit, PasswordHistory.of(inUse(unit), unit.now()));
   }
 
   /** Makes the next report upload them again. */
@@ -75,7 +89,8 @@ final class SharedPasswords {
 
   /** Whether a source's passwords have changed since its last report. */
   boolean areOutdated(StandbyUnit unit) {
-    return !inUse(unit).equals(passwords);
+    return !inUse(unit).equals(passwords)
+        || !remember(unit).firstSeen().keySet().equals(history.firstSeen().keySet());
   }
 
   /** Downloads a report's passwords if they have changed, and this unit has their key. */
@@ -100,24 +115,47 @@ final class SharedPasswords {
                     return PropertyFiles.read(file);
                   }));
       objects = manifest.objects();
+      // A source of 0.3.0 publishes no history, so its standby collects one.
+      history =
+          PasswordHistoryFile.add(
+              unit,
+              PasswordHistory.parse(passwords.getOrDefault(HISTORY, ""))
+                  .plus(PasswordHistory.of(current(), report.time())));
     }
   }
 
-  /** Returns the source's passwords, and then this unit's. */
+  /** Returns all passwords that a standby's unit knows, also while the bucket is unreachable. */
+  PasswordHistory history(StandbyUnit unit) {
+    if (history.firstSeen().isEmpty()) {
+      history = PasswordHistoryFile.read(unit);
+    }
+    return history;
+  }
+
+  /** Returns the source's current passwords, then this unit's, and then earlier ones. */
   List<Accounts> candidates(StandbyUnit unit) {
     Map<String, String> shared = passwords;
     Accounts own = unit.agent().accounts();
-    return List.of(
-        user ->
-            Optional.ofNullable(shared.get(user)).map(Password::of).or(() -> own.password(user)),
-        own,
-        new DesiredPasswords(own));
+    var candidates = new ArrayList<Accounts>();
+    candidates.add(user ->
+        Optional.ofNullable(shared.get(user)).map(Password::of).or(() -> own.password(user)));
+    candidates.addAll(List.of(own, new DesiredPasswords(own)));
+    for (PasswordHistory.Item item : history(unit).newestFirst()) {
+      candidates.add(user -> Optional.of(item.password()).filter(_ -> item.user().equals(user)));
+    }
+    return candidates;
   }
 
-  /** Returns the source's passwords that differ from these, by user. */
-  Map<String, String> differingFrom(Accounts accounts) {
+  /** Returns the current passwords of the source's accounts, by user. */
+  Map<String, String> current() {
+    var current = new HashMap<>(passwords);
+    current.keySet().removeAll(List.of(SALT, HISTORY));
+    return current;
+  }
+
+  /** Returns those passwords for whose users the accounts have another one. */
+  static Map<String, String> differing(Map<String, String> passwords, Accounts accounts) {
     var differing = new HashMap<>(passwords);
-    differing.remove(SALT);
     differing
         .entrySet()
         .removeIf(entry ->
@@ -128,7 +166,7 @@ final class SharedPasswords {
     return differing;
   }
 
-  private static Map<String, String> inUse(StandbyUnit unit) {
+  static Map<String, String> inUse(StandbyUnit unit) {
     var current = new HashMap<String, String>();
     unit.engine().sharedAccounts().stream()
         .map(unit.instance()::user)

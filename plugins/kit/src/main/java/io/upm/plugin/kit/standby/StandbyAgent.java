@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.PasswordQueryCodec;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
@@ -121,18 +122,27 @@ public final class StandbyAgent implements AutoCloseable {
         || !last.unit().desired().equals(unit.desired())) {
       wakeUps.release();
     }
-    Health reported = health;
-    for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) {
+    StandbyReply status = status(unit);
+    Health reported =
+        status.role() != Role.NONE && engine.storedPasswords().isPresent()
+            ? PasswordQueryCodec.announceIn(health)
+            : health;
+    for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status).entrySet()) {
       reported = reported.withFact(value.getKey(), value.getValue());
     }
     return reported;
   }
 
-  /** Answers the runtime's poll without waiting; returns empty for any other request. */
+  /** Answers a poll without waiting, or a password query; returns empty for any other request. */
   public Optional<Map<String, String>> control(Instance instance, Map<String, String> request) {
     Optional<RuntimePoll> decoded = StandbyCodec.decodePoll(request);
     if (decoded.isEmpty()) {
-      return Optional.empty();
+      return PasswordQueryCodec.decode(request)
+          .map(query ->
+              PasswordLookup.serve(
+                  new StandbyUnit(instance, agent, engine, olderPeers),
+                  query,
+                  roundStatus.dataUntil().orElse(Instant.EPOCH)));
     }
     boolean hasChanged = !poll.equals(decoded.get());
     polledAt = agent.clock().instant();

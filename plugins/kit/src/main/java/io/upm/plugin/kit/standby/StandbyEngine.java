@@ -23,6 +23,11 @@ public interface StandbyEngine {
   /** Returns the accounts whose passwords a standby needs. */
   List<Account> sharedAccounts();
 
+  /** Without it, a standby's Secret gets its source's current passwords unchecked. */
+  default Optional<ServerPasswords> storedPasswords() {
+    return Optional.empty();
+  }
+
   LogArchiveSettings archive(Instance instance);
 
   boolean isWritable(Health health);

@@ -3,7 +3,6 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.kit.standby.PromotionTimeouts.Archive;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.records.standby.FollowerStatus;
@@ -44,6 +43,7 @@ final class StandbyFollower {
 
   private final StandbyStateFile file;
   private final SourceWatch source;
+  private final AccountPasswordWatch passwords;
   private final FollowerMemory memory;
   private final IdleSource idle = new IdleSource();
   private Optional<PrimaryClaim> promotion = Optional.empty();
@@ -60,6 +60,7 @@ final class StandbyFollower {
     this.source =
         new SourceWatch(
             source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
+    this.passwords = new AccountPasswordWatch(this.source);
   }
 
   boolean follows(Place folder) {
@@ -191,7 +192,7 @@ final class StandbyFollower {
             : idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
     lastPhase = Optional.of(progress.phase());
     var target = new FollowingTarget(peer, upstream, progress);
-    if (target.isReadyToDetach()) {
+    if (target.isReadyToDetach() && !passwords.awaitsSecret(unit, status)) {
       Round last = release(unit, state, state.epoch() + 1, upstream, progress);
       source.withdraw(unit);
       return last;
@@ -211,8 +212,8 @@ final class StandbyFollower {
     }
     if (status.problem.isEmpty()) {
       noteMissingStream(upstream, progress, status);
-      reportPasswords(unit, status);
     }
+    passwords.report(unit, status);
     if (source.failure().isEmpty()) {
       sendHeartbeat(unit, state, poll, progress, status);
     }
@@ -266,21 +267,6 @@ final class StandbyFollower {
         unit);
   }
 
-  private void reportPasswords(StandbyUnit unit, Draft status) {
-
-    if (source.passwordsFailure().isPresent()) {
-      status.notice = source.passwordsFailure();
-      return;
-    }
-    status.passwords =
-        source.passwords().differingFrom(new DesiredPasswords(unit.agent().accounts()));
-    if (!status.passwords.isEmpty()) {
-      status.notice =
-          Optional.of(
-              "The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own.");
-    }
-  }
-
   private static void noteMissingStream(Upstream upstream, StandbyProgress progress, Draft status) {
     upstream
         .address()
@@ -293,8 +279,7 @@ final class StandbyFollower {
   }
 
   private String handoverObstacle(StandbyUnit unit, Draft status) {
-    if (source.passwordsFailure().isPresent()
-        || !source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
+    if (!passwords.usesCurrentPasswords(unit)) {
       return "That set doesn't use this set's current passwords yet.";
     }
     boolean isCaughtUp =
@@ -363,14 +348,14 @@ final class StandbyFollower {
                           timeouts.archiveDeadline().truncatedTo(ChronoUnit.SECONDS),
                           archiveFailure));
     }
-    if (progress.problem().isEmpty()) {
-      reportPasswords(unit, status);
-    }
+    passwords.report(unit, status);
     boolean isDrained = progress.phase() != Phase.APPLYING && progress.phase() != Phase.STREAMING;
     if (claim.isHandover()
         ? progress.hasFinalPosition()
         : isDrained && timeouts.haveElapsed(unit, state)) {
-      return release(unit, state, claim.epoch(), upstream, progress);
+      return passwords.awaitsSecret(unit, status)
+          ? new Round(status.build(), SWITCHOVER_INTERVAL)
+          : release(unit, state, claim.epoch(), upstream, progress);
     }
     return new Round(
         status.build(),

@@ -174,6 +174,7 @@ final class StandbyRounds {
 
   private Round serveStandbys(
       StandbyUnit unit, StandbyState state, OwnFolderWatch.View folder, Health health) {
+    SharedPasswords.remember(unit);
     hasStandbys = !folder.heartbeats().isEmpty();
     // A set that was promoted has a peer even without heartbeats: its fenced source.
     if (hasStandbys || state.epoch() == 0) {

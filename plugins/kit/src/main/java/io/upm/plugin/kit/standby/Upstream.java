@@ -2,7 +2,6 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.Password;
-import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -102,18 +101,8 @@ public record Upstream(
   /** Opens a session with the first of a user's passwords that the local server accepts. */
   public <S> S logIn(String user, Login<S> login, Predicate<SQLException> isWrongPassword)
       throws SQLException {
-    for (Password password : passwordsOf(user)) {
-      try {
-        return login.open(password);
-      } catch (SQLException e) {
-        if (!isWrongPassword.test(e)) {
-          throw e;
-        }
-      }
-    }
-    throw PluginException.user(
-        "The data has the source's password for \"%s\", but this set's Secret has another. Copy the values of the source's Secret into it."
-            .formatted(user));
+    ServerPasswords.Candidates candidates = this::passwordsOf;
+    return candidates.logIn(user, login, isWrongPassword);
   }
 
   /** Returns the advice for a unit that needs a new copy. */

@@ -3,6 +3,7 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
@@ -51,6 +52,8 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   boolean reachesBucket = true;
   boolean serverIsUp = true;
   boolean hasKey = true;
+  final Map<String, String> secret = new HashMap<>();
+  final Map<String, String> serverPasswords = new HashMap<>();
   Phase phase = Phase.WAITING;
   Duration pause = Duration.ZERO;
   Map<String, String> description = Map.of();
@@ -140,7 +143,21 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   @Override
   public List<Account> sharedAccounts() {
-    return List.of();
+    return secret.keySet().stream()
+        .map(user -> new Account(user, "USER", user, /* required= */ true, "An account."))
+        .toList();
+  }
+
+  @Override
+  public Optional<ServerPasswords> storedPasswords() {
+    return Optional.of((_, _, users) ->
+        users.stream()
+            .map(ServerPasswords.UserAtHost::name)
+            .filter(serverPasswords::containsKey)
+            .collect(
+                Collectors.toMap(
+                    user -> user,
+                    user -> password -> password.reveal().equals(serverPasswords.get(user)))));
   }
 
   @Override
@@ -211,7 +228,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   @Override
   public Accounts accounts() {
-    return _ -> Optional.empty();
+    return user -> Optional.ofNullable(secret.get(user)).map(Password::of);
   }
 
   @Override

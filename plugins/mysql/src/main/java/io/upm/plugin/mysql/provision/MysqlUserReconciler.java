@@ -115,7 +115,7 @@ final class MysqlUserReconciler {
     return stored.get().kept().length == 0 ? PasswordStep.SET : PasswordStep.SET_RETAINING_OLD;
   }
 
-  private static StoredPassword stored(Map<String, String> row) {
+  static StoredPassword stored(Map<String, String> row) {
     return new StoredPassword(
         row.getOrDefault("plugin", ""), HexFormat.of().parseHex(row.getOrDefault("kept", "")));
   }

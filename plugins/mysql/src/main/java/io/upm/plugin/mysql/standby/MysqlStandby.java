@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.ServerPasswords;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -16,6 +17,7 @@ import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.EventFailover;
+import io.upm.plugin.mysql.provision.MysqlServerPasswords;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
@@ -55,6 +57,11 @@ public final class MysqlStandby implements StandbyEngine {
   @Override
   public List<Account> sharedAccounts() {
     return MysqlEngine.DESCRIPTOR.accounts();
+  }
+
+  @Override
+  public Optional<ServerPasswords> storedPasswords() {
+    return Optional.of(new MysqlServerPasswords());
   }
 
   @Override

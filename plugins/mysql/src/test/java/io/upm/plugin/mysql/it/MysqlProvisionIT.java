@@ -3,18 +3,21 @@ package io.upm.plugin.mysql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.kit.standby.ServerPasswords;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.provision.ApplyDatabase;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.provision.ApplyUser.Grant;
 import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
+import io.upm.plugin.mysql.provision.MysqlServerPasswords;
 import io.upm.plugin.mysql.provision.Privilege;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;
 import io.upm.testkit.engine.LocalImages;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +102,31 @@ final class MysqlProvisionIT {
     assertThat(privileges()).hasSize(Privilege.values().length - 1);
     user(false);
     assertThat(privileges()).isEmpty();
+  }
+
+  @Test
+  void onlyTheCurrentPasswordMatchesWhatIsStored() {
+    user(false);
+    secret.put("app", "second");
+    user(false);
+    unit.run("CREATE USER 'app'@'10.%' IDENTIFIED BY 'first'");
+    unit.run("SET GLOBAL read_only = 1");
+    var users = new ArrayList<>(List.of(new ServerPasswords.UserAtHost("app", "%")));
+    users.add(new ServerPasswords.UserAtHost("missing", "%"));
+    unit.passwords()
+        .keySet()
+        .forEach(name -> users.add(new ServerPasswords.UserAtHost(name, /* host= */ "")));
+    var stored =
+        new MysqlServerPasswords()
+            .read(
+                unit.instance(),
+                user -> List.of(Password.of("stale"), Password.of(unit.passwords().getOrDefault(user, ""))),
+                users);
+
+    assertThat(stored).doesNotContainKey("missing");
+    assertThat(stored.get("app")).accepts(Password.of("second")).rejects(Password.of("first"));
+    unit.passwords()
+        .forEach((name, password) -> assertThat(stored.get(name)).as(name).accepts(Password.of(password)));
   }
 
   @Test

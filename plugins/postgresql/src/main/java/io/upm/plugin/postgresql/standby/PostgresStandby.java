@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.ServerPasswords;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -18,6 +19,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.provision.PostgresServerPasswords;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.engine.Account;
@@ -56,6 +58,11 @@ public final class PostgresStandby implements StandbyEngine {
   @Override
   public List<Account> sharedAccounts() {
     return PostgresEngine.DESCRIPTOR.accounts();
+  }
+
+  @Override
+  public Optional<ServerPasswords> storedPasswords() {
+    return Optional.of(new PostgresServerPasswords());
   }
 
   @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.kit.standby.ServerPasswords;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -26,6 +27,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,6 +121,24 @@ class PostgresProvisionIT {
     assertThat(ask("ann", "old", roles)).isEqualTo("fft");
     assertThat(unit.value("SELECT rolconnlimit FROM pg_roles WHERE rolname = 'ann'"))
         .isEqualTo("7");
+  }
+
+  @Test
+  void onlyTheCurrentPasswordMatchesWhatIsStored() {
+    apply("Mover", "revoked", null);
+    user("Mover");
+    unit.sql("CREATE ROLE passwordless");
+    var stored =
+        new PostgresServerPasswords()
+            .read(
+                unit.instance(),
+                user -> List.of(Password.of("stale"), unit.agent().accounts().password(user).orElseThrow()),
+                Stream.of("Mover", "passwordless", "missing", "postgres")
+                    .map(name -> new ServerPasswords.UserAtHost(name, /* host= */ ""))
+                    .toList());
+
+    assertThat(stored).containsOnlyKeys("Mover", "postgres");
+    assertThat(stored.get("Mover")).accepts(Password.of(PASSWORD)).rejects(Password.of("revoked"));
   }
 
   @Test
