@@ -13,7 +13,6 @@ import io.upm.api.ProvisionStatus;
 import io.upm.records.standby.PasswordQuery;
 import io.upm.runtime.connection.GeneratedPasswords;
 import io.upm.runtime.connection.Login;
-import io.upm.runtime.testing.SimulatedOperation;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.Password;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +33,7 @@ class StandbyUsersIT {
   private final Map<String, String> inServer =
       new ConcurrentHashMap<>(Map.of("blog", "first", "own", "a app", "keyless", "unpublished"));
   private final Set<String> shared = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> applied = new ConcurrentHashMap<>();
   private ControllerScene scene;
 
   @BeforeEach
@@ -82,6 +81,7 @@ class StandbyUsersIT {
     eventually(() ->
         assertThat(status("own").toString()).contains("databaseuser/own upm.io/password-epoch=1"));
     assertThat(status("own").call()).isNull();
+    assertThat(applied).doesNotContainKey("own");
 
     annotate("own", "upm.io/password-epoch", "1");
     assertThat(awaitAppliedPassword("own")).isEqualTo("a app");
@@ -99,16 +99,25 @@ class StandbyUsersIT {
         Instant.EPOCH);
   }
 
+  /** A unit runs one call at a time, so this completes those of all objects. */
   private String awaitAppliedPassword(String user) {
-    var applied = new AtomicReference<>("");
     eventually(() -> {
-      GrpcCall call = scene.cluster().get(GrpcCall.class, String.valueOf(status(user).call()));
-      SimulatedOperation operation =
-          scene.runtime().agents().operation(call.getMetadata().getUid() + "-1").orElseThrow();
-      applied.set(operation.order().secrets().values().iterator().next().toStringUtf8());
-      operation.succeed("It is applied.", Map.of());
+      scene.cluster().all(GrpcCall.class).forEach(this::complete);
+      assertThat(applied).containsKey(user);
     });
-    return String.valueOf(applied.get());
+    return String.valueOf(applied.get(user));
+  }
+
+  private void complete(GrpcCall call) {
+    String user = call.getMetadata().getLabels().getOrDefault(Names.LABEL_DATABASE_USER, "");
+    scene
+        .runtime()
+        .agents()
+        .operation(call.getMetadata().getUid() + "-1")
+        .ifPresent(operation -> {
+          operation.order().secrets().values().forEach(one -> applied.putIfAbsent(user, one.toStringUtf8()));
+          operation.succeed("It is applied.", Map.of());
+        });
   }
 
   private void setRole(StandbyRole role) {
