@@ -9,16 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads the released text of an {@link ArchiveReport}: its end, and then its gaps. */
+/** Writes and reads the released text of an {@link ArchiveReport}: its end, gaps and start. */
 public final class ArchiveReportCodec {
   public static final String UNKNOWN = "unknown";
   private static final String NOW = "now";
   private static final String BACKUP = "backup";
   private static final Pattern GAP = Pattern.compile("(?<!\\S)([^\\s/]++)/(\\S+)");
+
+  /** 0.3.0 ignores a word without a slash. */
+  private static final Pattern START = Pattern.compile(" (oldest|inherited)=(\\S+)");
+
+  private static final Pattern ELSEWHERE = Pattern.compile(" elsewhere=([^\\s,]++),(\\S+)");
 
   private ArchiveReportCodec() {}
 
@@ -30,7 +36,39 @@ public final class ArchiveReportCodec {
           case FAILING, STORED -> Objects.toString(report.until(), BACKUP);
           case UNCHECKED, UNKNOWN -> UNKNOWN;
         };
-    return health.withFact(Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()));
+    return health.withFact(
+        Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()) + formatStart(report.start()));
+  }
+
+  private static String formatStart(ArchiveReport.@Nullable Start start) {
+    return start == null
+        ? ""
+        : (start.isInherited() ? " inherited=" : " oldest=")
+            + start.time().map(Instant::toString).orElse("none")
+            + start.elsewhere().stream()
+                .map(one ->
+                    " elsewhere=%s,%s"
+                        .formatted(one.from(), one.until().equals(Instant.MAX) ? NOW : one.until()))
+                .collect(Collectors.joining());
+  }
+
+  private static ArchiveReport.@Nullable Start parseStart(String text) {
+    Matcher word = START.matcher(text);
+    List<Gap> elsewhere =
+        ELSEWHERE
+            .matcher(text)
+            .results()
+            .map(one ->
+                new Gap(time(one.group(1)).orElse(Instant.EPOCH), time(one.group(2)).orElse(Instant.MAX)))
+            .toList();
+    return word.find()
+        ? new ArchiveReport.Start(time(word.group(2)), word.group(1).equals("inherited"), elsewhere)
+        : null;
+  }
+
+  /** Returns the text of the report in a primary's health. */
+  public static Optional<String> textIn(Health health) {
+    return Optional.ofNullable(health.facts().get(Health.RESTORABLE_UNTIL));
   }
 
   /** A text that can't be read counts as an archive that wasn't checked. */
@@ -42,7 +80,7 @@ public final class ArchiveReportCodec {
           case BACKUP -> State.FAILING;
           default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
         };
-    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved);
+    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved, parseStart(text));
   }
 
   public static String formatGaps(List<Gap> gaps) {

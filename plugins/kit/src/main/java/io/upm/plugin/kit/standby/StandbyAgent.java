@@ -123,10 +123,10 @@ public final class StandbyAgent implements AutoCloseable {
       wakeUps.release();
     }
     StandbyReply status = status(unit);
-    Health reported =
-        status.role() != Role.NONE && engine.storedPasswords().isPresent()
-            ? PasswordQueryCodec.announceIn(health)
-            : health;
+    Health reported = rounds.window().addTo(health, unit);
+    if (status.role() != Role.NONE && engine.storedPasswords().isPresent()) {
+      reported = PasswordQueryCodec.announceIn(reported);
+    }
     for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status).entrySet()) {
       reported = reported.withFact(value.getKey(), value.getValue());
     }

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -58,6 +59,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   Duration pause = Duration.ZERO;
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
+  Health health = Health.down("");
   long archived;
   long applied;
   String name = "db-0";
@@ -115,6 +117,10 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString()));
   }
 
+  Optional<String> relayedWindow() {
+    return ArchiveReportCodec.textIn(rounds.window().addTo(Health.down(""), unit()));
+  }
+
   boolean doubtsRole() {
     return rounds.doubtsRole();
   }
@@ -127,7 +133,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   void runRound() {
     try {
-      var round = rounds.run(unit(), Health.down(""), StandbyCodec.decodePoll(poll).orElseThrow());
+      var round = rounds.run(unit(), health, StandbyCodec.decodePoll(poll).orElseThrow());
       status = StandbyCodec.encodeReply(round.status());
       refusal = round.status().refusal().orElse("");
       pause = round.pause();
