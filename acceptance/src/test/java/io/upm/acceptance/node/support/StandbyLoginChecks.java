@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Checks that an application's generated password follows its data between two sites. */
 final class StandbyLoginChecks {
