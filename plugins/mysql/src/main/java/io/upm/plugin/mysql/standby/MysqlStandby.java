@@ -4,6 +4,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.standby.ConfiguredParameters;
+import io.upm.plugin.kit.standby.ServerPasswords;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -23,6 +24,7 @@ import io.upm.plugin.mysql.config.UnlistedOptions;
 import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.plugin.mysql.event.EventFailover;
 import io.upm.plugin.mysql.live.OptionFile;
+import io.upm.plugin.mysql.provision.MysqlServerPasswords;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
@@ -64,6 +66,11 @@ public final class MysqlStandby implements StandbyEngine {
   @Override
   public List<Account> sharedAccounts() {
     return MysqlEngine.DESCRIPTOR.accounts();
+  }
+
+  @Override
+  public Optional<ServerPasswords> storedPasswords() {
+    return Optional.of(new MysqlServerPasswords());
   }
 
   @Override
