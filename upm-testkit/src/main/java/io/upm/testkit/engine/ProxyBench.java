@@ -79,6 +79,7 @@ public final class ProxyBench<S extends Record> extends DecisionLoop<S> implemen
     var ports = new HashMap<String, Integer>();
     engine.ports().forEach(port -> ports.put(port.name(), box.ports().get(ports.size())));
     Path root = box.root();
+    Path certificate = root.resolve("certificate");
     return new Instance(
         new Instance.Identity("shop", "proxy", "proxy-0", 0, box.address()),
         LocalImages.version(box.image()),
@@ -88,7 +89,7 @@ public final class ProxyBench<S extends Record> extends DecisionLoop<S> implemen
             root.resolve("DATA_MOUNT"),
             root.resolve("config"),
             root.resolve("run"),
-            Map.of("certificate", root.resolve("certificate"))),
+            Files.exists(certificate) ? Map.of("certificate", certificate) : Map.of()),
         Map.of(),
         ports,
         List.of());

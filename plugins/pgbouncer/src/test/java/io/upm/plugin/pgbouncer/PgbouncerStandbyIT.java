@@ -35,7 +35,7 @@ class PgbouncerStandbyIT {
 
   @AutoClose
   private final EngineBox servers =
-      new EngineBox(new LocalImages("postgresql").all().getLast(), "postgres", 1024, 0);
+      new EngineBox(new LocalImages("postgres").all().getLast(), "postgres", 1024, 0);
 
   @AutoClose private final EngineBox eastBox = proxyBox();
   @AutoClose private final EngineBox westBox = proxyBox();
@@ -64,7 +64,7 @@ class PgbouncerStandbyIT {
       assertThat(west.probe().ready()).isFalse();
       follow(east, PRIMARY, EAST, READY);
       west.settleAt(READY);
-      assertThat(west.probe().ready()).isTrue();
+      assertThat(west.probe().ready()).as("%s%n%s", west.probe(), westBox.log()).isTrue();
       assertServesOnlyReads(westBox);
 
       run("psql -c \"ALTER USER postgres PASSWORD 'rotated'\"");

@@ -61,7 +61,7 @@ class ProxysqlSyncIT {
         set -- --no-defaults --datadir=/tmp/data --socket=/tmp/socket --secure-file-priv=NULL
         mysqld "$@" --initialize-insecure
         mysqld "$@" --daemonize --log-error=/tmp/log --skip-name-resolve --mysqlx=OFF \
-        --ssl-cert=$PWD/tls.crt --ssl-key=$PWD/tls.key
+        --ssl-ca=$PWD/ca.crt --ssl-cert=$PWD/tls.crt --ssl-key=$PWD/tls.key
         """);
     administer(
         "CREATE USER root IDENTIFIED BY 'root', app IDENTIFIED BY 'app'; GRANT ALL ON *.* TO root; CREATE DATABASE shop; CREATE TABLE shop.t (n int); GRANT ALL ON shop.* TO app");
