@@ -8,6 +8,8 @@ import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.event.EnableEvents;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.importing.MysqlImporter;
 import io.upm.spi.Password;
 import io.upm.spi.action.AgentAction;
@@ -24,9 +26,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Imports from the oldest series into the newest, with an account that has neither SUPER nor
@@ -42,6 +47,7 @@ class MysqlImportIT {
   private MysqlLoop loop;
   private String ca;
   private boolean trustOwners = true;
+  private String lastCreated = "awkward";
 
   @BeforeAll
   void startServers() throws Exception {
@@ -77,6 +83,7 @@ class MysqlImportIT {
   @Test
   void losesNoRowUnderWritesAndARestart() throws Exception {
     create("shop");
+    vouchForRoot();
     source.run("CREATE DATABASE other");
     target.run("CREATE DATABASE shop CHARACTER SET latin1");
     assertThat(run("check", "shop").get("omissions")).contains("Accounts", "shop.tick");
@@ -130,6 +137,7 @@ class MysqlImportIT {
 
   @Test
   void importsTheAwkwardDatabaseExactly() throws Exception {
+    lastCreated = "awkward";
     MysqlAwkwardDatabase.run("create", source);
     target.run("CREATE USER awkward_owner");
     source.run(
@@ -137,6 +145,7 @@ class MysqlImportIT {
     String omissions = run("check", "awkward").get("omissions");
     source.run("GRANT CREATE TEMPORARY TABLES ON awkward.* TO mover");
 
+    vouchForRoot();
     run("start", "awkward");
     MysqlAwkwardDatabase.run("change", source);
     List<String> original = MysqlAwkwardDatabase.fingerprintOfDatabase(source);
@@ -195,10 +204,15 @@ class MysqlImportIT {
   @Test
   void importsFromASourceWithoutGtids() throws Exception {
     create("plain_db");
+    vouchForRoot();
     setGtidModes("ON_PERMISSIVE", "OFF_PERMISSIVE", "OFF");
     try {
       run("start", "plain_db");
       changeRoutinesOfAnotherDatabase("plain_db");
+      source.run("DROP TRIGGER plain_db.audited");
+      source.run("ALTER VIEW plain_db.total AS SELECT plain_db.twice(1)");
+      source.run("ALTER EVENT plain_db.idle DO DO 1");
+      source.run("FLUSH PRIVILEGES");
       source.run("INSERT INTO plain_db.orders VALUES (9001, 'late')");
       run("cutover", "plain_db");
     } finally {
@@ -269,32 +283,117 @@ class MysqlImportIT {
   }
 
   @Test
-  void refusesTheCutoverAfterAPrivilegedDefinerHasArrived() throws Exception {
-    create("late");
-    Stream.of(
-            "TRIGGER late.audited",
-            "VIEW late.total",
-            "FUNCTION late.twice",
-            "EVENT late.tick",
-            "EVENT late.idle")
-        .forEach(object -> source.run("DROP " + object));
+  void holdsBackAPrivilegedDefinerUntilTheSourceVouchesForIt() throws Exception {
+    createWithoutPrograms("late");
+    Stream.of(source, target).forEach(server -> server.run("CREATE DATABASE neighbour"));
+    target.run("CREATE USER clerk");
     trustOwners = false;
-    try {
-      run("start", "late");
-      source.run("CREATE PROCEDURE late.p () DO 1");
-      awaitFollowing("late");
+    run("start", "late");
+    source.run("CREATE PROCEDURE neighbour.p () DO 1");
+    source.run("CREATE EVENT neighbour.e ON SCHEDULE EVERY 1 DAY DO DO 1");
+    source.run("CREATE DEFINER = clerk PROCEDURE late.honest () DO 1");
+    source.run("CREATE PROCEDURE late.p () DO 1");
 
-      assertThatThrownBy(() -> run("cutover", "late"))
-          .hasMessageContainingAll("late.p (root@%)", "SELECT ON mysql.*");
+    Map<String, String> status = run("status", "late");
 
-      source.run("DELETE FROM late.orders WHERE id = 1");
-      source.run("GRANT SELECT ON mysql.* TO mover");
-      run("cutover", "late");
-      source.run("REVOKE SELECT ON mysql.* FROM mover");
-      target.run("DELETE FROM late.orders");
-    } finally {
-      trustOwners = true;
-    }
+    assertThat(programsIn("late", "neighbour")).isEqualTo("honest");
+    assertThat(status).containsEntry("state", "stalled");
+    assertThatThrownBy(() -> run("cutover", "late"))
+        .hasMessageContainingAll("root@%", "SELECT ON mysql.*");
+    source.run("DELETE FROM late.orders WHERE id = 1");
+    vouchForRoot();
+    run("cutover", "late");
+    assertThat(programsIn("late", "neighbour")).isEqualTo("honest,p");
+    target.run("DELETE FROM late.orders");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          byrole | monitor | VIEW byrole.v AS SELECT 1
+          dynamic | BACKUP_ADMIN ON *.* | FUNCTION dynamic.f () RETURNS INT NO SQL RETURN 1
+          bytable | UPDATE ON mysql.user | TRIGGER bytable.g BEFORE INSERT ON bytable.orders FOR EACH ROW DO 1
+          dropper | DROP ON *.* | PROCEDURE dropper.p () DO 1
+          """)
+  void holdsBackEachKindOfPrivilegeAndObject(String name, String grant, String object) throws Exception {
+    createWithoutPrograms(name);
+    Stream.of(source, target).forEach(server -> server.run("CREATE USER `%s`".formatted(name)));
+    target.run("GRANT %s TO `%s`".formatted(grant, name));
+    trustOwners = false;
+    run("start", name);
+    source.run("CREATE DEFINER = `%s` %s".formatted(name, object));
+
+    run("status", name);
+
+    assertThat(programsIn(name)).isEmpty();
+    assertThatThrownBy(() -> run("cutover", name)).hasMessageContaining(name + "@%");
+    run("abort", name);
+    assertThat(run("check", name).get("blockers")).contains("(" + name + "@%)");
+    assertNoTrace(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"viewed, VIEW viewed.v AS SELECT 1", "called, PROCEDURE called.p () DO 1"})
+  void holdsBackADefinerThatArrivesBetweenTheCheckAndTheCopy(String name, String object) throws Exception {
+    createWithoutPrograms(name);
+    trustOwners = false;
+    source.run("CREATE " + object);
+
+    assertThatThrownBy(new MysqlImporter(parameters(name), context())::start)
+        .hasMessageContaining("--trust-owners");
+
+    assertThat(target.rows("SELECT 1 FROM information_schema.routines WHERE routine_schema = '%s'".formatted(name))).isEmpty();
+  }
+
+  @Test
+  void holdsBackEventsUntilTheCutover() throws Exception {
+    createWithoutPrograms("timed");
+    source.run("CREATE EVENT timed.`ON COMPLETION PRESERVE ENABLE x` ON SCHEDULE EVERY 1 DAY DO DO 1");
+    run("start", "timed");
+    source.run("CREATE EVENT timed.later ON SCHEDULE EVERY 1 DAY DO DO 1");
+    awaitFollowing("timed");
+    // The database's owner can replicate this.
+    target.run("ALTER DATABASE timed READ ONLY = 0");
+
+    new EnableEvents(new EventRefresh()).run(new EnableEvents.Parameters(null, null, null), context());
+
+    String enabled = "SELECT event_name FROM information_schema.events WHERE event_schema = 'timed' AND status = 'ENABLED'";
+    assertThat(target.rows(enabled)).isEmpty();
+    run("cutover", "timed");
+    assertThat(target.rows(enabled)).hasSize(2);
+  }
+
+  @AfterEach
+  void reset() {
+    trustOwners = true;
+    source.run("REVOKE IF EXISTS SELECT ON mysql.* FROM mover");
+    run("abort", lastCreated);
+  }
+
+  /** Lets root's objects pass without --trust-owners, so that the applier is restricted. */
+  private void vouchForRoot() {
+    trustOwners = false;
+    source.run("GRANT SELECT ON mysql.* TO mover");
+  }
+
+  private void createWithoutPrograms(String database) throws SQLException {
+    create(database);
+    Stream.of("TRIGGER %s.audited", "VIEW %s.total", "FUNCTION %s.twice", "EVENT %s.tick", "EVENT %s.idle")
+        .forEach(object -> source.run("DROP " + object.formatted(database)));
+  }
+
+  private String programsIn(String... databases) {
+    return target.value(
+        """
+        SELECT COALESCE(GROUP_CONCAT(name ORDER BY name), '') FROM (
+          SELECT routine_schema, routine_name FROM information_schema.routines
+          UNION SELECT table_schema, table_name FROM information_schema.views
+          UNION SELECT event_schema, event_name FROM information_schema.events
+          UNION SELECT trigger_schema, trigger_name FROM information_schema.triggers) o (db, name) WHERE db IN ('%s')
+        """
+            .formatted(String.join("', '", databases)));
   }
 
   private void setGtidModes(String... modes) {
@@ -302,6 +401,7 @@ class MysqlImportIT {
   }
 
   private void assertNoTrace(String database) {
+    assertThat(target.rows("SELECT user FROM mysql.user WHERE user LIKE 'upm.import%'")).isEmpty();
     assertThat(target.rows("SHOW REPLICA STATUS")).isEmpty();
     assertThat(
             target.rows(
@@ -310,6 +410,7 @@ class MysqlImportIT {
   }
 
   private void create(String database) throws SQLException {
+    lastCreated = database;
     try (MysqlSession session = source.admin()) {
       for (String statement :
           List.of(
@@ -341,13 +442,6 @@ class MysqlImportIT {
   }
 
   private Map<String, String> run(String step, String database) {
-    var context =
-        new MysqlUnitContext(target) {
-          @Override
-          public Optional<Password> secret(String key) {
-            return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
-          }
-        };
     @SuppressWarnings("unchecked")
     var action =
         (AgentAction<ImportParameters>)
@@ -355,8 +449,20 @@ class MysqlImportIT {
                 .filter(one -> one.descriptor().name().equals("import-" + step))
                 .findFirst()
                 .orElseThrow();
-    var parameters =
-        new ImportParameters(
+    return action.run(parameters(database), context()).values();
+  }
+
+  private MysqlUnitContext context() {
+    return new MysqlUnitContext(target) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
+          }
+        };
+  }
+
+  private ImportParameters parameters(String database) {
+    return new ImportParameters(
             database.replace("_", ""),
             source.box().address(),
             source.box().port(),
@@ -367,6 +473,5 @@ class MysqlImportIT {
             null,
             null,
             trustOwners);
-    return action.run(parameters, context).values();
   }
 }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,15 +192,54 @@ class MysqlOwnerCodeIT {
   }
 
   @Test
-  void theRestoreOfAnUncheckedDumpWithProgramsWarns() {
-    unit.run("CREATE FUNCTION shop.one () RETURNS INT DETERMINISTIC RETURN 1");
-    String backup = backUp("shop");
+  void anHonestOldDumpIsRestoredExactly() throws Exception {
+    runInShop(
+        """
+        CREATE TABLE t (n TEXT)|INSERT INTO t VALUES ('a;''b')|CREATE PROCEDURE p () BEGIN -- don't
+        INSERT INTO `t` VALUES (';;');
+        END|CREATE FUNCTION f () RETURNS TEXT DETERMINISTIC RETURN '
+        DELIMITER ;;
+        CREATE x ;;
+        DELIMITER ;
+        表'|CREATE VIEW v AS SELECT ';'|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW BEGIN DO 1; END
+        |CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO BEGIN DO 1; END|CREATE EVENT e2 ON SCHEDULE AT '2037-01-01' DO DO ';;'
+        """);
+    List<Map<String, String>> original = programsOf("shop");
+
+    assertThat(restoreCopy(backUpAsOldRelease("shop"))).contains("warning", "0.3.0");
+    assertThat(programsOf("copy")).isEqualTo(original);
+
+    restoreServer(backUpAsOldRelease(""));
+    assertThat(programsOf("shop")).isEqualTo(original);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE stray; SELECT 1 -- '",
+        "CREATE EVENT p ON SCHEDULE AT '2037-01-01' DO DO 1 -/*!99999 */- '\n; CREATE DATABASE stray; DO 1 -- '",
+        "SET sql_mode = 'ANSI_QUOTES'|CREATE PROCEDURE p () SELECT 1 AS \"a\\\", '\" \\C utf8mb4 ',\n'; CREATE DATABASE stray; SELECT 1 -- '",
+        "CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n ;;\nDELIMITER ;\n/*!50003 SET sql_mode = @saved_sql_mode */ ;\nCREATE DATABASE stray;\n-- '"
+      })
+  void aTamperedOldDumpIsRefusedBeforeItsLoad(String statements) throws Exception {
+    runInShop(statements);
+    String backup = backUpAsOldRelease("shop");
+
+    assertThatThrownBy(() -> restoreCopy(backup)).hasMessageContainingAll("nothing was restored", "trustOwners");
+
+    assertThat(unit.rows("SHOW DATABASES WHERE `Database` IN ('stray', 'copy')")).isEmpty();
+  }
+
+  /** Replaces a backup's dump with mysqldump's own programs, as in 0.3.0. */
+  private static String backUpAsOldRelease(String database) {
+    String backup = backUp(database);
     String prefix = backup.substring("s3://backups/".length());
     BackupManifest old = store.manifest(prefix).orElseThrow();
-    String dump =
-        "-- MySQL dump\nDELIMITER ;;\nCREATE FUNCTION one () RETURNS INT DETERMINISTIC RETURN 1 ;;\nDELIMITER ;\n";
-    Feed writer =
-        Feed.of(new ProcessSpec(List.of("printf", "%s", dump), Map.of(), unit.box().root()));
+    var position = new HashMap<>(old.position());
+    position.remove("checkedPrograms");
+    List<String> mysqldump =
+        List.of("mysqldump", "--defaults-file=" + unit.box().root().resolve("awkward.cnf"), "--single-transaction", "--hex-blob", "--set-gtid-purged=OFF", "--routines", "--events", database.isEmpty() ? "--all-databases" : database);
+    Feed writer = Feed.of(new ProcessSpec(mysqldump, Map.of(), unit.box().root()));
     var data =
         store
             .put(
@@ -221,13 +261,12 @@ class MysqlOwnerCodeIT {
             old.unit(),
             old.began(),
             old.ended(),
-            old.position(),
+            position,
             old.compression(),
             old.keyId(),
             List.of(data)));
 
-    assertThat(restoreCopy(backup)).contains("warning", "0.3.0");
-    assertThat(unit.value("SELECT copy.one()")).isEqualTo("1");
+    return backup;
   }
 
   private static List<Map<String, String>> programsOf(String database) {

@@ -8,9 +8,11 @@ import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.clone.CloneDonor;
 import io.upm.plugin.mysql.replication.MysqlLogins;
 import io.upm.spi.Password;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
@@ -23,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -83,7 +86,7 @@ class MysqlVerificationIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void aJoiningMemberVerifiesItsDonor(String image) throws Exception {
+  void aNewGroupVerifiesItsMembersThroughRotations(String image) throws Exception {
     try (MysqlUnit first = start(image, MysqlEngine.GROUP_REPLICATION, 0);
         MysqlUnit second = start(image, MysqlEngine.GROUP_REPLICATION, 1);
         MysqlUnit third = start(image, MysqlEngine.GROUP_REPLICATION, 2)) {
@@ -99,7 +102,73 @@ class MysqlVerificationIT {
                       "SELECT ssl_ca_file FROM performance_schema.replication_connection_configuration")
                   .toString())
           .contains(PeerVerification.CA_FILE_SUFFIX);
+      refusesAForeignMember(third);
+
+      // The two others stay in the group while the CA and the password are replaced.
+      requestVerification(units);
+      loop.settle();
+      rotateReplicationPassword(units);
+      third.run("STOP GROUP_REPLICATION");
+      third.run("START GROUP_REPLICATION");
+      awaitMembers(first, 3);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void anExistingGroupKeepsItsStackUntilTheUserChangesIt(String image) throws Exception {
+    try (MysqlUnit first = start(image, MysqlEngine.GROUP_REPLICATION, 0);
+        MysqlUnit second = start(image, MysqlEngine.GROUP_REPLICATION, 1)) {
+      List<MysqlUnit> units = List.of(first, second);
+      var loop = new GroupLoop(units, PASSWORD);
+      loop.use(new MysqlAgents(units));
+      loop.settle();
+      requestVerification(units);
+
+      units.forEach(unit -> unit.run("STOP GROUP_REPLICATION"));
+      loop.settle();
+      assertThat(second.value("SELECT @@group_replication_communication_stack")).isEqualTo("XCOM");
+
+      units.forEach(unit -> unit.run("SET PERSIST_ONLY group_replication_communication_stack = 'MYSQL'"));
+      units.forEach(MysqlUnit::stop);
+      units.forEach(MysqlUnit::start);
+      loop.settle();
+      assertThat(units).allMatch(unit -> unit.value("SELECT @@group_replication_ssl_mode").equals("VERIFY_CA"));
+
+      first.stop();
+      first.start();
+      loop.settle();
+      awaitMembers(first, 2);
+    }
+  }
+
+  /** The member trusts only another CA, so to it the whole group is foreign. */
+  private void refusesAForeignMember(MysqlUnit member) throws Exception {
+    member.run("STOP GROUP_REPLICATION");
+    TestCertificate.makeWithCa(folder).write(files(member));
+    awaitLoaded(member);
+
+    try (MysqlSession session = member.admin()) {
+      session.within(MysqlUnit.PATIENCE);
+      assertThatThrownBy(() -> session.run("START GROUP_REPLICATION")).hasMessageContaining("not configured properly");
+    }
+  }
+
+  private static void rotateReplicationPassword(List<MysqlUnit> units) {
+    Accounts previous = user -> Optional.ofNullable(Map.of("root", "root secret", "replication", PASSWORD).get(user)).map(Password::of);
+    Accounts desired = user -> user.equals("replication") ? Optional.of(Password.of("rotated")) : previous.password(user);
+    Accounts none = _ -> Optional.empty();
+    awaitEach(units, unit -> unit.lifecycle().liveAccounts().orElseThrow().change(unit.instance(), desired, none));
+    units.forEach(unit -> unit.passwords().put("replication", "rotated"));
+    awaitEach(units, unit -> unit.lifecycle().liveAccounts().orElseThrow().settle(unit.instance(), previous));
+  }
+
+  private static void awaitEach(List<MysqlUnit> units, Function<MysqlUnit, Optional<String>> blocker) {
+    await().untilAsserted(() -> assertThat(units.stream().map(blocker).flatMap(Optional::stream).toList()).isEmpty());
+  }
+
+  private static void awaitMembers(MysqlUnit unit, int count) {
+    await().untilAsserted(() -> assertThat(unit.rows("SELECT 1 FROM performance_schema.replication_group_members WHERE member_state = 'ONLINE'")).hasSize(count));
   }
 
   private void requestVerification(List<MysqlUnit> units) throws Exception {

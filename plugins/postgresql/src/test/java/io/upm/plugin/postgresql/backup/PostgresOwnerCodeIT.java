@@ -276,13 +276,28 @@ class PostgresOwnerCodeIT {
           "CREATE FUNCTION pg_catalog.format(text, text) RETURNS text RETURN 'CREATE ROLE stray;'");
 
       assertThatThrownBy(() -> copy("forged"))
-          .hasMessageContaining("a statement that UPM doesn't write");
+          .hasMessageContainingAll("a statement that UPM doesn't write", "skipSettings");
 
       assertThat(unit.value("SELECT to_regrole('stray') IS NULL")).isEqualTo("t");
       assertNothingIsLeft();
     } finally {
       unit.sql("DROP DATABASE forged WITH (FORCE)");
     }
+  }
+
+  /** Before 17.6, pg_dumpall puts a role's name into a comment with its line breaks. */
+  @Test
+  void aRolesNameAddsNoStatementToTheRestore() {
+    String role = Quoted.identifier("x\nCREATE ROLE intruder SUPERUSER;\n--");
+    unit.sql("CREATE ROLE " + role, "ALTER ROLE %s SET work_mem = '5MB'".formatted(role));
+    String location = backUp("");
+    unit.sql("DROP ROLE " + role);
+
+    unit.run("restore-database", new DumpRestore.Parameters(location, bench.endpoint(unit), null, "with_roles", "postgres"), bench.context(unit));
+
+    assertThat(unit.value("SELECT to_regrole('intruder') IS NULL")).isEqualTo("t");
+    assertThat(unit.value("SELECT rolconfig FROM pg_roles WHERE rolname ~ 'intruder'")).contains("5MB");
+    unit.sql("DROP DATABASE with_roles WITH (FORCE)");
   }
 
   @Test
@@ -394,12 +409,15 @@ class PostgresOwnerCodeIT {
     }
   }
 
-  private static void copy(String database) {
+  private static String backUp(String database) {
     var dump =
         new DatabaseDump.Parameters(
             ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "AES256", database);
-    String location =
-        unit.run("logical-backup", dump, bench.context(unit)).values().getOrDefault("backup", "");
+    return unit.run("logical-backup", dump, bench.context(unit)).values().getOrDefault("backup", "");
+  }
+
+  private static void copy(String database) {
+    String location = backUp(database);
     unit.run(
         "restore-database",
         new DumpRestore.Parameters(location, bench.endpoint(unit), null, database + "_copy", null),
