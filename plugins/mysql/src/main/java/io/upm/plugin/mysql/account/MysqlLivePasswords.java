@@ -67,7 +67,11 @@ public final class MysqlLivePasswords implements LiveAccounts {
       }
       List<ServerAccount> accounts = accounts(instance, session);
       if (session.isWritable()) {
-        return alterUsers(session, accounts, changes, accepted);
+        Optional<String> blocker = alterUsers(session, accounts, changes, accepted);
+        if (blocker.isEmpty()) {
+          new ReplicaLogin(session).updateGroupPassword(desired, instance);
+        }
+        return blocker;
       }
       List<String> refused =
           changes.stream()
@@ -101,6 +105,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
                     ? Optional.empty()
                     : Optional.of("the source still accepts the previous passwords"));
       }
+      new ReplicaLogin(session).updateGroupPassword(current, instance);
       Optional<String> blocker =
           withTwoPasswords.isEmpty() ? Optional.empty() : commitBlocker(session);
       if (blocker.isPresent()) {

@@ -21,6 +21,8 @@ final class ReplicaLogin {
       "SELECT host, port, user_name, user_password, ssl_ca FROM mysql.slave_master_info"
           + " WHERE channel_name = ''";
 
+  private static final String GROUP_PASSWORD =
+      "SELECT user_password FROM mysql.slave_master_info WHERE channel_name = 'group_replication_recovery' AND user_name = ?";
   private static final String RECEIVER = "SHOW REPLICA STATUS FOR CHANNEL ''";
 
   private final MysqlSession session;
@@ -37,6 +39,7 @@ final class ReplicaLogin {
   Optional<String> updatePassword(Accounts accounts, Instance instance) throws SQLException {
     String user = instance.user(MysqlEngine.REPLICATION);
     Optional<Password> desired = accounts.password(user);
+    updateGroupPassword(accounts, instance);
     Optional<Map<String, String>> channel = session.row(CHANNEL);
     if (desired.isEmpty()
         || channel.isEmpty()
@@ -56,6 +59,17 @@ final class ReplicaLogin {
     }
     changeSourcePassword(desired.get());
     return Optional.empty();
+  }
+
+  /** A group's member, even the primary, logs in to the others whenever it reconnects. */
+  void updateGroupPassword(Accounts accounts, Instance instance) throws SQLException {
+    String user = instance.user(MysqlEngine.REPLICATION);
+    Optional<Password> desired = accounts.password(user);
+    if (desired.isPresent()
+        && instance.mode().equals(MysqlEngine.GROUP_REPLICATION)
+        && session.rows(GROUP_PASSWORD, user).stream().anyMatch(row -> !row.containsValue(desired.get().reveal()))) {
+      session.run("CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ? FOR CHANNEL 'group_replication_recovery'", desired.get().reveal());
+    }
   }
 
   /**

@@ -29,12 +29,12 @@ final class BackupLoader {
    * @param progress receives the number of bytes loaded so far
    */
   static PrivateServer open(
-      FoundBackup source, Path newData, Path staging, ActionContext context, LongConsumer progress)
+      FoundBackup source, boolean trustsOwners, Path newData, Path staging, ActionContext context, LongConsumer progress)
       throws IOException {
     PrivateServer server =
         ArchivedBackup.of(source).isPhysical()
             ? loadPhysical(source, newData, staging, context, progress)
-            : loadDump(source, newData, staging, context, progress);
+            : loadDump(source, trustsOwners, newData, staging, context, progress);
     try {
       fillTimeZones(server);
       return server;
@@ -52,15 +52,18 @@ final class BackupLoader {
   }
 
   private static PrivateServer loadDump(
-      FoundBackup source, Path newData, Path staging, ActionContext context, LongConsumer progress)
+      FoundBackup source, boolean trustsOwners, Path newData, Path staging, ActionContext context, LongConsumer progress)
       throws IOException {
     Instance instance = context.instance();
     new DataDirectoryInitializer(context.processes(), MysqlDataLayout.of(instance))
         .initialize(newData, staging, new byte[0]);
     try (PrivateServer server =
         PrivateServer.open(instance, context.processes(), newData, staging)) {
-      new MysqlDumpLoad(source, staging)
-          .run(server.client(), server::openVerbatimSession, progress);
+      var load = new MysqlDumpLoad(source, staging);
+      if (!trustsOwners) {
+        load.refuseTampering(server::openVerbatimSession, context);
+      }
+      load.run(server.client(), server::openVerbatimSession, progress);
       server.stop("");
     }
     // A dump contains the grant tables of its server, and an earlier release of the same series may

@@ -57,6 +57,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param region the region of the bucket
    * @param overwrite whether existing data may be replaced
    * @param until the target of a point-in-time recovery
+   * @param trustOwners whether an old dump is loaded without a check
    */
   public record Parameters(
       @JsonPropertyDescription(
@@ -78,7 +79,13 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
                   + " latest, a time such as 2026-11-22T10:15:00Z, or the last transaction to"
                   + " replay, such as 3e11fa47-71ca-11e1-9e33-c80aa9429562:23. If omitted, only"
                   + " the backup is restored.")
-          @Nullable String until) {
+          @Nullable String until,
+      @JsonPropertyDescription(MysqlDumpLoad.TRUST_OWNERS) @FormField(advanced = true)
+          @Nullable Boolean trustOwners) {
+    public Parameters(String source, @Nullable String endpoint, @Nullable String region, @Nullable String overwrite, @Nullable String until) {
+      this(source, endpoint, region, overwrite, until, /* trustOwners= */ null);
+    }
+
     private SourceParameters from() {
       return new SourceParameters(source, endpoint, region);
     }
@@ -113,7 +120,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
 
   /** Restores a full backup for a standby, whose accounts get these passwords. */
   public ActionResult seed(FoundBackup source, Accounts passwords, ActionContext context) {
-    return restore(new Plan(source, Optional.empty()), passwords, context);
+    return restore(new Plan(source, /* trustsOwners= */ false, Optional.empty()), passwords, context);
   }
 
   private static Plan plan(Parameters parameters, ActionContext context) {
@@ -131,6 +138,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     MysqlRestoreRules.checkVersion(source.manifest().version(), context.instance().version());
     return new Plan(
         source,
+        Boolean.TRUE.equals(parameters.trustOwners()),
         (isLatest ? PointInTimePlan.findLatest(source) : until)
             .map(to ->
                 PointInTimePlan.find(source, to, String.valueOf(parameters.until()), context)));
@@ -142,7 +150,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param source the full backup
    * @param history the binary logs to replay after it
    */
-  private record Plan(FoundBackup source, Optional<PointInTimePlan> history) {
+  private record Plan(FoundBackup source, boolean trustsOwners, Optional<PointInTimePlan> history) {
     long bytes() {
       return source.bytes() + history.map(PointInTimePlan::bytes).orElse(0L);
     }
@@ -182,7 +190,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     context.progress(plan.progress(0, "creating a data directory"));
     Map<String, String> position = source.manifest().position();
     LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loading"));
-    try (PrivateServer server = BackupLoader.open(source, newData, staging, context, loaded)) {
+    try (PrivateServer server = BackupLoader.open(source, plan.trustsOwners(), newData, staging, context, loaded)) {
       if (ArchivedBackup.of(source).isPhysical()) {
         position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
       }

@@ -62,6 +62,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
    * @param endpoint the URL of the object store
    * @param region the region of the bucket
    * @param targetDatabase the name of the restored database
+   * @param trustOwners whether an old dump is loaded without a check
    */
   public record Parameters(
       @JsonPropertyDescription(
@@ -79,7 +80,13 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
       @JsonPropertyDescription(
               "Name of the database to restore into, which must be absent or empty."
                   + " Defaults to the original name.")
-          @Nullable String targetDatabase) {}
+          @Nullable String targetDatabase,
+      @JsonPropertyDescription(MysqlDumpLoad.TRUST_OWNERS) @FormField(advanced = true)
+          @Nullable Boolean trustOwners) {
+    public Parameters(String source, @Nullable String endpoint, @Nullable String region, @Nullable String targetDatabase) {
+      this(source, endpoint, region, targetDatabase, /* trustOwners= */ null);
+    }
+  }
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -106,6 +113,9 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     String target = WantedEncoding.said(parameters.targetDatabase(), origin);
     if (!target.matches(Sql.DATABASE)) {
       throw Place.wrong("targetDatabase", target, Sql.DATABASE_WORDS);
+    }
+    if (!Boolean.TRUE.equals(parameters.trustOwners())) {
+      FileWork.run("the dump can't be checked", () -> refuseTampering(source, context));
     }
     boolean created = WritableServer.use(context, server -> createIfAbsent(target, facts, server));
     String warnings;
@@ -137,6 +147,13 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
                 resultNote(disabledEvents),
                 resultNote(origin, staleReferences) + warnings),
         Map.of(DumpScope.DATABASE, target));
+  }
+
+  private static void refuseTampering(FoundBackup source, ActionContext context) throws IOException {
+    MysqlLogin login = MysqlLogin.administrator(context.instance(), context.accounts());
+    try (StagingFolder staging = StagingFolder.make(context.instance().layout().run(), "load-")) {
+      new MysqlDumpLoad(source, staging.path()).refuseTampering(() -> VerbatimSession.open(login, "mysql"), context);
+    }
   }
 
   private static String resultNote(List<String> disabledEvents) {

@@ -63,6 +63,9 @@ record StoredDump(
   /** The position key for the names of the stored programs that the dump lacks. */
   static final String OMITTED = "omittedPrograms";
 
+  /** The position key of a dump whose programs were checked when it was taken. */
+  static final String CHECKED = "checkedPrograms";
+
   /** A new server creates the objects of these databases itself. */
   private static final String DATABASES =
       "SELECT schema_name AS name FROM information_schema.schemata WHERE schema_name NOT IN ('sys', 'information_schema', 'performance_schema', 'ndbinfo') ORDER BY 1";
@@ -100,6 +103,7 @@ record StoredDump(
             position.put(OMITTED, ImportFindings.list(scripts.invalidPrograms()));
           }
         });
+        position.put(CHECKED, "true");
         upload.get();
         storeSeparatePrograms(separate, backup);
         return position;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Corrects mysqldump's output while it is loaded, so that dumps of any age benefit.
@@ -102,8 +103,22 @@ public final class DumpRepair {
   }
 
   /** An import creates no general tablespaces, so each table gets a file of its own. */
-  static String importScript() {
-    return "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script(/* onUncheckedLine= */ "");
+  static String importScript(List<String> refusedDefiners) {
+    return refusedDefiners.stream().map(DumpRepair::refusal).collect(Collectors.joining())
+        + "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script(/* onUncheckedLine= */ "");
+  }
+
+  /** A definer can change between an import's check and the moment when its object is dumped. */
+  private static String refusal(String account) {
+    String quote = "[`\"]\\?";
+    String pattern = quote + account.replaceAll("[^\\w%@.-]+", ".*").replace("@", quote + "@" + quote) + quote;
+    return """
+        /^\\(CREATE DEFINER=%1$s \\|.\\*!50013 DEFINER=%1$s SQL SECURITY DEFINER\\)/{
+          s/.*/dump: An object now has a privileged definer. Give it another one, or add --trust-owners./w /dev/stderr
+          Q1
+        }
+        """
+        .formatted(pattern);
   }
 
   /**

@@ -71,6 +71,7 @@ public final class ExactDump implements AutoCloseable {
   private final StagingFolder folder;
   private final String lockName = "upm_dump_" + UUID.randomUUID();
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+  private List<String> refusedDefiners = List.of();
 
   /** Adds {@link #tables} to the scripts. */
   @FunctionalInterface
@@ -110,6 +111,11 @@ public final class ExactDump implements AutoCloseable {
     return file("target.cnf");
   }
 
+  /** Makes a load fail before it creates an object for one of these accounts, given as user@host. */
+  public void refuseDefiners(List<String> accounts) {
+    refusedDefiners = List.copyOf(accounts);
+  }
+
   /**
    * Starts the shell, and waits until it runs.
    *
@@ -130,7 +136,7 @@ public final class ExactDump implements AutoCloseable {
                 SCRIPT,
                 "dump",
                 folder.path().toString(),
-                DumpRepair.importScript(),
+                DumpRepair.importScript(refusedDefiners),
                 "--verbose",
                 "--single-transaction",
                 "--quick",

@@ -41,6 +41,12 @@ public record StoredProgram(String kind, String database, String name, String ta
     }
   }
 
+  /** Runs statements in one session. */
+  @FunctionalInterface
+  public interface StatementSink {
+    void run(String statement) throws SQLException;
+  }
+
   public static List<StoredProgram> routines(SqlSession server, String database)
       throws SQLException {
     return list(
@@ -106,7 +112,7 @@ public record StoredProgram(String kind, String database, String name, String ta
       String hex = HexFormat.of().formatHex(bytes);
       server.run("SET NAMES ?, character_set_results = utf8mb4, sql_mode = ?", charset, mode);
       List<String> statements = withSettings(text, settings, collation);
-      boolean isValid = isOneStatement(server, hex, charset);
+      boolean isValid = isOneStatement(server::run, hex, charset);
       return isValid && ClientReading.isFaithful(text, mode, charset)
           ? new Script(forClient(statements, text), true, statements)
           : new Script(asComment(statements), false, isValid ? statements : List.of());
@@ -119,7 +125,7 @@ public record StoredProgram(String kind, String database, String name, String ta
    * Lets the server parse the text without running it. That it was one statement once proves
    * nothing: the server stores it without its version comments, which can join two tokens.
    */
-  private static boolean isOneStatement(SqlSession server, String hex, String charset)
+  static boolean isOneStatement(StatementSink server, String hex, String charset)
       throws SQLException {
     server.run("SET @upm_program = X'%s'".formatted(hex));
     try {
@@ -129,7 +135,7 @@ public record StoredProgram(String kind, String database, String name, String ta
         if (e.getErrorCode() != TOO_MANY_PREPARED_STATEMENTS) {
           throw e;
         }
-        server.rows("SELECT STATEMENT_DIGEST(_%s X'%s')".formatted(charset, hex));
+        server.run("SET @upm_program = STATEMENT_DIGEST(_%s X'%s')".formatted(charset, hex));
       }
       return true;
     } catch (SQLException e) {

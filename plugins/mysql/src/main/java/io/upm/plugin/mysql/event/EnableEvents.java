@@ -104,11 +104,14 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
       throws SQLException {
     var enabled = new ArrayList<String>();
     var failed = new ArrayList<String>();
+    // An import's cutover checks the definers of its events, and then enables them.
+    boolean isImporting =
+        !server.rows("SELECT 1 FROM mysql.slave_master_info WHERE channel_name LIKE 'upm\\_import\\_%'").isEmpty();
     for (ScheduledEvent event :
         ScheduledEvent.all(ScheduledEvent.DISABLED_BY_REPLICATION, server)) {
       String name = event.database() + "." + event.name();
       try {
-        if (disabled.contains(EventNames.of(event.database(), event.name()))) {
+        if (isImporting || disabled.contains(EventNames.of(event.database(), event.name()))) {
           event.disable(server);
         } else {
           event.enable(server);

@@ -49,10 +49,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
         requireOthersOut();
         alter(this::forceMembers);
       }
-      case GroupSteps.JOIN -> {
-        Credential login = replicationLogin();
-        alter((session, state) -> join(session, state, login));
-      }
+      case GroupSteps.JOIN -> join();
       case GroupSteps.LEAVE -> alter(this::leave);
       case GroupSteps.SET_PRIMARY -> alter(this::setPrimary);
       case GroupSteps.CLEAR_BOOTSTRAP_FLAG ->
@@ -85,7 +82,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
    * to bootstrap on different servers, at least one of them sees the other's flag.
    */
   private void bootstrap() {
-    Credential login = nodes.credential(MysqlLogins.REPLICATION);
+    Credential login = replicationLogin(step.node());
     alter(this::enableBootstrapFlag);
     try {
       requireNoOtherGroup();
@@ -163,11 +160,11 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     }
   }
 
-  /** Returns the replication credential with the password that the group currently accepts. */
-  private Credential replicationLogin() {
+  /** Returns the replication credential with the password that a server currently accepts. */
+  private Credential replicationLogin(String server) {
     Credential replication = nodes.credential(MysqlLogins.REPLICATION);
     return nodes.on(
-        step.argument(GroupSteps.DONOR),
+        server,
         STEP_TIMEOUT,
         node -> MysqlLogins.withAcceptedPassword(node, replication, SESSION_TIMEOUT));
   }
@@ -180,6 +177,11 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
         throw changed("it has lost transactions");
       }
       applyGroupSettings(session, state);
+      var communication = new GroupCommunication(session);
+      if (communication.usesMysqlStack()
+          || (flag(GroupSteps.FIRST) && commonCaFile().isPresent() && communication.supportsMysqlStack())) {
+        communication.useMysqlStack(caFile(step.node()));
+      }
       startGroupReplication(session, login);
     } finally {
       session.within(SESSION_TIMEOUT);
@@ -187,7 +189,23 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     }
   }
 
-  private void join(MysqlSession session, GroupMemberState state, Credential login)
+  private void join() {
+    String donor = step.argument(GroupSteps.DONOR);
+    Credential login = replicationLogin(donor);
+    boolean usesMysqlStack =
+        nodes.on(donor, STEP_TIMEOUT, node -> MysqlLogins.query(nodes, node, management, SESSION_TIMEOUT, session -> new GroupCommunication(session).usesMysqlStack()));
+    if (usesMysqlStack) {
+      // The members log in to the server too, which may have missed a password change.
+      Credential accepted = replicationLogin(step.node());
+      tryEach(
+          nodes.all().stream().map(Node::name).filter(name -> !name.equals(step.node())).toList(),
+          JOIN_TIMEOUT,
+          session -> new GroupCommunication(session).storeLogin(accepted));
+    }
+    alter((session, state) -> join(session, state, login, usesMysqlStack));
+  }
+
+  private void join(MysqlSession session, GroupMemberState state, Credential login, boolean usesMysqlStack)
       throws SQLException {
     if (!state.isOutsideGroup()) {
       throw changed("it is %s".formatted(state.memberState()));
@@ -200,7 +218,12 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     session.run("SET GLOBAL group_replication_group_seeds = ?", step.argument(GroupSteps.SEEDS));
     session.run("SET GLOBAL group_replication_recovery_use_ssl = ?", flag(GroupSteps.TLS) ? 1 : 0);
     session.run("SET GLOBAL group_replication_recovery_get_public_key = ON");
-    configureDonorVerification(session);
+    if (usesMysqlStack) {
+      new GroupCommunication(session).useMysqlStack(caFile(step.node()));
+    } else {
+      new GroupCommunication(session).useXcomStack();
+      configureDonorVerification(session);
+    }
     session.within(JOIN_TIMEOUT);
     try {
       startGroupReplication(session, login);
@@ -213,18 +236,25 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
 
   /** The group may choose any member as the donor of binary logs or of a clone. */
   private void configureDonorVerification(MysqlSession session) throws SQLException {
-    var trust = new ReplicationTrust(nodes.all());
-    List<Optional<String>> files =
-        nodes.all().stream().map(donor -> trust.caFile(step.node(), donor.name())).toList();
-    if (files.stream().allMatch(Optional::isPresent)) {
+    Optional<String> file = commonCaFile();
+    if (file.isPresent()) {
       session.run("SET GLOBAL group_replication_recovery_use_ssl = ON");
       session.run(
-          "SET GLOBAL group_replication_recovery_ssl_ca = ?", files.getFirst().orElseThrow());
+          "SET GLOBAL group_replication_recovery_ssl_ca = ?", file.get());
     } else if (session
         .global("group_replication_recovery_ssl_ca")
         .endsWith(PeerVerification.CA_FILE_SUFFIX)) {
       session.run("SET GLOBAL group_replication_recovery_ssl_ca = ''");
     }
+  }
+
+  /** Returns the file with which the step's server can verify all others. */
+  private Optional<String> commonCaFile() {
+    return caFile(step.node()).filter(_ -> nodes.all().stream().allMatch(other -> caFile(other.name()).isPresent()));
+  }
+
+  private Optional<String> caFile(String other) {
+    return new ReplicationTrust(nodes.all()).caFile(step.node(), other);
   }
 
   /** Applies the settings that a server configured by UPM already has. */
@@ -246,6 +276,12 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
   private static void startGroupReplication(MysqlSession session, Credential login)
       throws SQLException {
     ReplicationPassword.check(login.user(), login.password());
+    var communication = new GroupCommunication(session);
+    if (communication.usesMysqlStack()) {
+      communication.storeLogin(login);
+      session.run("START GROUP_REPLICATION");
+      return;
+    }
     session.run(
         "START GROUP_REPLICATION USER = ?, PASSWORD = ?", login.user(), login.password().reveal());
   }

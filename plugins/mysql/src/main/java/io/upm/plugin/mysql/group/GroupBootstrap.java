@@ -209,6 +209,7 @@ final class GroupBootstrap {
         .<Decision>map(current ->
             new Perform(
                 GroupSteps.bootstrap(
+                    situation,
                     bootstrapServer,
                     current.kind().equals(RECOVERY),
                     "%s has every transaction".formatted(bootstrapServer.name()))))

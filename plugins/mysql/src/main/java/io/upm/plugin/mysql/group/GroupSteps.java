@@ -49,6 +49,9 @@ final class GroupSteps {
   static final String TLS = "tls";
   static final String GTIDS = "gtidReceived";
 
+  /** Whether these servers have never had a group. */
+  static final String FIRST = "first";
+
   /** Whether the user has decided to ignore unreachable servers. */
   static final String WITHOUT_OTHERS = "withoutOthers";
 
@@ -56,13 +59,14 @@ final class GroupSteps {
 
   private GroupSteps() {}
 
-  static Step bootstrap(ReachableMember server, boolean withoutOthers, String reason) {
+  static Step bootstrap(GroupSituation situation, ReachableMember server, boolean withoutOthers, String reason) {
     return SERVER.step(
         BOOTSTRAP,
         server,
         Map.of(
             GROUP, groupName(server),
             ADDRESS, address(server),
+            FIRST, String.valueOf(situation.memory().fact(ActiveGroup.ORIGIN).isEmpty()),
             GTIDS, server.state().received().toString(),
             WITHOUT_OTHERS, String.valueOf(withoutOthers)),
         reason);

@@ -8,11 +8,9 @@ import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,13 +19,18 @@ import java.util.stream.Collectors;
  * <p>It uses file positions even if the source has GTIDs, so the target needs none of the source's
  * earlier history in {@code gtid_purged}. The server stores neither its filter nor its password, so
  * after a restart it runs again only through {@link #start}.
+ *
+ * <p>Invariant: unless the user trusts the source's owners, the channel has only the privileges of
+ * {@link ImportApplier}. It has more only while an UNTIL condition ends it after one checked statement.
  */
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
-  /** Matches the failure of DDL for a routine, and captures the routine's database. */
-  private static final Pattern MISSING_DATABASE =
-      Pattern.compile(
-          "(?s)[^;]*; Error '(?:Unknown database '([^']+)'|(?:PROCEDURE|FUNCTION) ([^.]+)\\.\\S+ does not exist)' on query.*");
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final Comparator<FailedStatement> LOG_ORDER =
+      Comparator.comparing(
+          failed -> failed.end().orElse(new SourcePosition("", 0)),
+          Comparator.comparing(SourcePosition::file).thenComparing(SourcePosition::offset));
 
   void create(SourcePosition position, String gtidMode) throws SQLException {
     ImportSource source = servers.source();
@@ -50,6 +53,10 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   /** The filter also keeps the source's account statements away from the target's accounts. */
   void start(ImportedDatabases databases) throws SQLException {
     stop();
+    if (!servers.trustsOwners()) {
+      applier().restrictTo(databases);
+      target.run("CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = " + applier().account() + forChannel());
+    }
     String patterns =
         databases.names().stream()
             .map(name -> "'" + name.replace("_", "\\_") + ".%'")
@@ -68,29 +75,74 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     }
   }
 
+  /** Whether {@link #start} is needed. A channel of 0.3.0 runs without privilege checks. */
+  boolean needsStart() throws SQLException {
+    return !isRunning(status().orElseThrow())
+        || (!servers.trustsOwners()
+            && !target.rows("SELECT 1 FROM performance_schema.replication_applier_configuration WHERE channel_name = ? AND privilege_checks_user IS NULL", servers.name()).isEmpty());
+  }
+
   /**
-   * Skips a failed statement about a database that isn't imported. The filter is for tables, so it
-   * lets the DDL of routines and events through. A filter for databases would drop DDL with
-   * qualified names.
+   * Admits or skips the statement that has stopped the channel, and starts it again. The filter is
+   * for tables, so it lets the DDL of routines and events through. A filter for databases would drop
+   * DDL with qualified names.
    *
-   * @return whether it skipped one; the channel must then be started
+   * @return whether the channel was started
    */
-  boolean skipForeignStatement(ImportedDatabases databases) throws SQLException {
-    for (Map<String, String> worker :
-        target.rows(
-            "SELECT last_error_message AS error, applying_transaction AS gtid FROM performance_schema.replication_applier_status_by_worker WHERE channel_name = ?",
-            servers.name())) {
-      Matcher error = MISSING_DATABASE.matcher(worker.getOrDefault("error", ""));
-      if (error.matches()
-          && !databases
-              .names()
-              .contains(Objects.requireNonNullElse(error.group(1), error.group(2)))) {
-        stop();
-        skip(worker.getOrDefault("gtid", ""));
-        return true;
-      }
+  boolean passFailedStatement(SqlSession source, ImportedDatabases databases) throws SQLException {
+    if (firstFailure().isEmpty()) {
+      return false;
     }
-    return false;
+    // Another worker may still fail on an earlier statement.
+    target.run("STOP REPLICA SQL_THREAD" + forChannel());
+    FailedStatement failed = firstFailure().orElseThrow();
+    FailedStatement.Remedy remedy = failed.remedy(databases);
+    if (remedy == FailedStatement.Remedy.NONE || refusedDefiner(source, databases).isPresent()) {
+      return false;
+    }
+    if (remedy == FailedStatement.Remedy.ADMIT && !admit(failed)) {
+      if (firstFailure().orElseThrow().remedy(databases) == FailedStatement.Remedy.NONE) {
+        return false;
+      }
+      remedy = FailedStatement.Remedy.SKIP;
+    }
+    if (remedy == FailedStatement.Remedy.SKIP) {
+      stop();
+      skip(failed.gtid());
+    }
+    start(databases);
+    return true;
+  }
+
+  /** Returns the definer because of which the channel doesn't continue. */
+  Optional<String> refusedDefiner(SqlSession source, ImportedDatabases databases) throws SQLException {
+    return firstFailure()
+        .filter(failed -> failed.remedy(databases) == FailedStatement.Remedy.ADMIT)
+        .flatMap(FailedStatement::definer)
+        .filter(GainingAccounts.read(source, target)::contains);
+  }
+
+  private Optional<FailedStatement> firstFailure() throws SQLException {
+    return target
+        .rows(
+            "SELECT last_error_number AS number, last_error_message AS error, applying_transaction AS gtid FROM performance_schema.replication_applier_status_by_worker WHERE channel_name = ? AND last_error_number <> 0",
+            servers.name())
+        .stream()
+        .map(row -> new FailedStatement(Integer.parseInt(row.getOrDefault("number", "0")), row.getOrDefault("error", ""), row.getOrDefault("gtid", "")))
+        .min(LOG_ORDER);
+  }
+
+  /** Returns whether the statement was applied. The applier is stopped afterwards. */
+  private boolean admit(FailedStatement failed) throws SQLException {
+    Map<String, String> status = status().orElseThrow();
+    SourcePosition end =
+        failed.end().orElse(new SourcePosition(status.getOrDefault("relay_source_log_file", ""), Long.parseLong(status.getOrDefault("exec_source_log_pos", "")) + 1));
+    applier().allowDefiners();
+    target.run("START REPLICA SQL_THREAD UNTIL SOURCE_LOG_FILE = ?, SOURCE_LOG_POS = ?" + forChannel(), end.file(), end.offset());
+    awaitApplied(end, STATEMENT_TIMEOUT);
+    target.run("STOP REPLICA SQL_THREAD" + forChannel());
+    applier().forbidDefiners();
+    return firstFailure().isEmpty();
   }
 
   private void skip(String gtid) throws SQLException {
@@ -144,13 +196,14 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   }
 
   /** Keeps a step from holding up writers while the target works off a backlog. */
-  void awaitSmallLag(SqlSession source) throws SQLException {
+  void awaitSmallLag(SqlSession source, ImportedDatabases databases) throws SQLException {
     long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
     while (!awaitApplied(SourcePosition.current(source), Duration.ofSeconds(1))) {
       if (System.nanoTime() - deadline >= 0) {
         throw PluginException.user(
             "The target has been more than a second behind the source for a minute. Try again when the lag is smaller.");
       }
+      passFailedStatement(source, databases);
       target.pause(Duration.ofMillis(100));
     }
   }
@@ -168,6 +221,11 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
       stop();
       target.run("RESET REPLICA ALL" + forChannel());
     }
+    applier().drop();
+  }
+
+  private ImportApplier applier() {
+    return new ImportApplier(target, servers.name());
   }
 
   private String forChannel() {

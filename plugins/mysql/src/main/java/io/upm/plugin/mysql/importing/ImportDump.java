@@ -40,7 +40,7 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
           "--");
 
   private static final Pattern EVENT_STATUS =
-      Pattern.compile("(ON COMPLETION (?:NOT )?PRESERVE) ENABLE ");
+      Pattern.compile("^((?:`[^`]*+`|\"[^\"]*+\"|[^`\"])*?ON COMPLETION (?:NOT )?PRESERVE) ENABLE ");
 
   SourcePosition load(SqlSession target, Duration maxPause) throws SQLException {
     try (SqlSession source = servers.openSource();
@@ -51,6 +51,9 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
                 context.instance().layout().run())) {
       OwnerOnly.write(dump.sourceOptions(), servers.sourceOptions());
       OwnerOnly.write(dump.targetOptions(), servers.targetOptions());
+      if (!servers.trustsOwners()) {
+        dump.refuseDefiners(GainingAccounts.read(source, target).existing());
+      }
       Future<ProcessRunner.Result> pipeline =
           dump.start(
               Stream.concat(OPTIONS.stream(), databases.names().stream()).toList(),

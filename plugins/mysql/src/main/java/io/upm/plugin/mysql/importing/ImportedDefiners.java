@@ -1,10 +1,7 @@
 package io.upm.plugin.mysql.importing;
 
-import static io.upm.plugin.mysql.importing.ImportedDatabases.column;
-
 import io.upm.plugin.kit.client.SqlSession;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -38,22 +35,9 @@ record ImportedDefiners(List<Map<String, String>> objects) {
    * source.
    */
   List<String> gainingPrivileges(SqlSession source, SqlSession target) throws SQLException {
-    var gaining =
-        new ArrayList<>(
-            column(
-                target,
-                "SELECT CONCAT(user, '@', host) FROM mysql.user WHERE 'Y' IN (super_priv, repl_slave_priv, process_priv, create_user_priv, file_priv, select_priv, insert_priv, update_priv)"
-                    + " UNION SELECT CONCAT(user, '@', host) FROM mysql.global_grants"
-                    + " UNION SELECT CONCAT(to_user, '@', to_host) FROM mysql.role_edges"
-                    + " UNION SELECT CONCAT(user, '@', host) FROM mysql.db WHERE 'mysql' LIKE db"
-                    + " UNION SELECT CONCAT(user, '@', host) FROM mysql.tables_priv WHERE db = 'mysql'"));
-    // The source shows other accounts only to a user who may read its mysql schema.
-    gaining.removeAll(
-        column(
-            source,
-            "SELECT REPLACE(grantee, '''', '') FROM information_schema.user_privileges WHERE privilege_type = 'SUPER'"));
+    GainingAccounts gaining = GainingAccounts.read(source, target);
     return objects.stream()
-        .filter(row -> gaining.contains(row.get("definer")))
+        .filter(row -> gaining.contains(row.getOrDefault("definer", "")))
         .map(row -> "%s (%s)".formatted(row.get("name"), row.get("definer")))
         .toList();
   }

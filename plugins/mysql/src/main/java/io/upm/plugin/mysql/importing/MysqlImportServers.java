@@ -48,11 +48,17 @@ final class MysqlImportServers {
   private final ImportSource source;
   private final ActionContext context;
   private final String name;
+  private final boolean trustsOwners;
 
   MysqlImportServers(ImportParameters parameters, ActionContext context) {
     this.source = ImportSource.of(parameters, context, MysqlEngine.MYSQL.number());
     this.context = context;
     this.name = parameters.objectName();
+    this.trustsOwners = parameters.trustsOwners();
+  }
+
+  boolean trustsOwners() {
+    return trustsOwners;
   }
 
   /** Returns the name of the import's channel, and of the database with its state. */

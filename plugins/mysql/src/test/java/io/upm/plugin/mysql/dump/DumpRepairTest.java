@@ -64,7 +64,7 @@ class DumpRepairTest {
   }
 
   private static String repair(String dump) throws IOException {
-    return filter(List.of("sed", DumpRepair.importScript()), dump);
+    return filter(List.of("sed", DumpRepair.importScript(List.of())), dump);
   }
 
   private static String filter(List<String> command, String dump) throws IOException {

@@ -230,6 +230,19 @@ class MysqlOwnerCodeIT {
     assertThat(unit.rows("SHOW DATABASES WHERE `Database` IN ('stray', 'copy')")).isEmpty();
   }
 
+  @Test
+  void aTamperedOldDumpReplacesNoServerUnlessItsOwnersAreTrusted() throws Exception {
+    runInShop("CREATE TABLE t AS SELECT 7|CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE IF NOT EXISTS stray; SELECT 1 -- '\n, 2");
+    String whole = backUpAsOldRelease("");
+
+    assertThatThrownBy(() -> restoreServer(whole)).hasMessageContainingAll("PROCEDURE `p`", "trustOwners: true");
+    assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
+
+    new RestoreDatabase().run(new RestoreDatabase.Parameters(backUpAsOldRelease("shop"), null, null, "copy", true), context);
+    assertThat(unit.value("TABLE copy.t")).isEqualTo("7");
+    assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).hasSize(1);
+  }
+
   /** Replaces a backup's dump with mysqldump's own programs, as in 0.3.0. */
   private static String backUpAsOldRelease(String database) {
     String backup = backUp(database);

@@ -58,7 +58,14 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
           @Nullable String targetDatabase,
       @JsonPropertyDescription(
               "Database to restore from a dump of all databases. Its missing roles are created too.")
-          @Nullable String database) {}
+          @Nullable String database,
+      @JsonPropertyDescription("Omits the database's own settings, privileges and comment. Only its owner may then connect.")
+          @FormField(advanced = true)
+          @Nullable Boolean skipSettings) {
+    public Parameters(String source, @Nullable String endpoint, @Nullable String region, @Nullable String targetDatabase, @Nullable String database) {
+      this(source, endpoint, region, targetDatabase, database, /* skipSettings= */ null);
+    }
+  }
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -99,9 +106,10 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
         PostgresSession.openLocal(
             context.instance(), context.accounts(), PrivateRecovery.UNLIMITED)) {
       check(name, session, context);
+      String properties = Boolean.TRUE.equals(parameters.skipSettings()) ? "" : DumpedGlobals.readProperties(dump, prefix, context);
       session.prepareForDdl();
       DumpedGlobals.createMissingRoles(dump, session, context);
-      load(dump, prefix, name, session, context);
+      load(dump, prefix, properties, name, session, context);
     } catch (SQLException e) {
       throw PostgresFailure.isServerError(e)
           ? PluginException.user("the database can't be created: " + PostgresFailure.message(e), e)
@@ -146,12 +154,12 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
   }
 
   private static void load(
-      FoundBackup dump, String prefix, String name, PostgresSession session, ActionContext context)
+      FoundBackup dump, String prefix, String properties, String name, PostgresSession session, ActionContext context)
       throws SQLException {
     session.run(DROP);
     session.run(createDatabaseSql(dump.manifest().position(), prefix));
     try {
-      loadContents(dump, prefix, session, context);
+      loadContents(dump, prefix, properties, session, context);
       String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
       session.run(
           "ALTER DATABASE %s CONNECTION LIMIT %s"
@@ -170,13 +178,13 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
   }
 
   private static void loadContents(
-      FoundBackup dump, String prefix, PostgresSession session, ActionContext context)
+      FoundBackup dump, String prefix, String properties, PostgresSession session, ActionContext context)
       throws SQLException {
     String owner = Quoted.identifier(dump.manifest().position().getOrDefault(prefix + "owner", ""));
     // A missing owner is reported before the load.
     session.run("SELECT ?::regrole", owner);
     // Users' functions may depend on the database's settings.
-    DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, session, context);
+    DumpedGlobals.restoreProperties(properties, TEMPORARY_DATABASE, context);
     try (StagingFolder folder = StagingFolder.make(context.instance().layout().data(), ".dump-")) {
       DumpArchive archive =
           DumpArchive.ofStream(
@@ -190,7 +198,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
       loader.load();
       session.run("ALTER DATABASE %s OWNER TO %s".formatted(TEMPORARY_DATABASE, owner));
       // The load has revoked the database's privileges.
-      DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, session, context);
+      DumpedGlobals.restoreProperties(properties, TEMPORARY_DATABASE, context);
       loader.refreshViews();
     } catch (IOException e) {
       throw PluginException.retryable("The restore's files can't be written: " + e.getMessage(), e);

@@ -18,8 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -86,29 +88,24 @@ final class DumpedGlobals {
         _ -> {});
   }
 
-  /** A dump of 0.2.0 has none, so its database gets the default privileges. */
-  static void restoreProperties(
-      FoundBackup dump,
-      String prefix,
-      String database,
-      PostgresSession session,
-      ActionContext context)
-      throws SQLException {
-    if (has(dump, prefix + PROPERTIES)) {
-      String script = read(dump, prefix + PROPERTIES, context);
-      PropertiesScript.check(script);
-      // The script must not depend on the client_encoding that an earlier run has restored.
-      byte[] input = ("\\encoding UTF8\n" + script).getBytes(StandardCharsets.UTF_8);
-      ProcessRunner.Result result =
-          context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
-      if (!result.succeeded()) {
-        throw PluginException.retryable(
-            "The database's settings can't be restored: "
-                + PostgresPrograms.lastLines(result.output()),
-            null);
-      }
-    } else {
-      session.run("GRANT CONNECT, TEMPORARY ON DATABASE %s TO PUBLIC".formatted(database));
+  /** Returns the checked script. A dump of 0.2.0 has none, so its database gets the default privileges. */
+  static String readProperties(FoundBackup dump, String prefix, ActionContext context) {
+    if (!has(dump, prefix + PROPERTIES)) {
+      return "GRANT CONNECT, TEMPORARY ON DATABASE :\"DBNAME\" TO PUBLIC;\n";
+    }
+    String script = read(dump, prefix + PROPERTIES, context);
+    PropertiesScript.check(script);
+    return script;
+  }
+
+  static void restoreProperties(String script, String database, ActionContext context) {
+    // The script must not depend on the client_encoding that an earlier run has restored.
+    byte[] input = ("\\encoding UTF8\n" + script).getBytes(StandardCharsets.UTF_8);
+    ProcessRunner.Result result =
+        context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
+    if (!result.succeeded()) {
+      throw PluginException.retryable(
+          "The database's settings can't be restored: " + PostgresPrograms.lastLines(result.output()), null);
     }
   }
 
@@ -127,12 +124,29 @@ final class DumpedGlobals {
     session.run(Unlogged.NO_SAMPLING);
     session.run(
         Unlogged.statements(
-            ROLE_STATEMENT
-                .matcher(script)
-                .results()
+            roleStatements(script).stream()
                 .filter(match -> !existing.contains(match.group(2)))
                 .map(match -> match.group(1))
                 .collect(Collectors.joining("; "))));
+  }
+
+  /**
+   * Before the minor releases of August 2025, pg_dumpall put a role's name into a comment with its
+   * line breaks. Java also takes other characters for line breaks, which it still keeps.
+   */
+  static List<MatchResult> roleStatements(String script) {
+    String cleaned = script;
+    List<String> names =
+        ROLE_STATEMENT.matcher(script).results()
+            .map(match -> match.group(2))
+            .filter(name -> name.matches("(?s)\".*\\R.*"))
+            .sorted(Comparator.comparing(String::length).reversed())
+            .toList();
+    for (String name : names) {
+      String raw = name.substring(1, name.length() - 1).replace("\"\"", "\"");
+      cleaned = cleaned.replace("\n--\n-- User Config \"" + raw + "\"\n--\n", "\n");
+    }
+    return ROLE_STATEMENT.matcher(cleaned).results().toList();
   }
 
   private static String read(FoundBackup dump, String object, ActionContext context) {

@@ -36,7 +36,8 @@ final class PropertiesScript {
       if (!statement.region(at, end).lookingAt()) {
         throw PluginException.user(
             ("Line %d of the dump's %s has a statement that UPM doesn't write, so nothing was restored."
-                    + " A function of the database's owner may have added it during the backup. Use another backup.")
+                    + " A function of the database's owner may have added it during the backup."
+                    + " To restore the data without the database's own settings and privileges, add the parameter skipSettings: true.")
                 .formatted(script.substring(0, at).lines().count() + 1, DumpedGlobals.PROPERTIES));
       }
     }

@@ -278,6 +278,11 @@ class PostgresOwnerCodeIT {
       assertThatThrownBy(() -> copy("forged"))
           .hasMessageContainingAll("a statement that UPM doesn't write", "skipSettings");
 
+      session.run("CREATE TABLE public.kept AS SELECT 7");
+      unit.run("restore-database", new DumpRestore.Parameters(backUp("forged"), bench.endpoint(unit), null, "rescued", null, true), bench.context(unit));
+      try (PostgresSession rescued = unit.session("rescued")) {
+        assertThat(rescued.value("TABLE public.kept")).isEqualTo("7");
+      }
       assertThat(unit.value("SELECT to_regrole('stray') IS NULL")).isEqualTo("t");
       assertNothingIsLeft();
     } finally {
@@ -285,10 +290,10 @@ class PostgresOwnerCodeIT {
     }
   }
 
-  /** Before 17.6, pg_dumpall puts a role's name into a comment with its line breaks. */
+  /** pg_dumpall puts a role's name into a comment, and keeps this kind of line break. */
   @Test
   void aRolesNameAddsNoStatementToTheRestore() {
-    String role = Quoted.identifier("x\nCREATE ROLE intruder SUPERUSER;\n--");
+    String role = Quoted.identifier("x\u2028CREATE ROLE intruder SUPERUSER;\u2028--");
     unit.sql("CREATE ROLE " + role, "ALTER ROLE %s SET work_mem = '5MB'".formatted(role));
     String location = backUp("");
     unit.sql("DROP ROLE " + role);

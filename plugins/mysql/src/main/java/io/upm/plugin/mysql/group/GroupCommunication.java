@@ -1,0 +1,62 @@
+package io.upm.plugin.mysql.group;
+
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.topology.Credential;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Configures how a server that is about to start Group Replication connects to the other members.
+ *
+ * <p>A group that verifies certificates uses the communication stack MYSQL. The default, XCOM, reads
+ * its certificates only when a member joins, so it would not survive their renewal. With MYSQL, each
+ * connection reads the CA file, gets the server's current certificate, and logs in.
+ *
+ * <p>Members with different stacks can't connect. So only a set's first group chooses one. Joining
+ * servers copy it, and persist it for a later bootstrap.
+ */
+record GroupCommunication(MysqlSession session) {
+  private static final String STACK = "group_replication_communication_stack";
+
+  /** The variable exists from 8.0.27 on. */
+  boolean supportsMysqlStack() throws SQLException {
+    return !stack().isEmpty();
+  }
+
+  boolean usesMysqlStack() throws SQLException {
+    return stack().containsValue("MYSQL");
+  }
+
+  private Map<String, String> stack() throws SQLException {
+    return session.pairs("SHOW GLOBAL VARIABLES LIKE '%s'".formatted(STACK));
+  }
+
+  /** A persisted choice stays, and applies to the next bootstrap after a restart. */
+  void useXcomStack() throws SQLException {
+    if (usesMysqlStack()) {
+      session.run("SET GLOBAL %s = 'XCOM'".formatted(STACK));
+    }
+  }
+
+  /** The CA file also verifies the donors of a recovery. */
+  void useMysqlStack(Optional<String> caFile) throws SQLException {
+    session.run("SET PERSIST %s = 'MYSQL'".formatted(STACK));
+    session.run(
+        "SET GLOBAL group_replication_local_address = ?",
+        session.global("group_replication_local_address").replaceFirst("\\d+$", session.global("port")));
+    if (caFile.isPresent()) {
+      session.run("SET GLOBAL group_replication_recovery_use_ssl = ON");
+      session.run("SET GLOBAL group_replication_recovery_ssl_ca = ?", caFile.get());
+      session.run("SET GLOBAL group_replication_ssl_mode = 'VERIFY_CA'");
+    }
+  }
+
+  /** Unlike the login of START GROUP_REPLICATION, a stored one can change while the member runs. */
+  void storeLogin(Credential login) throws SQLException {
+    session.run(
+        "CHANGE REPLICATION SOURCE TO SOURCE_USER = ?, SOURCE_PASSWORD = ? FOR CHANNEL 'group_replication_recovery'",
+        login.user(),
+        login.password().reveal());
+  }
+}
