@@ -36,7 +36,7 @@ record FailedStatement(int error, String message, String gtid) {
   /** Matches the failure of DDL for a routine, and captures the routine's database. */
   private static final Pattern MISSING_DATABASE =
       Pattern.compile(
-          "(?s)[^;]*; Error '(?:Unknown database '([^']+)'|(?:PROCEDURE|FUNCTION) ([^.]+)\\.\\S+ does not exist)' on query.*");
+          "(?s)(?:Worker [^;]*; )?Error '(?:Unknown database '([^']+)'|(?:PROCEDURE|FUNCTION) ([^.]+)\\.\\S+ does not exist)' on query.*");
 
   /** The source writes this start of a statement itself, whatever its user has typed. */
   private static final Pattern DEFINITION =
@@ -54,6 +54,10 @@ record FailedStatement(int error, String message, String gtid) {
         : Optional.empty();
   }
 
+  boolean isDenied() {
+    return DENIED.contains(error);
+  }
+
   Remedy remedy(ImportedDatabases databases) {
     Matcher missing = MISSING_DATABASE.matcher(message);
     if (missing.matches()) {
@@ -61,7 +65,7 @@ record FailedStatement(int error, String message, String gtid) {
       return databases.names().contains(database) ? Remedy.NONE : Remedy.SKIP;
     }
     String text = text();
-    if (!DENIED.contains(error) || text.isEmpty()) {
+    if (!isDenied() || text.isEmpty()) {
       return Remedy.NONE;
     }
     boolean needsSuper =

@@ -25,6 +25,11 @@ import java.util.stream.Collectors;
  */
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
+  private static final int HAS_GAPS = 1802;
+
+  /** The server truncates a worker's error after about this much of the statement's own. */
+  private static final int COMPARED_LENGTH = 700;
+
   private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Comparator<FailedStatement> LOG_ORDER =
@@ -53,16 +58,15 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   /** The filter also keeps the source's account statements away from the target's accounts. */
   void start(ImportedDatabases databases) throws SQLException {
     stop();
-    if (!servers.trustsOwners()) {
-      applier().restrictTo(databases);
-      target.run("CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = " + applier().account() + forChannel());
-    }
     String patterns =
         databases.names().stream()
             .map(name -> "'" + name.replace("_", "\\_") + ".%'")
             .collect(Collectors.joining(", "));
     target.run(
         "CHANGE REPLICATION FILTER REPLICATE_WILD_DO_TABLE = (" + patterns + ")" + forChannel());
+    if (!servers.trustsOwners() && !restrictTo(databases)) {
+      return;
+    }
     try {
       target.run(
           "START REPLICA USER = ? PASSWORD = ?" + forChannel(),
@@ -77,9 +81,28 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   /** Whether {@link #start} is needed. A channel of 0.3.0 runs without privilege checks. */
   boolean needsStart() throws SQLException {
-    return !isRunning(status().orElseThrow())
-        || (!servers.trustsOwners()
-            && !target.rows("SELECT 1 FROM performance_schema.replication_applier_configuration WHERE channel_name = ? AND privilege_checks_user IS NULL", servers.name()).isEmpty());
+    return !isRunning(status().orElseThrow()) || (!servers.trustsOwners() && isUnrestricted());
+  }
+
+  private boolean isUnrestricted() throws SQLException {
+    return !target.rows("SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND COALESCE(privilege_checks_username, '') = ''", servers.name()).isEmpty();
+  }
+
+  /** Returns false if a channel of 0.3.0 must first finish the transactions that it has begun. */
+  private boolean restrictTo(ImportedDatabases databases) throws SQLException {
+    applier().restrictTo(databases);
+    try {
+      if (isUnrestricted()) {
+        target.run("CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = " + applier().account() + forChannel());
+      }
+      return true;
+    } catch (SQLException e) {
+      if (e.getErrorCode() != HAS_GAPS) {
+        throw e;
+      }
+      target.run("START REPLICA SQL_THREAD UNTIL SQL_AFTER_MTS_GAPS" + forChannel());
+      return false;
+    }
   }
 
   /**
@@ -100,11 +123,14 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     if (remedy == FailedStatement.Remedy.NONE || refusedDefiner(source, databases).isPresent()) {
       return false;
     }
-    if (remedy == FailedStatement.Remedy.ADMIT && !admit(failed)) {
-      if (firstFailure().orElseThrow().remedy(databases) == FailedStatement.Remedy.NONE) {
-        return false;
+    if (remedy == FailedStatement.Remedy.ADMIT) {
+      Optional<FailedStatement> again = admit(failed);
+      if (again.isPresent()) {
+        remedy = again.get().isDenied() ? FailedStatement.Remedy.SKIP : again.get().remedy(databases);
       }
-      remedy = FailedStatement.Remedy.SKIP;
+    }
+    if (remedy == FailedStatement.Remedy.NONE) {
+      return false;
     }
     if (remedy == FailedStatement.Remedy.SKIP) {
       stop();
@@ -132,17 +158,34 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
         .min(LOG_ORDER);
   }
 
-  /** Returns whether the statement was applied. The applier is stopped afterwards. */
-  private boolean admit(FailedStatement failed) throws SQLException {
+  /** Returns the statement's error, if it fails with more privileges too. */
+  private Optional<FailedStatement> admit(FailedStatement failed) throws SQLException {
     Map<String, String> status = status().orElseThrow();
     SourcePosition end =
         failed.end().orElse(new SourcePosition(status.getOrDefault("relay_source_log_file", ""), Long.parseLong(status.getOrDefault("exec_source_log_pos", "")) + 1));
+    // Parallel workers may have left earlier transactions, which must not get the privileges.
+    Optional<String> next = applyUntil(end).map(FailedStatement::message);
+    if (next.isEmpty() || !failed.message().contains(next.get().substring(0, Math.min(next.get().length(), COMPARED_LENGTH)))) {
+      throw PluginException.retryable("The import is still applying the changes before a definition. Try again.", null);
+    }
     applier().allowDefiners();
+    Optional<FailedStatement> again = applyUntil(end);
+    applier().forbidDefiners();
+    return again;
+  }
+
+  /** Runs the applier up to a position, and stops it. Returns the error, if there is one. */
+  private Optional<FailedStatement> applyUntil(SourcePosition end) throws SQLException {
     target.run("START REPLICA SQL_THREAD UNTIL SOURCE_LOG_FILE = ?, SOURCE_LOG_POS = ?" + forChannel(), end.file(), end.offset());
     awaitApplied(end, STATEMENT_TIMEOUT);
     target.run("STOP REPLICA SQL_THREAD" + forChannel());
-    applier().forbidDefiners();
-    return firstFailure().isEmpty();
+    Map<String, String> row = status().orElseThrow();
+    var last = new FailedStatement(Integer.parseInt(row.getOrDefault("last_sql_errno", "0")), row.getOrDefault("last_sql_error", ""), /* gtid= */ "");
+    if (last.error() == 0) {
+      return Optional.empty();
+    }
+    // A coordinator only refers to its workers' errors.
+    return last.message().startsWith("Coordinator") ? firstFailure() : Optional.of(last);
   }
 
   private void skip(String gtid) throws SQLException {

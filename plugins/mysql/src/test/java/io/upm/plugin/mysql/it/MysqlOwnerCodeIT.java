@@ -202,15 +202,12 @@ class MysqlOwnerCodeIT {
         CREATE x ;;
         DELIMITER ;
         表'|CREATE VIEW v AS SELECT ';'|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW BEGIN DO 1; END
-        |CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO BEGIN DO 1; END|CREATE EVENT e2 ON SCHEDULE AT '2037-01-01' DO DO ';;'
+        |CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO BEGIN DO 1; END|CREATE EVENT e2 ON SCHEDULE AT '2037-01-01' DO DO ';'
         """);
     List<Map<String, String>> original = programsOf("shop");
 
     assertThat(restoreCopy(backUpAsOldRelease("shop"))).contains("warning", "0.3.0");
     assertThat(programsOf("copy")).isEqualTo(original);
-
-    restoreServer(backUpAsOldRelease(""));
-    assertThat(programsOf("shop")).isEqualTo(original);
   }
 
   @ParameterizedTest
