@@ -112,9 +112,9 @@ public final class MysqlImporter implements Importer {
     }
   }
 
-  private ImportStatus resume(
+  private static ImportStatus resume(
       ImportChannel channel, ImportedDatabases databases, SqlSession source) throws SQLException {
-    if (channel.needsStart()) {
+    if (!ImportChannel.isRunning(channel.status().orElseThrow())) {
       channel.start(databases);
     }
     while (true) {
@@ -123,23 +123,12 @@ public final class MysqlImporter implements Importer {
         return ImportStatus.following(
             Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
       }
-      Map<String, String> row = channel.status().orElseThrow();
-      if (!channel.passFailedStatement(source, databases)) {
-        return channel.refusedDefiner(source, databases).map(this::describeRefusal).orElseGet(() -> describeChannel(row));
+      if (!channel.skipForeignStatement(databases)) {
+        break;
       }
+      channel.start(databases);
     }
-  }
-
-  private ImportStatus describeRefusal(String definer) {
-    return ImportStatus.of(
-        State.STALLED,
-        ("Replication has stopped before a view or stored program that would get the server-wide privileges of %s in the UnitSet."
-                + " If that account has SUPER on the source, grant SELECT ON mysql.* to user %s there."
-                + " Otherwise give the object another definer, abort the import and start it again.")
-            .formatted(definer, parameters.user()));
-  }
-
-  private static ImportStatus describeChannel(Map<String, String> row) {
+    Map<String, String> row = channel.status().orElseThrow();
     if (ImportChannel.isRunning(row)) {
       return ImportStatus.following(row.get("seconds_behind_source") + " s");
     }
