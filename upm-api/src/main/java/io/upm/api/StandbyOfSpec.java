@@ -4,6 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +29,53 @@ public record StandbyOfSpec(
     @Size(min = 1, max = 16)
         @JsonPropertyDescription(
             "How far the standby stays behind, such as 30m or 1d, and at most 7d. It can't be combined with address.")
-        @Nullable String delay) {
+        @Nullable String delay,
+    @JsonPropertyDescription(
+            "If true, the standby applies no more logs. This overrides delay and until.")
+        @Nullable Boolean hold,
+    @Size(min = 1, max = 48)
+        @JsonPropertyDescription(
+            "The standby applies the commits up to this time, and stays there, for example 2027-01-02T15:04:05Z. Once the time is past, it overrides delay.")
+        @Nullable String until,
+    @JsonPropertyDescription(
+            "If true, the standby becomes an independent writable set, which changes nothing for the source. It stays that when the field is removed. False makes it a standby again, and moves its data aside.")
+        @Nullable Boolean detach) {
   private static final Pattern ADDRESS =
       Pattern.compile("(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::([1-9]\\d{0,4}))?");
   private static final int MAX_PORT = 65_535;
 
+  public StandbyOfSpec(String source, @Nullable String address, @Nullable String delay) {
+    this(source, address, delay, null, null, null);
+  }
+
   /** Returns the source without blanks and repeated slashes, and with a final slash. */
   public String sourceFolder() {
     return (source.strip() + "/").replaceAll("/+", "/").replaceFirst("(?i)^s3:/", "s3://");
+  }
+
+  /**
+   * Returns empty if the time is absent or malformed. It needs a zone, because a guess could apply
+   * the mistake that the user wants to avoid.
+   */
+  public Optional<Instant> untilTime() {
+    String typed =
+        Objects.requireNonNullElse(until, "")
+            .replaceAll("[\"']", "")
+            .replaceAll("\\p{Pd}", "-")
+            .strip()
+            .toUpperCase(Locale.ROOT);
+    String clean =
+        typed
+            .replaceFirst("^([\\d-]{10})\\s+", "$1T")
+            .replaceAll("\\s", "")
+            .replaceFirst("(UTC|GMT)$", "Z")
+            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
+    try {
+      return Optional.of(OffsetDateTime.parse(clean).toInstant())
+          .filter(Instant.EPOCH::isBefore);
+    } catch (DateTimeParseException malformed) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the {@link #sourceFolder} that names a set with this store. */

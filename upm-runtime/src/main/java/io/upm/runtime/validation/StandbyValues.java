@@ -5,6 +5,7 @@ import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
 import io.upm.runtime.kube.DurationParser;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +18,11 @@ public record StandbyValues(StandbyOfSpec field) {
     var values = new StandbyValues(field);
     return StandbyCodec.encodeSettings(
         new StandbySettings(
-            field.sourceFolder(), values.address(), values.delay().orElse(Duration.ZERO)));
+            field.sourceFolder(),
+            values.address(),
+            values.delay().orElse(Duration.ZERO),
+            Objects.equals(field.hold(), true) ? Optional.of(StandbySettings.HOLD) : values.until(),
+            Optional.ofNullable(field.detach())));
   }
 
   public String address() {
@@ -27,5 +32,10 @@ public record StandbyValues(StandbyOfSpec field) {
   /** Returns empty if the delay is malformed. */
   public Optional<Duration> delay() {
     return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
+  }
+
+  /** Returns empty if the time is absent or malformed. */
+  public Optional<Instant> until() {
+    return field.untilTime();
   }
 }
