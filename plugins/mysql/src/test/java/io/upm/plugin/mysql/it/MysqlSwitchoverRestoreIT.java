@@ -130,7 +130,7 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
     String history = side.equals(EAST) ? null : folder(side);
     unit.stop();
     new MysqlRestore(clock())
-        .run(new MysqlRestore.Parameters(backup, null, null, "true", until, history), context());
+        .run(new MysqlRestore.Parameters(backup, null, null, "true", until, history, null), context());
     unit.start();
     return unit.value("SELECT GROUP_CONCAT(n ORDER BY n) FROM shop.t");
   }
