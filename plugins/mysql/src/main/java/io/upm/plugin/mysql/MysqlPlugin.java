@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.StandbyAgent;
+import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.action.CutLog;
@@ -197,6 +198,7 @@ public final class MysqlPlugin implements EnginePlugin {
             new VerifyBackup(MysqlEngine.DESCRIPTOR),
             new MysqlDemote(() -> archiver.orElseThrow()),
             new ReseedStandby(() -> standby.orElseThrow()),
+            new TakeOverFolder(() -> standby.orElseThrow()),
             new CheckData(),
             new MysqlRestore(context.clock()),
             new CloneUnit(context.clock()),

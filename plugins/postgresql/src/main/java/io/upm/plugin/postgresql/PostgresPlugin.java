@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.standby.ReseedStandby;
+import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
@@ -184,6 +185,7 @@ public final class PostgresPlugin implements EnginePlugin {
             new FinishWalArchive(context),
             new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
             new ReseedStandby(() -> lifecycle.orElseThrow().standby()),
+            new TakeOverFolder(() -> lifecycle.orElseThrow().standby()),
             new CheckRelations(),
             new DiscardBase(context.clock()),
             new ApplyPostgresDatabase(),

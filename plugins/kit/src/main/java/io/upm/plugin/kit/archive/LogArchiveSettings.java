@@ -45,6 +45,11 @@ public record LogArchiveSettings(Map<String, String> variables, Instance instanc
     return !value(DESTINATION).isEmpty();
   }
 
+  /** Returns the object store's URL; empty for Amazon S3. */
+  public String endpoint() {
+    return value(ENDPOINT);
+  }
+
   /** Validates the settings. Has no side effects. */
   public List<Problem> problems() {
     boolean hasOtherSettings =

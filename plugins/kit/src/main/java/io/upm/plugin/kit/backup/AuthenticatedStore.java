@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 public final class AuthenticatedStore implements ObjectStore {
   private static final String ALLOW_UNENCRYPTED_LOGS = "allowUnencryptedLogs";
   private static final Pattern STANDBY_RECORD =
-      Pattern.compile("(.*/)?[-a-z0-9.]+_standby/(source(/[a-z]+)?|(claims|standbys)/[^/]+)/");
+      Pattern.compile("(.*/)?[-a-z0-9.]+_standby/(source(/[a-z]+)?|(claims|standbys|sets)/[^/]+)/");
 
   private final ObjectStore store;
   private final String bucket;

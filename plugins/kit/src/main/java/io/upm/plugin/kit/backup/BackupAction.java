@@ -6,8 +6,10 @@ import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.store.ObjectStore;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -61,6 +63,9 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
     return Optional.of(new BackupDescriptor(DiscardBackup.NAME));
   }
 
+  /** Throws if a backup must not begin in the set's folder. By default it always may. */
+  protected void checkFolder(Place set, Supplier<ObjectStore> store, ActionContext context) {}
+
   protected final InstantSource clock() {
     return clock;
   }
@@ -86,6 +91,9 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
       UnaryOperator<Place> folder,
       BackupParameters parameters,
       ActionContext context) {
+    Place set = Place.of("destination", parameters.destination()).of(context.instance().identity());
+    checkFolder(
+        set, () -> set.openStore(parameters.endpoint(), parameters.region(), context), context);
     return new NewBackup(
         new NewBackup.Origin(engine.engine(), method, clock), folder, parameters, context);
   }

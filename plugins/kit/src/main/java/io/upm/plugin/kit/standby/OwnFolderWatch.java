@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
@@ -28,6 +29,7 @@ final class OwnFolderWatch {
       RecordReader.Accepted<PrimaryClaim> claim,
       boolean hasRefusedClaim,
       List<RecordReader.Accepted<StandbyHeartbeat>> heartbeats,
+      List<Place> registrations,
       boolean hasPasswords,
       Optional<String> refusal) {}
 
@@ -75,6 +77,7 @@ final class OwnFolderWatch {
         claim,
         hasRefusedClaim,
         heartbeats,
+        listing.registrations(),
         listing.hasPasswords(),
         reader.refusal());
   }

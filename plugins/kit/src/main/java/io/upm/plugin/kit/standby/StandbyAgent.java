@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
@@ -121,11 +122,33 @@ public final class StandbyAgent implements AutoCloseable {
         || !last.unit().desired().equals(unit.desired())) {
       wakeUps.release();
     }
-    Health reported = health;
+    Health reported = withFolderConflict(instance, health);
     for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) {
       reported = reported.withFact(value.getKey(), value.getValue());
     }
     return reported;
+  }
+
+  /** The owner's replicas rarely check the folder, so their warning would outlast the conflict. */
+  private Health withFolderConflict(Instance instance, Health health) {
+    boolean isOwnersReplica =
+        rounds.ownership().mayWrite()
+            && !engine.isWritable(health)
+            && file.read(instance).stream().allMatch(StandbyState::isSource);
+    return rounds
+        .ownership()
+        .conflict()
+        .filter(_ -> !isOwnersReplica)
+        .map(message -> FolderCodec.withConflict(health, message))
+        .orElse(health);
+  }
+
+  void takeOverFolder(Instance instance) {
+    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
+    synchronized (rounds) {
+      rounds.ownership().takeOver(unit, file.read(instance).map(StandbyState::epoch).orElse(0L));
+    }
+    wakeUps.release();
   }
 
   /** Answers the runtime's poll without waiting; returns empty for any other request. */

@@ -43,6 +43,7 @@ final class StandbyFollower {
   private static final long NOT_DIVERGED = 1L << 62;
 
   private final StandbyStateFile file;
+  private final OwnershipRounds ownership;
   private final SourceWatch source;
   private final FollowerMemory memory;
   private final IdleSource idle = new IdleSource();
@@ -57,7 +58,9 @@ final class StandbyFollower {
   /** The values for the runtime, and the pause until the next round. */
   record Round(StandbyReply status, Duration pause) {}
 
-  StandbyFollower(StandbyStateFile file, StandbyUnit unit, Place source) {
+  StandbyFollower(
+      StandbyStateFile file, OwnershipRounds ownership, StandbyUnit unit, Place source) {
+    this.ownership = ownership;
     this.memory = new FollowerMemory(unit.instance(), source);
     this.file = file;
     this.source =
@@ -195,7 +198,9 @@ final class StandbyFollower {
     var target = new FollowingTarget(peer, upstream, progress);
     if (target.isReadyToDetach()) {
       Round last = release(unit, state, state.epoch() + 1, upstream, progress);
-      source.withdraw(unit);
+      if (ownership.mayWrite()) {
+        source.withdraw(unit);
+      }
       return last;
     }
     status.follower = target.status(source.liveness(unit));
@@ -215,7 +220,8 @@ final class StandbyFollower {
       noteMissingStream(upstream, progress, status);
       reportPasswords(unit, status);
     }
-    if (source.failure().isEmpty()) {
+    // A copy would overwrite the heartbeats of its original, so it sends only its request.
+    if (source.failure().isEmpty() && (!ownership.isCopy() || unit.desired().isEmpty())) {
       sendHeartbeat(unit, state, poll, progress, status);
     }
     boolean isBusy = progress.phase() == Phase.APPLYING && progress.problem().isEmpty();

@@ -32,6 +32,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   private static final String CLAIMS = "claims";
   private static final String STANDBYS = "standbys";
+  private static final String SETS = "sets";
 
   /** The store retries for much longer, and a promotion must not wait for a lost bucket. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -41,7 +42,8 @@ public record StandbyRecords(Place set, ObjectStore store) {
    *
    * @param claims their folders, the newest last
    */
-  record Listing(List<Place> claims, List<Place> heartbeats, boolean hasPasswords) {}
+  record Listing(
+      List<Place> claims, List<Place> heartbeats, List<Place> registrations, boolean hasPasswords) {}
 
   /**
    * Returns the standbys' units whose next logs must not be deleted. Keeping logs is safe, so
@@ -62,6 +64,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
     return new Listing(
         published(keys, CLAIMS),
         published(keys, STANDBYS),
+        published(keys, SETS),
         keys.contains(reportFolder().prefix() + SharedPasswords.OBJECT));
   }
 
@@ -121,10 +124,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   /** Deletes a unit's heartbeat, so that retention no longer keeps logs for it. */
   void withdrawHeartbeat(StandbyUnit author) {
-    bounded(() -> {
-      store.remove(heartbeatFolder(author.folder().toString(), author).prefix());
-      return true;
-    });
+    remove(heartbeatFolder(author.folder().toString(), author));
     announce(author);
   }
 
@@ -136,6 +136,28 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   void publish(SourceReport report, StandbyUnit author) {
     write(reportFolder(), report.manifest(), author);
+  }
+
+  void publish(SetRegistration record, StandbyUnit author) {
+    write(
+        registrationsFolder().below(RegistrationReader.nameOf(record, author.instance())),
+        author.manifest(record.encode()),
+        author);
+  }
+
+  List<Place> listRegistrations() {
+    return published(bounded(() -> store.list(registrationsFolder().prefix())), SETS);
+  }
+
+  Place registrationsFolder() {
+    return root().below(SETS);
+  }
+
+  void remove(Place record) {
+    bounded(() -> {
+      store.remove(record.prefix());
+      return true;
+    });
   }
 
   Place reportFolder() {

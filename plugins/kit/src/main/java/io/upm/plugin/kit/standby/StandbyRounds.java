@@ -39,6 +39,7 @@ final class StandbyRounds {
   private long claimedEpoch;
   private final OwnFolderWatch ownFolder = new OwnFolderWatch();
   private final ClaimPublisher claims = new ClaimPublisher();
+  private final OwnershipRounds ownership = new OwnershipRounds();
   private boolean isReportWithdrawn;
 
   private volatile boolean doubtsRole;
@@ -53,6 +54,10 @@ final class StandbyRounds {
   void forgetProgress(Instance instance) {
     follower = Optional.empty();
     FollowerMemory.delete(instance);
+  }
+
+  OwnershipRounds ownership() {
+    return ownership;
   }
 
   boolean hasStandbys() {
@@ -72,6 +77,7 @@ final class StandbyRounds {
   }
 
   Round run(StandbyUnit unit, Health health, RuntimePoll poll) {
+    ownership.begin(unit);
     Optional<StandbyState> stored = file.read(unit.instance());
     if (unit.allowedStandbys() == AllowedStandbys.NONE
         && stored.stream().allMatch(StandbyState::isSource)
@@ -119,11 +125,26 @@ final class StandbyRounds {
    */
   private StandbyState publishClaim(StandbyUnit unit, StandbyState before, Health health) {
     fenceUnlessSource(unit, before, health);
-    StandbyState state = file.write(unit.instance(), claims.publishPending(unit, before));
+    StandbyState state = file.write(unit.instance(), publishIfOwner(unit, before));
     if (before.isSource()) {
       fenceUnlessSource(unit, state, health);
     }
     return state;
+  }
+
+  /** A claim that gives the primary role away would fence the owner of this folder. */
+  private StandbyState publishIfOwner(StandbyUnit unit, StandbyState state) {
+    Optional<PrimaryClaim> inOwnFolder =
+        state.unpublished().filter(claim -> !claim.names(unit.folder().toString()));
+    if (inOwnFolder.isPresent()) {
+      ownership.runEvery(PRIMARY_LISTING_INTERVAL, unit, state);
+    }
+    if (inOwnFolder.isEmpty() || ownership.mayWrite()) {
+      return claims.publishPending(unit, state);
+    }
+    return ownership.isCopy() && !inOwnFolder.get().isHandover()
+        ? state.withUnpublished(Optional.empty())
+        : state;
   }
 
   private static void fenceUnlessSource(StandbyUnit unit, StandbyState state, Health health) {
@@ -138,7 +159,12 @@ final class StandbyRounds {
     doubtsRole = false;
     hasReadClaims = true;
     publisher = Optional.empty();
-    if (!isReportWithdrawn && unit.engine().isWritable(health)) {
+    boolean isWritable = unit.engine().isWritable(health);
+    ownership.runEvery(
+        isWritable ? INTERVAL_WITHOUT_STANDBYS : REPLICA_INTERVAL_WITHOUT_STANDBYS,
+        unit,
+        file.read(unit.instance()).orElse(StandbyState.source(0)));
+    if (!isReportWithdrawn && isWritable && ownership.mayWrite()) {
       StandbyRecords own = unit.ownRecords();
       own.store().remove(own.reportFolder().prefix());
       isReportWithdrawn = true;
@@ -187,6 +213,12 @@ final class StandbyRounds {
           Optional.of(
               "It accepts records that are not authenticated, so any writer of the bucket can fence it. When no standby runs UPM 0.3.0, set the BackupStore's spec.requireAuthentication.");
     }
+    ownership.run(unit, state, folder);
+    if (!ownership.mayWrite()) {
+      publisher = Optional.empty();
+      status.notice = ownership.conflict();
+      return new Round(status.build(), isPaired ? PRIMARY_INTERVAL : REPLICA_INTERVAL);
+    }
     claims.renewFence(unit, state);
     if (!unit.engine().isWritable(health)) {
       publisher = Optional.empty();
@@ -208,7 +240,7 @@ final class StandbyRounds {
   private Round runAsStandby(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
     publisher = Optional.empty();
     long primaryEpoch =
-        poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit);
+        poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit, before);
     if (before.isFenced()
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
@@ -218,7 +250,7 @@ final class StandbyRounds {
     StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
       unit.engine().reset();
-      follower = Optional.of(new StandbyFollower(file, unit, StandbyUnit.folderOf(peer)));
+      follower = Optional.of(new StandbyFollower(file, ownership, unit, StandbyUnit.folderOf(peer)));
     }
     // A fenced unit follows only a set that its spec names.
     return follower
@@ -230,11 +262,13 @@ final class StandbyRounds {
    * Returns the epoch at which this set's primary has claimed its role. A unit that was down has
    * missed that.
    */
-  private long readClaimedEpoch(StandbyUnit unit) {
+  private long readClaimedEpoch(StandbyUnit unit, StandbyState state) {
     if (unit.hasElapsed(FOLLOWER_CLAIM_INTERVAL, lastClaimCheck)) {
       lastClaimCheck = unit.now();
       try {
-        PrimaryClaim claim = ownFolder.read(unit, LISTING_INTERVAL).claim().value();
+        OwnFolderWatch.View folder = ownFolder.read(unit, LISTING_INTERVAL);
+        ownership.run(unit, state, folder);
+        PrimaryClaim claim = folder.claim().value();
         claimedEpoch =
             TakeoverRules.isFor(unit, claim, unit.desired().isEmpty()) ? claim.epoch() : 0;
         hasReadClaims = true;

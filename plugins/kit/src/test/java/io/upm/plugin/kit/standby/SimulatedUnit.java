@@ -112,6 +112,10 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString()));
   }
 
+  OwnershipRounds ownership() {
+    return rounds.ownership();
+  }
+
   boolean doubtsRole() {
     return rounds.doubtsRole();
   }

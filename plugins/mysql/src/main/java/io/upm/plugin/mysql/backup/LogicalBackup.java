@@ -2,11 +2,11 @@ package io.upm.plugin.mysql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.client.LocalMysql;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Streams a consistent dump of all databases and accounts, or of one database, from a running
  * server into an object store.
  */
-public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> {
+public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Parameters> {
   public static final String NAME = "logical-backup";
   public static final String DATA = "data.sql";
   public static final String GTID_SET = "gtidExecuted";

@@ -1,10 +1,10 @@
 package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
@@ -29,7 +29,7 @@ import java.util.Map;
  * be streamed. Crash recovery of the copy is left to the restore, because it would take memory from
  * the running server.
  */
-public final class PhysicalBackup extends BackupAction<BackupParameters> {
+public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> {
   public static final String NAME = "physical-backup";
   public static final String DATA = "data.tar";
 

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.ParallelTransfers;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.records.catalog.ArchiveReport;
@@ -62,6 +63,7 @@ public final class WalArchiver implements AutoCloseable {
   private final ArchivedTimeline archivedTimeline;
   private final RollbackGuard rollback;
   private final ExecutorService auditor = Executors.newVirtualThreadPerTaskExecutor();
+  private final FolderGuard guard = new FolderGuard();
   private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
   private final RecentUploads<StoredObject> recentUploads = new RecentUploads<>(StoredObject::key);
   private volatile @Nullable Instance instance;
@@ -131,7 +133,7 @@ public final class WalArchiver implements AutoCloseable {
     if (names.isEmpty()) {
       return true;
     }
-    var uploader = new WalUploader(settings, ready, agent, recentUploads);
+    var uploader = new WalUploader(settings, ready, agent, recentUploads, guard);
     try (var uploads =
         new ParallelTransfers<>(
             names.iterator(),
@@ -171,7 +173,11 @@ public final class WalArchiver implements AutoCloseable {
     auditedKey = settings.encoding(agent).keyId();
     knownRelease = new LocalWal(ready.data()).newestDone();
     nextAudit = Instant.MIN;
-    return auditor.submit(() -> new ArchiveAudit(settings, agent).run(ready));
+    return auditor.submit(() -> {
+      // An audit records the gaps that it finds.
+      guard.checkArchiving(settings, agent);
+      return new ArchiveAudit(settings, agent).run(ready);
+    });
   }
 
   /** An audit lists all WAL since the newest backup, so the uploads don't wait for a slow one. */

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.records.catalog.CatalogKeys;
@@ -42,13 +43,16 @@ final class WalUploader {
   private final WantedEncoding encoding;
   private final WalArchive archive;
   private final RecentUploads<StoredObject> recent;
+  private final Runnable checkOwnership;
   private List<String> waiting = List.of();
 
   WalUploader(
       LogArchiveSettings settings,
       ReadyWal ready,
       AgentContext agent,
-      RecentUploads<StoredObject> recent) {
+      RecentUploads<StoredObject> recent,
+      FolderGuard guard) {
+    this.checkOwnership = () -> guard.checkArchiving(settings, agent);
     this.recent = recent;
     this.instance = settings.instance();
     this.ready = ready;
@@ -124,6 +128,7 @@ final class WalUploader {
   }
 
   private StoredObject storeFile(String name) throws IOException {
+    checkOwnership.run();
     Path file = ready.file(name);
     FileTime written = Files.getLastModifiedTime(file);
     String folder = archive.group(name).prefix();

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  * backup needs no archive. An incremental backup has the blocks that changed since the last full
  * one.
  */
-public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
+public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters> {
   static final String DATA = "data.tar";
   static final String PG_MANIFEST = "backup_manifest";
 

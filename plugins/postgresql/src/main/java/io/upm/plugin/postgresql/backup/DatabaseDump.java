@@ -1,11 +1,11 @@
 package io.upm.plugin.postgresql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * pg_dump's custom format. With several databases, the names of their objects and manifest values
  * start with a number and a dot.
  */
-public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
+public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Parameters> {
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
 

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.postgresql.archive.ArchivePruner;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.records.catalog.CatalogKeys;
@@ -44,6 +45,7 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
 
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
+    new FolderGuard().checkDeletion(parameters, context);
     ObjectStore store = AuthenticatedStore.forHousekeeping(parameters.store(context));
     Place place = Place.ofBackup("source", parameters.source(), store);
     Optional<BackupManifest> base =

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.archive.RecentUploads;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.engine.StandbyStart;
@@ -71,7 +72,7 @@ class WalUploaderTest implements AgentContext {
     Files.createFile(
         Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
     Files.writeString(ready.file(NAME), "half");
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent, new FolderGuard());
   }
 
   @Test
@@ -124,7 +125,7 @@ class WalUploaderTest implements AgentContext {
     assertThat(asked).doesNotContain("withFastChecksums");
 
     ArchiveGeneration.startNew(ready.data());
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent, new FolderGuard());
 
     assertThat(asked).contains("withFastChecksums");
   }

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
@@ -61,6 +62,7 @@ public final class BinlogArchiver implements BackgroundWork {
 
   private final AgentContext agent;
   private final Server server;
+  private final FolderGuard guard = new FolderGuard();
   private final LogArchiver archiver = new LogArchiver(this::runRound);
   private final BinlogUploader.Attempts attempts = new BinlogUploader.Attempts();
   private volatile Optional<ArchivedBackup> head = Optional.empty();
@@ -220,6 +222,7 @@ public final class BinlogArchiver implements BackgroundWork {
   }
 
   private BinlogUploader uploader(LogArchiveSettings settings) {
+    guard.checkArchiving(settings, agent);
     return new BinlogUploader(
         settings, agent, openArchive(settings), attempts, found -> head = Optional.of(found));
   }

@@ -1,9 +1,9 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * becomes an object, and the manifest records the GTID sets before and after them. They allow a
  * point-in-time recovery from a full backup.
  */
-public final class BinlogBackup extends BackupAction<BackupParameters> {
+public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
   public static final String NAME = "binlog-backup";
 
   /** The position key for the location of the backup that this one continues. */

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -31,6 +32,7 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
 
   @Override
   public ActionResult run(SourceParameters parameters, ActionContext context) {
+    new FolderGuard().checkDeletion(parameters, context);
     ActionResult result = discard.run(parameters, context);
     new BinlogArchive(
             Place.of("source", parameters.source()).parent(),

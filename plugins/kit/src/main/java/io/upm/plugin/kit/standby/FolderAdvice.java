@@ -1,0 +1,33 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.instance.Instance;
+
+/** The messages about a backup folder that two sets use. */
+record FolderAdvice(Place folder, Instance.Identity identity) {
+  String forNonOwner(RegisteredSets sets) {
+    String owner = sets.owner().map(FolderAdvice::describe).orElse("a set in another cluster");
+    String command =
+        "upm run %s %s -n %s".formatted(identity.unit(), TakeOverFolder.NAME, identity.namespace());
+    return sets.is(SetRegistration.State.COPY)
+        ? "The backup folder %s belongs to %s. This set takes no backups, and its unarchived logs fill its volumes. Give its BackupStore a spec.prefix of its own. If this set replaces the other one, run: %s"
+            .formatted(folder, owner, command)
+        : "The backup folder %s was used by %s. This set keeps its logs, and takes the folder over unless that set answers within %d minutes. If that set is gone for good, you can run: %s"
+            .formatted(folder, owner, DecideOwnership.ANSWER_TIMEOUT.toMinutes(), command);
+  }
+
+  String forOwner(SetRegistration copy) {
+    return "This set owns the backup folder %s, but %s is configured with it too, and gets no backups. Give that set's BackupStore a spec.prefix of its own."
+        .formatted(folder, describe(copy));
+  }
+
+  /** It quotes nothing from the record, which anyone may have written. */
+  String forUnauthenticated() {
+    return "A set without this set's encryption key has registered in the backup folder %s, and may damage its archive. Give that set's BackupStore a spec.prefix of its own. If there is no such set, replace the bucket's access key."
+        .formatted(folder);
+  }
+
+  private static String describe(SetRegistration other) {
+    return "a set in another cluster (UID %s)".formatted(other.setId());
+  }
+}

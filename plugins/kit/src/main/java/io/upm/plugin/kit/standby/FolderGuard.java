@@ -1,0 +1,119 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.standby.SetRegistration.State;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.store.ObjectStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a copy of a set from changing the original's backup folder. It reads the registrations from
+ * the bucket, so it also holds before an agent's first round, and while the server is stopped.
+ * Thread-safe.
+ */
+public final class FolderGuard {
+  /** A listing for each log would raise the cost of archiving. */
+  private static final Duration PERMIT_DURATION = Duration.ofMinutes(1);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+
+  private final RegistrationReader reader = new RegistrationReader();
+  private Optional<LogArchiveSettings> permitted = Optional.empty();
+  private Instant permittedAt = Instant.EPOCH;
+
+  /**
+   * An archiver calls this before it writes.
+   *
+   * @throws PluginException if the folder belongs to another set, or that can't be checked
+   */
+  public synchronized void checkArchiving(LogArchiveSettings settings, AgentContext agent) {
+    Instant now = agent.clock().instant();
+    if (RegistrationReader.siteOf(settings.instance()).isEmpty()
+        || (permitted.equals(Optional.of(settings))
+            && Duration.between(permittedAt, now).abs().compareTo(PERMIT_DURATION) < 0)) {
+      return;
+    }
+    Place folder = settings.backupLocation();
+    RegisteredSets sets = read(folder, settings.store(agent), settings.mountedSecret(agent));
+    if (!sets.mayWrite()) {
+      throw PluginException.user("this set doesn't own the backup folder " + folder);
+    }
+    permitted = Optional.of(settings).filter(_ -> sets.owner().isPresent());
+    permittedAt = now;
+  }
+
+  /**
+   * Waits while it is undecided whether the set takes its folder over. A set that archives no logs
+   * there doesn't register, so it could never take over, and is let through.
+   *
+   * @throws PluginException of kind USER if the folder belongs to another set
+   */
+  void awaitBackup(
+      Place folder, Supplier<ObjectStore> bucket, ActionContext context, InstantSource clock) {
+    if (remembered(folder, context).isEmpty()) {
+      return;
+    }
+    ObjectStore store = bucket.get();
+    Instant deadline = clock.instant().plus(DecideOwnership.ANSWER_TIMEOUT.multipliedBy(2));
+    for (RegisteredSets sets = read(folder, store, context);
+        !sets.mayWrite();
+        sets = read(folder, store, context)) {
+      String advice = new FolderAdvice(folder, context.instance().identity()).forNonOwner(sets);
+      if (sets.is(State.COPY)
+          || context.cancelled()
+          || Thread.currentThread().isInterrupted()
+          || clock.instant().isAfter(deadline)) {
+        throw PluginException.user(advice);
+      }
+      context.progress(new Progress(0, 0, "waiting for the previous owner of " + folder));
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  /**
+   * Checks a deletion, which any unit of the owner's cluster may run.
+   *
+   * @throws PluginException of kind USER if the folder belongs to a set in another cluster
+   */
+  public void checkDeletion(SourceParameters backup, ActionContext context) {
+    if (RegistrationReader.siteOf(context.instance()).isEmpty()) {
+      return;
+    }
+    Place parent = Place.of("source", backup.source()).parent();
+    ObjectStore store = backup.store(context);
+    checkDeletionIn(parent, store, context);
+    // Dumps of single databases are in this subfolder, but a set may have that name too.
+    if (parent.prefix().endsWith("/databases/")) {
+      checkDeletionIn(parent.parent(), store, context);
+    }
+  }
+
+  private void checkDeletionIn(Place folder, ObjectStore store, ActionContext context) {
+    if (!read(folder, store, context).mayWrite()) {
+      throw PluginException.user(
+          "Nothing is deleted in %s, because it belongs to a set in another cluster. Delete only the Backup object. If no set uses that folder any more, you can instead delete %s in the bucket."
+              .formatted(folder, new StandbyRecords(folder, store).registrationsFolder()));
+    }
+  }
+
+  private synchronized RegisteredSets read(Place folder, ObjectStore store, ActionContext secret) {
+    var records = new StandbyRecords(folder, store);
+    return reader
+        .read(records, records.listRegistrations(), secret)
+        .withRemembered(remembered(folder, secret).flatMap(RegistrationFile::own));
+  }
+
+  private static Optional<RegistrationFile> remembered(Place folder, ActionContext context) {
+    return RegistrationFile.read(context.instance()).filter(file -> file.folder().equals(folder));
+  }
+}

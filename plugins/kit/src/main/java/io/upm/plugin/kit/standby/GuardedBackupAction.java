@@ -1,0 +1,22 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.backup.BackupAction;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.store.ObjectStore;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+
+/** A backup that the {@link FolderGuard} keeps out of a folder that another set owns. */
+public abstract class GuardedBackupAction<P extends Record> extends BackupAction<P> {
+  protected GuardedBackupAction(
+      EngineDescriptor engine, String name, Class<P> parameters, InstantSource clock) {
+    super(engine, name, parameters, clock);
+  }
+
+  @Override
+  protected final void checkFolder(Place set, Supplier<ObjectStore> store, ActionContext context) {
+    new FolderGuard().awaitBackup(set, store, context, clock());
+  }
+}

@@ -1,0 +1,79 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.records.standby.StandbyCodec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The record with which a set registers in its backup folder.
+ *
+ * @param site the set's cluster, or its own id if that is unknown. A folder has the namespace and
+ *     the name, so a cluster has at most one live set for it
+ * @param serial rises with each record of the site
+ * @param rank the lowest one has precedence
+ * @param epoch promotions up to this epoch give no further precedence
+ * @param predecessors the serials of the sites that it replaces, unless they write a later record
+ */
+record SetRegistration(
+    String site,
+    String setId,
+    long serial,
+    Instant time,
+    State state,
+    long rank,
+    long epoch,
+    Map<String, Long> predecessors) {
+  static final Comparator<SetRegistration> PRECEDENCE =
+      Comparator.comparingLong(SetRegistration::rank).thenComparing(SetRegistration::site);
+
+  private static final String PREDECESSOR = "predecessor.";
+
+  /** These names are stored. */
+  enum State {
+    /** It has asked whether the owner still runs. */
+    WAITING,
+    ACTIVE,
+    /** It has seen the owner running. */
+    COPY
+  }
+
+  /** A replayed older record of a predecessor is replaced too. */
+  boolean replaces(SetRegistration other) {
+    return predecessors.getOrDefault(other.site, -1L) >= other.serial;
+  }
+
+  boolean awaitsAnswerTo(SetRegistration other) {
+    return state == State.WAITING && predecessors.getOrDefault(other.site, -1L) == other.serial;
+  }
+
+  Map<String, String> encode() {
+    var values = new HashMap<String, String>();
+    values.put("site", site);
+    values.put("setId", setId);
+    values.put("serial", Long.toString(serial));
+    values.put("time", time.toString());
+    values.put("state", state.name());
+    values.put("rank", Long.toString(rank));
+    values.put("epoch", Long.toString(epoch));
+    predecessors.forEach((other, last) -> values.put(PREDECESSOR + other, last.toString()));
+    return values;
+  }
+
+  /** Throws a {@link RuntimeException} for a damaged record. */
+  static SetRegistration decode(Map<String, String> values) {
+    var predecessors = new HashMap<String, Long>();
+    StandbyCodec.withPrefix(values, PREDECESSOR)
+        .forEach((other, last) -> predecessors.put(other, Long.valueOf(last)));
+    return new SetRegistration(
+        values.getOrDefault("site", ""),
+        values.getOrDefault("setId", ""),
+        Long.parseLong(values.get("serial")),
+        Instant.parse(values.get("time")),
+        State.valueOf(values.getOrDefault("state", "")),
+        Long.parseLong(values.get("rank")),
+        Long.parseLong(values.get("epoch")),
+        predecessors);
+  }
+}
