@@ -122,7 +122,7 @@ public final class StandbyAgent implements AutoCloseable {
         || !last.unit().desired().equals(unit.desired())) {
       wakeUps.release();
     }
-    Health reported = withFolderConflict(instance, health);
+    Health reported = rounds.window().addTo(withFolderConflict(instance, health), unit);
     for (Map.Entry<String, String> value : StandbyCodec.encodeFacts(status(unit)).entrySet()) {
       reported = reported.withFact(value.getKey(), value.getValue());
     }

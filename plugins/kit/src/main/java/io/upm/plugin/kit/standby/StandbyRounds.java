@@ -34,6 +34,7 @@ final class StandbyRounds {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
 
   private final StandbyStateFile file;
+  private final RelayedWindow window = new RelayedWindow();
   private Optional<SourcePublisher> publisher = Optional.empty();
   private Optional<StandbyFollower> follower = Optional.empty();
   private Instant lastClaimCheck = Instant.EPOCH;
@@ -59,6 +60,10 @@ final class StandbyRounds {
 
   OwnershipRounds ownership() {
     return ownership;
+  }
+
+  RelayedWindow window() {
+    return window;
   }
 
   boolean hasStandbys() {
@@ -255,6 +260,7 @@ final class StandbyRounds {
       unit.engine().reset();
       follower = Optional.of(new StandbyFollower(file, ownership, unit, StandbyUnit.folderOf(peer)));
     }
+    follower.orElseThrow().relayWindowTo(window, unit);
     // A fenced unit follows only a set that its spec names.
     return follower
         .orElseThrow()

@@ -34,10 +34,9 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
   public ActionResult run(SourceParameters parameters, ActionContext context) {
     new FolderGuard().checkDeletion(parameters, context);
     ActionResult result = discard.run(parameters, context);
-    new BinlogArchive(
-            Place.of("source", parameters.source()).parent(),
-            AuthenticatedStore.forHousekeeping(parameters.store(context)))
-        .prune(context.instance(), clock.instant());
+    Place backup = Place.of("source", parameters.source());
+    new BinlogArchive(backup.parent(), AuthenticatedStore.forHousekeeping(parameters.store(context)))
+        .pruneAfterRemoving(backup, context.instance(), clock.instant());
     return result;
   }
 }
