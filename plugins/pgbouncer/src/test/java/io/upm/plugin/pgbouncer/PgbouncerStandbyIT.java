@@ -15,6 +15,7 @@ import io.upm.testkit.engine.ProxyBench;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,13 +89,20 @@ class PgbouncerStandbyIT {
       closeServerConnections(WEST);
       write(westBox.port());
       follow(east, STANDBY, EAST, READY);
+      awaitReads(east, eastBox);
       closeServerConnections(EAST);
       assertServesOnlyReads(eastBox);
 
       assertFencingDisconnects(east);
       follow(east, STANDBY, EAST, READY);
-      east.until(_ -> eastBox.ports().stream().allMatch(PgbouncerStandbyIT::reads));
+      awaitReads(east, eastBox);
     }
+  }
+
+  /** After its server has restarted, a pooler is paused until one of its agent's next probes. */
+  private static void awaitReads(ProxyBench<?> proxy, EngineBox box) {
+    proxy.until(
+        Duration.ofSeconds(30), _ -> box.ports().stream().allMatch(PgbouncerStandbyIT::reads));
   }
 
   private void assertFencingDisconnects(ProxyBench<?> east) throws SQLException {
