@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public final class StandbyAgent implements AutoCloseable {
   private final OlderPeers olderPeers = new OlderPeers();
   private final StandbyRounds rounds = new StandbyRounds(file);
   private final Semaphore wakeUps = new Semaphore(0);
-  private final Thread thread = Thread.ofVirtual().name("standby").unstarted(this::run);
+  private final Thread thread;
   private volatile @Nullable Probe probe;
   private volatile RuntimePoll poll = RuntimePoll.NONE;
   private volatile Instant polledAt = Instant.EPOCH;
@@ -53,6 +54,11 @@ public final class StandbyAgent implements AutoCloseable {
   private record Probe(StandbyUnit unit, Health health, Instant at) {}
 
   public StandbyAgent(AgentContext agent, StandbyEngine engine) {
+    this(agent, engine, Thread.ofVirtual().name("standby").factory());
+  }
+
+  StandbyAgent(AgentContext agent, StandbyEngine engine, ThreadFactory threads) {
+    this.thread = threads.newThread(this::run);
     this.agent = agent;
     this.engine = engine;
   }
@@ -190,7 +196,7 @@ public final class StandbyAgent implements AutoCloseable {
     try {
       while (!closed) {
         if (wakeUps.tryAcquire(runRound().toMillis(), TimeUnit.MILLISECONDS)) {
-          wakeUps.drainPermits();
+          takeWakeUps();
         }
       }
     } catch (InterruptedException e) {
@@ -200,7 +206,13 @@ public final class StandbyAgent implements AutoCloseable {
     }
   }
 
-  private Duration runRound() {
+  /** Returns whether a probe or a poll has asked for a round since the last call. */
+  boolean takeWakeUps() {
+    return wakeUps.drainPermits() > 0;
+  }
+
+  /** Returns the pause until the next round. */
+  Duration runRound() {
     synchronized (rounds) {
       Probe last = Objects.requireNonNull(probe);
       if (last.unit().hasElapsed(MAX_INPUT_AGE, last.at())) {
