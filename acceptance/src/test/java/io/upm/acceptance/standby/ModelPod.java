@@ -28,7 +28,7 @@ import java.util.concurrent.locks.LockSupport;
  * initializes an empty volume, probes, and runs the rounds and the actions.
  */
 final class ModelPod implements AgentContext {
-  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(3);
   private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(10);
   private static final Duration INITIALIZE_INTERVAL = Duration.ofSeconds(10);
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class ModelSet {
   static final String NAMESPACE = "shop";
   static final String NAME = "db";
+  private static final Duration CLIENTS_PAUSE = Duration.ofSeconds(40);
 
   final ModelWorld world;
   final String id;
@@ -47,6 +48,7 @@ final class ModelSet {
 
   Promotion lastTakeover = Promotion.NONE;
   Instant roleSince;
+  Instant clientsStopped = Instant.EPOCH;
   boolean wasForced;
   boolean needsBackup = true;
   boolean isDeleted;
@@ -107,6 +109,7 @@ final class ModelSet {
     runtime.polled.stream()
         .map(StandbyNode::epoch)
         .max(Comparator.naturalOrder())
+        .filter(_ -> isStandby() && !isDeleted)
         .ifPresent(epoch -> {
           runtime.forcedEpoch = Optional.of(epoch);
           wasForced = true;
@@ -157,7 +160,7 @@ final class ModelSet {
   }
 
   void write() {
-    writer().ifPresent(primary -> {
+    writer().filter(_ -> !world.time.isWithin(CLIENTS_PAUSE, clientsStopped)).ifPresent(primary -> {
       Optional<ModelCommit> before = primary.data;
       lastCommit = Optional.of(world.commit(before.orElseThrow(), this));
       units.stream()

@@ -46,7 +46,7 @@ final class ModelWorld implements AutoCloseable {
     for (ModelUnit unit : set.units) {
       time.every(Duration.ofMillis(random.nextInt(1_000, 1_200)), unit::tick);
     }
-    time.every(Duration.ofMillis(random.nextInt(1_500, 3_000)), set::reconcile);
+    time.every(Duration.ofMillis(random.nextInt(2_000, 4_000)), set::reconcile);
     return set;
   }
 

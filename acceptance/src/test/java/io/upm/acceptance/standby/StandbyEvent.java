@@ -4,15 +4,19 @@ import io.upm.api.StandbyReasons;
 import io.upm.records.standby.StandbySettings;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What users do to a set, rightly or by mistake, and what fails. */
 enum StandbyEvent {
   SWITCH_OVER_TO,
   REVERT_MANIFEST,
   FORCE_PROMOTION,
+  STOP_CLIENTS_AND_FORCE,
   RESUME,
   FOLLOW_PRIMARY,
   DETACH,
@@ -35,13 +39,13 @@ enum StandbyEvent {
   CUT_OFF_BUCKET,
   EXPIRE_OBJECTS;
 
-  static final List<StandbyEvent> FAULTS = List.copyOf(EnumSet.range(CRASH_UNIT, EXPIRE_OBJECTS));
+  static final List<StandbyEvent> FAULTS = Stream.concat(EnumSet.range(CRASH_UNIT, EXPIRE_OBJECTS).stream(), Stream.of(CRASH_UNIT, SLOW_BUCKET, CUT_OFF_BUCKET)).toList();
 
   /** A history keeps to one theme, because its events then meet each other more often. */
   static final List<List<StandbyEvent>> THEMES =
       List.of(
           List.of(SWITCH_OVER_TO, SWITCH_OVER_TO, REVERT_MANIFEST, FOLLOW_PRIMARY, DELAY),
-          List.of(FORCE_PROMOTION, RESUME, RESUME, FOLLOW_PRIMARY, SWITCH_OVER_TO),
+          List.of(FORCE_PROMOTION, STOP_CLIENTS_AND_FORCE, RESUME, RESUME, FOLLOW_PRIMARY, SWITCH_OVER_TO),
           List.of(DETACH, DETACH, REATTACH, HOLD, ADVANCE_TO_TIME, REVERT_MANIFEST, REMOVE_STANDBY_OF),
           List.of(COPY_MANIFEST, SWITCH_OVER_TO, SWITCH_OVER_TO, RESTORE_COPY, RESTORE_NAMESPACE, RECREATE, DELETE),
           List.copyOf(EnumSet.range(SWITCH_OVER_TO, DELETE)));
@@ -52,7 +56,17 @@ enum StandbyEvent {
   /** It stands for the days of a lifecycle rule, so not even a renewed claim outlasts it. */
   private static final Duration EXPIRY_AGE = Duration.ofSeconds(90);
 
-  void happen(EventScope scope) {
+  /** Runs a random one of the events that are possible now. */
+  static void runOneOf(List<StandbyEvent> kinds, EventScope scope) {
+    var shuffled = new ArrayList<>(kinds);
+    Collections.shuffle(shuffled, scope.random());
+    shuffled.stream()
+        .filter(kind -> scope.world().sets().stream().anyMatch(kind::appliesTo))
+        .findFirst()
+        .ifPresent(kind -> kind.happen(scope));
+  }
+
+  private void happen(EventScope scope) {
     scope.onSet(
         this::appliesTo,
         set -> {
@@ -66,7 +80,7 @@ enum StandbyEvent {
     return switch (this) {
       case SWITCH_OVER_TO -> set.isStandby() && set.world.sets().stream().anyMatch(one -> one.isWritable() && set.names(one));
       case REVERT_MANIFEST -> set.revisions.size() > 1;
-      case FORCE_PROMOTION -> set.isStandby() && !set.reports(StandbyReasons.FENCED);
+      case FORCE_PROMOTION, STOP_CLIENTS_AND_FORCE -> set.isStandby() && !set.reports(StandbyReasons.FENCED);
       case RESUME -> set.reports(StandbyReasons.FENCED);
       case FOLLOW_PRIMARY -> set.isStandby() && !set.runtime.report.ready();
       case DETACH, HOLD, ADVANCE_TO_TIME, DELAY -> set.isStandby() && set.spec().isPresent();
@@ -84,6 +98,10 @@ enum StandbyEvent {
       case SWITCH_OVER_TO -> scope.onSet(one -> one.isWritable() && set.names(one), source -> switchOver(source, set, scope));
       case REVERT_MANIFEST -> set.apply(set.revisions.get(set.revisions.size() - 2).spec());
       case FORCE_PROMOTION, RESUME -> set.force();
+      case STOP_CLIENTS_AND_FORCE -> {
+        scope.onSet(set::names, source -> source.clientsStopped = set.world.time.now());
+        set.world.time.after(Duration.ofSeconds(10), set::force);
+      }
       case FOLLOW_PRIMARY -> scope.onSet(one -> one.isWritable() && !one.prefix.equals(set.prefix), one -> set.apply(one.asSource()));
       case DETACH, REATTACH -> set.setDetach(set.spec().orElseThrow().source(), this == DETACH);
       case REMOVE_STANDBY_OF -> set.apply(Optional.empty());

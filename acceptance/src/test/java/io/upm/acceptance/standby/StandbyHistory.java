@@ -5,6 +5,7 @@ import io.upm.testkit.simulation.Failure;
 import io.upm.testkit.simulation.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,27 +18,39 @@ import java.util.concurrent.FutureTask;
  * The seed determines all of it.
  */
 record StandbyHistory(long seed, List<Planned> events) {
-  private static final Duration SETUP = Duration.ofSeconds(70);
-  private static final int EVENTS = 10;
+  private static final Duration SETUP = Duration.ofSeconds(60);
+  private static final int ACTIONS = 8;
 
-  /** An event, with the seed from which it chooses its set and its values. */
-  record Planned(Duration at, StandbyEvent event, long seed) {}
+  /** An event, with the seed from which it chooses its kind, its set and its values. */
+  record Planned(Duration at, List<StandbyEvent> kinds, long seed) {}
 
   /** What a history did, and the invariant that it violated. */
   record Result(Optional<String> violation, List<String> trace, Map<String, Long> tally) {}
 
   static StandbyHistory of(long seed) {
     var random = new SplittableRandom(seed);
-    List<StandbyEvent> theme = StandbyEvent.THEMES.get(Math.floorMod(seed, StandbyEvent.THEMES.size()));
+    List<StandbyEvent> theme = themeOf(seed);
     var events = new ArrayList<Planned>();
     Duration at = SETUP;
-    while (events.size() < EVENTS) {
-      List<StandbyEvent> kinds = random.nextInt(3) == 0 ? StandbyEvent.FAULTS : theme;
-      events.add(new Planned(at, kinds.get(random.nextInt(kinds.size())), random.nextLong()));
-      // Some events interrupt the previous one, and others find its result.
-      at = at.plusSeconds(random.nextBoolean() ? random.nextInt(15) : random.nextInt(15, 60));
+    for (int action = 0; action < ACTIONS; action++) {
+      events.add(new Planned(at, theme, random.nextLong()));
+      for (int faults = random.nextInt(3); faults > 0; faults--) {
+        Duration during = at.plusSeconds(random.nextInt(-3, 20));
+        events.add(new Planned(during, StandbyEvent.FAULTS, random.nextLong()));
+      }
+      // Some actions interrupt the previous one, and others find its result.
+      at = at.plusSeconds(random.nextInt(3) == 0 ? random.nextInt(15) : random.nextInt(15, 50));
     }
+    events.sort(Comparator.comparing(Planned::at));
     return new StandbyHistory(seed, events);
+  }
+
+  static List<StandbyEvent> themeOf(long seed) {
+    return StandbyEvent.THEMES.get(Math.floorMod(seed, StandbyEvent.THEMES.size()));
+  }
+
+  static Optional<String> violationOf(long seed) {
+    return of(seed).run().violation();
   }
 
   /** Runs histories until one fails. */
@@ -69,7 +82,7 @@ record StandbyHistory(long seed, List<Planned> events) {
       for (Planned planned : events) {
         world.time.after(
             planned.at(),
-            () -> planned.event().happen(new EventScope(world, new SplittableRandom(planned.seed()))));
+            () -> StandbyEvent.runOneOf(planned.kinds(), new EventScope(world, new SplittableRandom(planned.seed()))));
       }
       world.time.runFor(events.isEmpty() ? SETUP : events.getLast().at());
       new SettlingCheck(world).run();

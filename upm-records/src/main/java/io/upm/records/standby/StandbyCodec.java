@@ -335,6 +335,9 @@ public final class StandbyCodec {
 
   private static <E extends Enum<E>> E constant(
       Map<String, String> values, String key, E otherwise) {
+    if (!values.containsKey(key)) {
+      return otherwise;
+    }
     return Stream.of(otherwise.getDeclaringClass().getEnumConstants())
         .filter(one -> word(one).equals(values.get(key)))
         .findFirst()
