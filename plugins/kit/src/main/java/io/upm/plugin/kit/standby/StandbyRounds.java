@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.standby.StandbyFollower.Round;
 import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyReply;
@@ -33,6 +34,7 @@ final class StandbyRounds {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyRounds.class);
 
   private final StandbyStateFile file;
+  private final RelayedWindow window = new RelayedWindow();
   private Optional<SourcePublisher> publisher = Optional.empty();
   private Optional<StandbyFollower> follower = Optional.empty();
   private Instant lastClaimCheck = Instant.EPOCH;
@@ -53,6 +55,10 @@ final class StandbyRounds {
   void forgetProgress(Instance instance) {
     follower = Optional.empty();
     FollowerMemory.delete(instance);
+  }
+
+  RelayedWindow window() {
+    return window;
   }
 
   boolean hasStandbys() {
@@ -213,13 +219,16 @@ final class StandbyRounds {
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
         && !poll.forcesPromotionAt(before.epoch())) {
-      return new Round(StandbyReply.NONE, PRIMARY_INTERVAL);
+      var status = new StandbyReply.Draft();
+      status.follower = FollowerStatus.FENCED;
+      return new Round(status.build(), PRIMARY_INTERVAL);
     }
     StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
       unit.engine().reset();
       follower = Optional.of(new StandbyFollower(file, unit, StandbyUnit.folderOf(peer)));
     }
+    follower.orElseThrow().relayWindowTo(window, unit);
     // A fenced unit follows only a set that its spec names.
     return follower
         .orElseThrow()
