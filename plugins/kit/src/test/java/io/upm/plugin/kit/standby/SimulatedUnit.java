@@ -114,6 +114,10 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString()));
   }
 
+  OwnershipRounds ownership() {
+    return rounds.ownership();
+  }
+
   Optional<String> relayedWindow() {
     return ArchiveReportCodec.textIn(rounds.window().addTo(Health.down(""), unit()));
   }
