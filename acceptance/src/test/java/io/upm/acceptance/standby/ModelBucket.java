@@ -34,6 +34,8 @@ final class ModelBucket {
         objects.entrySet().stream()
             .filter(object -> !time.isWithin(age, object.getValue().written()))
             .map(Map.Entry::getKey)
+            // A running set renews its registration more often than a rule can expire it.
+            .filter(key -> !key.contains("_standby/sets/"))
             .toList();
     expired.forEach(objects::remove);
     return expired;

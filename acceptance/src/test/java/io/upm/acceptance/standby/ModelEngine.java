@@ -2,6 +2,7 @@ package io.upm.acceptance.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.kit.standby.SourceReport;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
@@ -48,10 +49,10 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
     return new Health(true, true, unit.isWritable ? "primary" : "replica", "", Map.of(), Map.of());
   }
 
-  void archiveAndBackUp(Instance instance) {
-    flush(instance);
+  void archiveAndBackUp(Instance instance, FolderGuard guard) {
+    upload(instance, currentLog(), guard);
     if (unit.set.needsBackup && unit.isWritable) {
-      upload(instance, BACKUP);
+      upload(instance, BACKUP, guard);
       unit.set.needsBackup = false;
     }
   }
@@ -68,11 +69,17 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
 
   @Override
   public void flush(Instance instance) {
-    upload(instance, logsOf(data()) + "/" + (FIRST_LOG + data().id));
+    // The archiver's guard may be locked by a task that sleeps.
+    upload(instance, currentLog(), new FolderGuard());
   }
 
-  private void upload(Instance instance, String name) {
+  private String currentLog() {
+    return logsOf(data()) + "/" + (FIRST_LOG + data().id);
+  }
+
+  private void upload(Instance instance, String name, FolderGuard guard) {
     ModelCommit head = data();
+    guard.checkArchiving(archive(instance), agent);
     Place folder = archive(instance).backupLocation();
     String time = agent.clock().instant().toString();
     archive(instance)

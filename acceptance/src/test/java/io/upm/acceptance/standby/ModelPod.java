@@ -1,7 +1,9 @@
 package io.upm.acceptance.standby;
 
+import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.SteppedAgent;
+import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
@@ -38,6 +40,7 @@ final class ModelPod implements AgentContext {
   private final ObjectStore bucket;
   private final ModelEngine engine;
   private final SteppedAgent standby;
+  private final FolderGuard guard = new FolderGuard();
   private Instance instance;
   private Optional<Health> health = Optional.empty();
   private Optional<ModelCall> reseed = Optional.empty();
@@ -49,6 +52,7 @@ final class ModelPod implements AgentContext {
   private boolean isArchiving;
   private boolean isSeeding;
   private boolean isKilled;
+  private boolean takesOverFolder;
 
   ModelPod(ModelUnit unit) {
     ModelWorld world = unit.set.world;
@@ -78,7 +82,7 @@ final class ModelPod implements AgentContext {
     if (unit.isWritable && !isArchiving && !time.isWithin(ARCHIVE_INTERVAL, lastArchive)) {
       isArchiving = true;
       time.startTask(() -> {
-        attempt("archive", () -> engine.archiveAndBackUp(instance));
+        attempt("archive", () -> engine.archiveAndBackUp(instance, guard));
         lastArchive = time.now();
         isArchiving = false;
       });
@@ -102,6 +106,10 @@ final class ModelPod implements AgentContext {
     }
     reseed.ifPresent(call -> seed(() -> call.run(this::reseed)));
     reseed = Optional.empty();
+    if (takesOverFolder) {
+      takesOverFolder = false;
+      var _ = new TakeOverFolder(standby::agent).run(new TakeOverFolder.Parameters(), engine.archive(instance).mountedSecret(this));
+    }
     return health.isPresent() ? standby.runRound() : Duration.ZERO;
   }
 
@@ -148,6 +156,10 @@ final class ModelPod implements AgentContext {
 
   Optional<Health> health() {
     return health;
+  }
+
+  void takeOverFolder() {
+    takesOverFolder = true;
   }
 
   void kill() {

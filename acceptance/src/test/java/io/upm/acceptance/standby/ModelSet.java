@@ -28,7 +28,7 @@ final class ModelSet {
 
   final ModelWorld world;
   final String id;
-  final String prefix;
+  String prefix;
   final ModelCluster cluster;
   final List<ModelUnit> units;
   final ModelRuntime runtime = new ModelRuntime(this);

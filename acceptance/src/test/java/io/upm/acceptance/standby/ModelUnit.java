@@ -17,7 +17,7 @@ final class ModelUnit {
   Optional<ModelCommit> data = Optional.empty();
   Optional<ModelPod> pod = Optional.empty();
   boolean isWritable;
-  private Instant downUntil = Instant.EPOCH;
+  Instant downUntil = Instant.EPOCH;
 
   ModelUnit(ModelSet set, int ordinal) {
     this.set = set;

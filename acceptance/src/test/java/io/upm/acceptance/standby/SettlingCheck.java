@@ -1,11 +1,13 @@
 package io.upm.acceptance.standby;
 
 import io.upm.api.StandbyReasons;
+import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.StandbyReply.Promotion;
 import io.upm.records.standby.StandbySettings;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.StandbyProtocol;
+import io.upm.spi.topology.TopologyCondition;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -98,6 +100,10 @@ record SettlingCheck(ModelWorld world) {
             .findFirst();
     if (!set.isStandby()) {
       set.apply(Optional.empty());
+    } else if (adviceOf(set).contains("a prefix of its own")) {
+      set.apply(set.asSource());
+      set.prefix = set.id + "-own";
+      set.units.forEach(unit -> unit.crash(Duration.ZERO));
     } else if (advised.isPresent()) {
       set.apply(advised.get().asSource());
     } else if (adviceOf(set).contains("spec.standbyOf.until")) {
@@ -111,6 +117,9 @@ record SettlingCheck(ModelWorld world) {
   private void attachAllTo(ModelSet primary) {
     primary.apply(Optional.empty());
     primary.needsBackup = true;
+    primary.writer().flatMap(unit -> unit.pod)
+        .filter(pod -> pod.health().filter(FolderCodec::hasConflict).isPresent())
+        .ifPresent(ModelPod::takeOverFolder);
     var folders = new HashSet<>(Set.of(primary.prefix));
     for (ModelSet set : world.sets()) {
       if (set.equals(primary)) {
@@ -132,6 +141,6 @@ record SettlingCheck(ModelWorld world) {
   }
 
   private static String adviceOf(ModelSet set) {
-    return set.runtime.report.message() + (set.runtime.decision instanceof Decision.WaitFor wait ? " " + wait.unblock() : "");
+    return set.runtime.report.message() + " " + set.runtime.condition.map(TopologyCondition::message).orElse("") + (set.runtime.decision instanceof Decision.WaitFor wait ? " " + wait.unblock() : "");
   }
 }

@@ -8,6 +8,7 @@ import io.upm.records.standby.StandbySettings;
 import io.upm.spi.store.BackupManifest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,8 @@ final class StandbyInvariants {
 
   /** A round that began before a change of the spec has ended by then, also with a slow bucket. */
   private static final Duration ROUND = Duration.ofSeconds(40);
+
+  private static final Duration OWNER_CHANGE = Duration.ofMinutes(2);
 
   private final ModelWorld world;
   private final Map<String, ModelSet> archivers = new HashMap<>();
@@ -148,10 +151,20 @@ final class StandbyInvariants {
         });
     if (ModelEngine.headOf(manifest, world).isPresent()) {
       ModelSet previous = archivers.put(set.prefix, set);
-      if (false && previous != null && previous.sharesFolderWith(set) && previous.isWritable()) {
+      if (previous != null && previous.sharesFolderWith(set) && previous.isWritable() && !mayChangeOwner(previous, set) && !mayChangeOwner(set, previous)) {
         world.time.fail("One writer of an archive: %s and %s write to %s.", previous, set, set.folder());
       }
     }
+  }
+
+  /**
+   * Whether a limit in docs/operate/backup-folder.md applies: the owner was just promoted, or was
+   * silent while the other set waited for its answer.
+   */
+  private boolean mayChangeOwner(ModelSet owner, ModelSet other) {
+    boolean wasPromoted = !EnumSet.of(Promotion.NONE, Promotion.DETACHING).contains(owner.lastTakeover) && world.time.isWithin(OWNER_CHANGE, owner.roleSince);
+    boolean wasSilent = owner.cluster.hadBucketFaultWithin(OWNER_CHANGE) || owner.units.stream().anyMatch(unit -> world.time.isWithin(OWNER_CHANGE, unit.downUntil));
+    return wasPromoted || (wasSilent && !world.time.isWithin(OWNER_CHANGE, other.created) && other.created.isAfter(owner.created));
   }
 
   void onExpiry(List<String> keys) {

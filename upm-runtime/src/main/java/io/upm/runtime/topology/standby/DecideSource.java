@@ -72,7 +72,7 @@ public record DecideSource(
                 unit.isSuperseded()
                     && (!hasPrimary
                         || unit.epoch() > state.epoch()
-                        || (unit.is(Role.FENCED) && unit.epoch() == state.epoch())))
+                        || (wasFenced(unit) && unit.epoch() == state.epoch())))
             .findFirst();
     if (superseded.isPresent()) {
       return new Decision.Remember(
@@ -103,6 +103,12 @@ public record DecideSource(
       return new Decision.Remember(state.paired(), "the set has a standby");
     }
     return planned instanceof Decision.Nothing ? startDemotion().orElse(planned) : planned;
+  }
+
+  /** A fenced primary with spec.standbyOf follows at once. Another unit may only be late. */
+  private boolean wasFenced(StandbyNode superseded) {
+    return superseded.is(Role.FENCED)
+        || state.memory().source().equals(Optional.of(superseded.name()));
   }
 
   private boolean isRoleKnown() {

@@ -71,6 +71,12 @@ class StandbyDecisionsTest {
   }
 
   @Test
+  void aFencedPrimaryThatAlreadyFollowsIsNotMadeWritableAgain() {
+    DecideSource source = source(SOURCE, NOW, Map.of(ROLE, "following", EPOCH, "0"));
+    assertThat(after(source.decide(PROMOTE, Optional.empty())).isStandby()).isTrue();
+  }
+
+  @Test
   void onlyASuccessfulDemotionHandsOver() {
     DecideSource source = source(DEMOTING, NOW, Map.of(ROLE, "leaving"));
 

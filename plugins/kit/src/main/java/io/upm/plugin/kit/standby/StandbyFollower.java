@@ -378,6 +378,12 @@ final class StandbyFollower {
     if (progress.problem().isEmpty()) {
       reportPasswords(unit, status);
     }
+    if (claim.isHandover() && progress.phase() == Phase.DIVERGED) {
+      status.problem =
+          Optional.of(
+              "It has commits that %s lacks, so it can't take over. Unless another unit does, run upm promote with --accept-data-loss on that set, which has every commit."
+                  .formatted(source.folder()));
+    }
     boolean isDrained = progress.phase() != Phase.APPLYING && progress.phase() != Phase.STREAMING;
     if (claim.isHandover()
         ? progress.hasFinalPosition()

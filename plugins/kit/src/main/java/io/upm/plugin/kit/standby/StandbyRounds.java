@@ -255,7 +255,8 @@ final class StandbyRounds {
       status.follower = FollowerStatus.FENCED;
       return new Round(status.build(), PRIMARY_INTERVAL);
     }
-    StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
+    Optional<StandbySettings> desired = unit.desired().filter(spec -> before.mayFollow(spec, unit));
+    StandbySettings peer = desired.or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
       unit.engine().reset();
       follower = Optional.of(new StandbyFollower(file, ownership, unit, StandbyUnit.folderOf(peer)));
@@ -264,7 +265,7 @@ final class StandbyRounds {
     // A fenced unit follows only a set that its spec names.
     return follower
         .orElseThrow()
-        .run(unit, unit.desired().map(before::withPeer).orElse(before), poll, primaryEpoch);
+        .run(unit, desired.map(before::withPeer).orElse(before), poll, primaryEpoch);
   }
 
   /**

@@ -106,6 +106,12 @@ record StandbyState(
         detachedFrom);
   }
 
+  /** The pending claim of a forced promotion goes to the peer, so it would fence a new source. */
+  boolean mayFollow(StandbySettings desired, StandbyUnit unit) {
+    return unpublished.filter(claim -> claim.names(unit.folder().toString())).isEmpty()
+        || peer.filter(current -> current.source().equals(desired.source())).isPresent();
+  }
+
   StandbyState withPeer(StandbySettings other) {
     return new StandbyState(
         Role.FOLLOWING, epoch, Optional.of(other), unpublished, StandbyReply.NONE, detachedFrom);

@@ -27,7 +27,7 @@ final class TakeoverRules {
   static boolean isOvertaken(
       PrimaryClaim claim, PrimaryClaim newest, String loser, StandbyState state) {
     if (newest.names(loser)) {
-      return newest.epoch() > claim.epoch();
+      return newest.epoch() >= claim.epoch();
     }
     if (newest.names(claim.primary(), claim.setId())) {
       return false;

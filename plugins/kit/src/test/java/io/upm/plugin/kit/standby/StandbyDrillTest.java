@@ -148,6 +148,38 @@ class StandbyDrillTest {
     assertThat(liveness()).isEqualTo(FollowerStatus.Liveness.UNKNOWN);
   }
 
+  @Test
+  void aPendingMarkerDoesNotFenceTheNextSource() {
+    SimulatedUnit north = unit("north");
+    north.writable = true;
+    west.reachesBucket = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(5);
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(60);
+    west.reachesBucket = true;
+    run(20);
+    assertThat(north.writable).isTrue();
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test
+  void aLateMarkerDoesNotFenceASetThatWasPromotedMeanwhile() {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    west.reachesBucket = false;
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    north.writable = true;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(10);
+    west.reachesBucket = true;
+    run(60);
+    assertThat(north.writable).isTrue();
+    assertThat(west.state().isSource()).isFalse();
+  }
+
   private FollowerStatus.Liveness liveness() {
     return StandbyCodec.decodeReply(west.status).follower().source();
   }

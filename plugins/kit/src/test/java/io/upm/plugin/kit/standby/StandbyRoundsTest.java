@@ -88,6 +88,15 @@ class StandbyRoundsTest {
   }
 
   @Test
+  void aDivergedSuccessorSaysWhyItDoesNotTakeOver() {
+    east.applied = 7;
+    handOver(east, west);
+    west.phase = StandbyProgress.Phase.DIVERGED;
+    run(10, east, west);
+    assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains("can't take over");
+  }
+
+  @Test
   void aSuccessorWaitsForTheFinalPosition() {
     east.applied = 7;
     handOver(east, west);
