@@ -169,7 +169,7 @@ final class StandbyInvariants {
 
   void onExpiry(List<String> keys) {
     keys.stream()
-        .filter(key -> key.contains("/claims/"))
+        .filter(key -> key.contains("/claims/") && !key.contains("-own-"))
         .forEach(key -> {
           world.time.note("%s expires", key);
           foldersWithExpiredClaims.add(key.substring(0, key.indexOf('/')));
