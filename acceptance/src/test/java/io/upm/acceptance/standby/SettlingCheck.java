@@ -117,9 +117,7 @@ record SettlingCheck(ModelWorld world) {
   private void attachAllTo(ModelSet primary) {
     primary.apply(Optional.empty());
     primary.needsBackup = true;
-    primary.writer().flatMap(unit -> unit.pod)
-        .filter(pod -> pod.health().filter(FolderCodec::hasConflict).isPresent())
-        .ifPresent(ModelPod::takeOverFolder);
+    takeOverFolderIfAdvised(primary.writer().orElseThrow());
     var folders = new HashSet<>(Set.of(primary.prefix));
     for (ModelSet set : world.sets()) {
       if (set.equals(primary)) {
@@ -130,9 +128,16 @@ record SettlingCheck(ModelWorld world) {
         world.time.note("the user deletes %s, which is a copy or another database", set);
         set.delete();
       } else {
+        takeOverFolderIfAdvised(set.units.getFirst());
         set.setDetach(primary.folder(), /* detach= */ false);
         set.units.stream().filter(this::isAdvisedToReseed).forEach(unit -> unit.pod.ifPresent(pod -> pod.call(StandbyProtocol.RESEED_ACTION)));
       }
+    }
+  }
+
+  private static void takeOverFolderIfAdvised(ModelUnit unit) {
+    if (unit.health().filter(FolderCodec::hasConflict).isPresent()) {
+      unit.pod.orElseThrow().takeOverFolder();
     }
   }
 

@@ -54,7 +54,7 @@ final class StandbyInvariants {
     }
   }
 
-  /** Returns the limit in docs/operate/standby.md under which both sets may be writable. */
+  /** Returns the limit in docs/operate/standby-disaster.md under which both sets may be writable. */
   private Optional<String> limitThatAllows(ModelSet one, ModelSet other) {
     if (!wasAnySetForced() && world.deletedSets().isEmpty()) {
       return Optional.empty();
@@ -65,7 +65,15 @@ final class StandbyInvariants {
     if (Stream.of(one, other).anyMatch(set -> foldersWithExpiredClaims.contains(set.prefix))) {
       return Optional.of("the marker has expired");
     }
+    if (Stream.of(one, other).anyMatch(this::couldNotKnowThePrimary)) {
+      return Optional.of("the promoted set named a standby as its source");
+    }
     return Optional.empty();
+  }
+
+  /** An old primary finds its replacement in its own folder, if it can read the bucket. */
+  private boolean couldNotKnowThePrimary(ModelSet set) {
+    return set.hadWrongSource && (!set.wasForcedWithOwnData || set.cluster.hadBucketFaultWithin(Duration.between(set.forcedAt, world.time.now())));
   }
 
   void onTakeover(ModelUnit primary) {

@@ -165,6 +165,10 @@ final class StandbyFollower {
   }
 
   private StandbyState force(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    Optional<String> replacement = findOtherReplacement(unit, state);
+    if (replacement.isPresent()) {
+      return StandbyState.fenced(state.epoch(), replacement.get());
+    }
     PrimaryClaim claim = TakeoverRules.forcedClaim(unit, state, newest);
     if (!TakeoverRules.isOvertaken(claim, newest, source.folder().toString(), state)) {
       promotion = Optional.of(claim);
@@ -174,6 +178,25 @@ final class StandbyFollower {
     return state.isFenced() && !newest.names(claim.primary())
         ? StandbyState.fenced(state.epoch(), newest.primary())
         : state;
+  }
+
+  /**
+   * Returns the set that has replaced this one, if the followed set never took over. That happens
+   * when a third set is promoted while a switchover is pending.
+   */
+  private Optional<String> findOtherReplacement(StandbyUnit unit, StandbyState state) {
+    if (state.isFenced()
+        || !source.failure().isEmpty()
+        || source.claim().epoch() >= state.epoch()
+        || memory.lastReport(unit).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(new RecordReader(unit, unit.folder()).newestClaim())
+        .filter(own ->
+            own.epoch() == state.epoch()
+                && !own.names(unit.folder().toString())
+                && !own.names(source.folder().toString()))
+        .map(PrimaryClaim::primary);
   }
 
   private boolean isSuccessor(StandbyUnit unit) {

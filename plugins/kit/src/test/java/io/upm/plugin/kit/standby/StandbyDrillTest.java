@@ -180,6 +180,21 @@ class StandbyDrillTest {
     assertThat(west.state().isSource()).isFalse();
   }
 
+  @Test
+  void aSetThatWasFencedDuringAPendingSwitchoverFencesTheRealPrimary() {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    east.settings.put(StandbyProtocol.SOURCE_SETTING, west.folder());
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    north.writable = true;
+    east.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(30);
+    assertThat(east.state().isSource()).isTrue();
+    assertThat(north.writable).isFalse();
+  }
+
   private FollowerStatus.Liveness liveness() {
     return StandbyCodec.decodeReply(west.status).follower().source();
   }
