@@ -58,6 +58,15 @@ final class RecordReader {
                 /* announces= */ true));
   }
 
+  /** Whether the unit's set has claimed the primary role after an epoch. */
+  boolean hasOwnClaimAfter(long epoch) {
+    return records.list().claims().reversed().stream()
+        .limit(MAX_RECORDS)
+        .flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream())
+        .map(Accepted::value)
+        .anyMatch(claim -> claim.epoch() > epoch && unit.isNamedBy(claim));
+  }
+
   PrimaryClaim newestClaim() {
     return newestClaim(records.list()).value();
   }

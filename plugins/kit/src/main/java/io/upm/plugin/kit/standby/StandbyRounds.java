@@ -248,6 +248,9 @@ final class StandbyRounds {
     publisher = Optional.empty();
     long primaryEpoch =
         poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit, before);
+    if (!file.read(unit.instance()).equals(Optional.of(before))) {
+      return new Round(StandbyReply.NONE, Duration.ZERO);
+    }
     if (before.isFenced()
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
@@ -282,11 +285,24 @@ final class StandbyRounds {
         PrimaryClaim claim = folder.claim().value();
         claimedEpoch =
             TakeoverRules.isFor(unit, claim, unit.desired().isEmpty()) ? claim.epoch() : 0;
+        fenceIfMissed(unit, state, claim);
         hasReadClaims = true;
       } catch (PluginException e) {
         LOG.debug("The follower reports a failing bucket.", e);
       }
     }
     return claimedEpoch;
+  }
+
+  /** A unit that was down while its set took over and was fenced must not go on following. */
+  private void fenceIfMissed(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    if (unit.desired().isEmpty()
+        && newest.epoch() > state.epoch()
+        && !newest.isHandover()
+        && !newest.names(unit.folder().toString())
+        && new RecordReader(unit, unit.folder()).hasOwnClaimAfter(state.epoch())) {
+      follower = Optional.empty();
+      file.write(unit.instance(), StandbyState.fenced(newest.epoch(), newest.primary()));
+    }
   }
 }

@@ -195,6 +195,23 @@ class StandbyDrillTest {
     assertThat(north.writable).isFalse();
   }
 
+  @Test
+  void aUnitThatMissedThePromotionOfItsSetIsFencedWithIt() {
+    var late = new SimulatedUnit(volumes.resolve("late/west"), bucket);
+    late.seedFrom(east);
+    late.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    west.writable = true;
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(20);
+    late.archived = 9;
+    units.add(late);
+    run(5);
+    assertThat(late.state().isFenced()).isTrue();
+    assertThat(late.applied).isZero();
+  }
+
   private FollowerStatus.Liveness liveness() {
     return StandbyCodec.decodeReply(west.status).follower().source();
   }
