@@ -248,6 +248,9 @@ final class StandbyRounds {
     publisher = Optional.empty();
     long primaryEpoch =
         poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit, before);
+    if (!file.read(unit.instance()).equals(Optional.of(before))) {
+      return new Round(StandbyReply.NONE, Duration.ZERO);
+    }
     if (before.isFenced()
         && unit.desired().isEmpty()
         && primaryEpoch <= before.epoch()
@@ -256,7 +259,8 @@ final class StandbyRounds {
       status.follower = FollowerStatus.FENCED;
       return new Round(status.build(), PRIMARY_INTERVAL);
     }
-    StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
+    Optional<StandbySettings> desired = unit.desired().filter(spec -> before.mayFollow(spec, unit));
+    StandbySettings peer = desired.or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
       unit.engine().reset();
       follower = Optional.of(new StandbyFollower(file, ownership, unit, StandbyUnit.folderOf(peer)));
@@ -265,7 +269,7 @@ final class StandbyRounds {
     // A fenced unit follows only a set that its spec names.
     return follower
         .orElseThrow()
-        .run(unit, unit.desired().map(before::withPeer).orElse(before), poll, primaryEpoch);
+        .run(unit, desired.map(before::withPeer).orElse(before), poll, primaryEpoch);
   }
 
   /**
@@ -281,11 +285,24 @@ final class StandbyRounds {
         PrimaryClaim claim = folder.claim().value();
         claimedEpoch =
             TakeoverRules.isFor(unit, claim, unit.desired().isEmpty()) ? claim.epoch() : 0;
+        fenceIfMissed(unit, state, claim);
         hasReadClaims = true;
       } catch (PluginException e) {
         LOG.debug("The follower reports a failing bucket.", e);
       }
     }
     return claimedEpoch;
+  }
+
+  /** A unit that was down while its set took over and was fenced must not go on following. */
+  private void fenceIfMissed(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    if (unit.desired().isEmpty()
+        && newest.epoch() > state.epoch()
+        && !newest.isHandover()
+        && !newest.names(unit.folder().toString())
+        && new RecordReader(unit, unit.folder()).hasOwnClaimAfter(state.epoch())) {
+      follower = Optional.empty();
+      file.write(unit.instance(), StandbyState.fenced(newest.epoch(), newest.primary()));
+    }
   }
 }
