@@ -98,6 +98,11 @@ public abstract class DecisionLoop<S extends Record> {
     return memory;
   }
 
+  /** Replaces the persisted state, as the runtime does when it promotes a standby set. */
+  public final void startFrom(Memory initial) {
+    memory = initial;
+  }
+
   /** Simulates the loss of the object's status. */
   public final void forget() {
     memory = Memory.EMPTY;

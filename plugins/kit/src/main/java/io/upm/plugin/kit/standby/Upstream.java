@@ -85,6 +85,11 @@ public record Upstream(
     }
   }
 
+  /** Whether a fenced set continues with its own data, and takes nothing from another set. */
+  public boolean isResuming() {
+    return isForced && !isDetaching && store.isEmpty() && report.isEmpty();
+  }
+
   public Instance instance() {
     return context.instance();
   }

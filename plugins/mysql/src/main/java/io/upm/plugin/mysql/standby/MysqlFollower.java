@@ -1,12 +1,14 @@
 package io.upm.plugin.mysql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.plugin.kit.standby.Upstream;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.backup.pitr.BinlogFeed;
+import io.upm.plugin.mysql.backup.pitr.LastAppliedCommit;
 import io.upm.plugin.mysql.backup.pitr.PromotionPoint;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
@@ -24,7 +26,8 @@ import java.util.Optional;
 /**
  * Applies another cluster's transactions to a read-only server: by streaming while that works, and
  * otherwise from the archive. It starts to apply nothing while the server has transactions that the
- * source isn't known to have, so diverged data stays as it is.
+ * source isn't known to have, so diverged data stays as it is. With a target time, its relay log ends
+ * before the first later commit.
  */
 final class MysqlFollower implements AutoCloseable {
   static final String GTIDS = "gtids";
@@ -45,6 +48,12 @@ final class MysqlFollower implements AutoCloseable {
   private Instant nextStream = Instant.EPOCH;
   private Instant dataUntil = Instant.EPOCH;
   private String problem = "";
+  private Instant until = Instant.MAX;
+
+  /** It is read once for each target, because no later commit is applied from then on. */
+  private Optional<Instant> lastCommitBeforeTarget = Optional.empty();
+
+  private boolean wasReplica;
 
   MysqlFollower(AgentContext agent, MysqlSession session, Instance instance) {
     this.agent = agent;
@@ -58,20 +67,73 @@ final class MysqlFollower implements AutoCloseable {
     problem = "";
     GtidSet before = session.executed();
     source.report().ifPresent(report -> extra.observe(before, reported(source), report.time()));
+    updateTarget(source);
     Optional<Phase> running = continueChannel(source);
-    Phase phase = running.isPresent() ? running.get() : startChannel(source);
+    Phase phase = running.isPresent() ? running.get() : startUnlessAtTarget(source);
     GtidSet executed = session.executed();
     source
         .report()
         .filter(_ -> !extra.areConfirmed() && executed.contains(reported(source)))
         .ifPresent(report -> advanceTo(report.time()));
+    if (running.isEmpty() && phase == Phase.WAITING && !dataUntil.isBefore(until)) {
+      phase = Phase.AT_TARGET;
+    }
+    // Only the old source has its events enabled, so it wins a tie.
+    long rank = source.isResuming() ? 2 * executed.count() + (wasReplica ? 0 : 1) : executed.count();
     return new StandbyProgress(
         phase,
         executed.toString(),
-        executed.count(),
+        rank,
         dataUntil,
         source.finalPosition().map(GtidSet::parse).filter(executed::contains).isPresent(),
         problem);
+  }
+
+  /** A relay log from before an earlier target may go beyond it. */
+  private void updateTarget(Upstream source) throws SQLException {
+    Instant next = source.until().orElse(Instant.MAX);
+    if (next.isBefore(until)) {
+      applying = Optional.empty();
+      if (channels.stream().isPresent()) {
+        channels.removeStream();
+      }
+    }
+    lastCommitBeforeTarget = lastCommitBeforeTarget.filter(_ -> next.equals(until));
+    until = next;
+  }
+
+  private Phase startUnlessAtTarget(Upstream source) throws SQLException {
+    if (source.until().isEmpty()) {
+      return startChannel(source);
+    }
+    if (until.equals(Instant.EPOCH)) {
+      return Phase.AT_TARGET;
+    }
+    if (lastCommitBeforeTarget.isEmpty()) {
+      lastCommitBeforeTarget = Optional.of(new LastAppliedCommit(source.instance()).read(session));
+      session.within(LocalMysql.TIMEOUT);
+    }
+    if (lastCommitBeforeTarget.orElseThrow().isAfter(until)) {
+      return Phase.PAST_TARGET;
+    }
+    return dataUntil.isBefore(until) ? startChannel(source) : Phase.AT_TARGET;
+  }
+
+  private static Optional<Upstream.Address> streamAddress(Upstream source) {
+    return source.address().filter(_ -> source.until().isEmpty() && !source.isDetaching());
+  }
+
+  /**
+   * A folder has the logs of an earlier drill until its promoted set has archived others. So the
+   * source must have confirmed a detached set's archive.
+   */
+  private static boolean isOfCurrentData(BinlogFeed.Head head, Upstream source) {
+    return !head.isDetached()
+        || source
+            .report()
+            .filter(report ->
+                report.time().isBefore(head.written()) || reported(source).contains(head.gtids()))
+            .isPresent();
   }
 
   /** Returns empty once the server has no channel. */
@@ -96,13 +158,14 @@ final class MysqlFollower implements AutoCloseable {
       channels.removeArchive();
     }
     Optional<StandbyChannels.Status> stream = channels.stream();
+    wasReplica |= stream.isPresent();
     return stream.isPresent() ? continueStream(source, stream.get()) : Optional.empty();
   }
 
   private Optional<Phase> continueStream(Upstream source, StandbyChannels.Status stream)
       throws SQLException {
     advanceTo(channels.streamedUntil());
-    if (source.address().filter(address -> channels.leadsTo(stream, address)).isPresent()
+    if (streamAddress(source).filter(address -> channels.leadsTo(stream, address)).isPresent()
         && stream.isApplying()
         && !extra.areConfirmed()) {
       if (stream.isConnected()) {
@@ -117,10 +180,11 @@ final class MysqlFollower implements AutoCloseable {
 
   private Phase startChannel(Upstream source) throws SQLException {
     GtidSet executed = session.executed();
-    Optional<BinlogFeed.Position> head =
-        source.store().flatMap(store -> BinlogFeed.head(source.folder(), store));
+    Optional<BinlogFeed.Head> head =
+        source.store().flatMap(store -> BinlogFeed.head(source.folder(), store))
+            .filter(end -> isOfCurrentData(end, source));
     GtidSet known =
-        reported(source).plus(head.map(BinlogFeed.Position::gtids).orElse(GtidSet.EMPTY));
+        reported(source).plus(head.map(BinlogFeed.Head::gtids).orElse(GtidSet.EMPTY));
     if (extra.areConfirmed()) {
       boolean isForeign = executed.minus(reported(source)).equals(executed);
       problem = isForeign ? source.foreignData() : "";
@@ -139,7 +203,7 @@ final class MysqlFollower implements AutoCloseable {
         && startArchive(source, executed, head.get().gtids())) {
       return Phase.APPLYING;
     }
-    if (source.address().isPresent() && !nextStream.isAfter(now())) {
+    if (streamAddress(source).isPresent() && !nextStream.isAfter(now())) {
       nextStream = now().plus(STREAM_RETRY_INTERVAL);
       String user = source.instance().user(MysqlEngine.REPLICATION);
       channels.startStream(source.address().get(), user, source.passwordsOf(user).getFirst());
@@ -164,12 +228,18 @@ final class MysqlFollower implements AutoCloseable {
       return false;
     }
     advanceTo(link.get().base().until());
-    if (source.delay().isPositive()
-        && link.get().end().until().plus(source.delay()).isAfter(now())) {
+    if (ReplayLimit.of(source, now())
+        .filter(limit ->
+            limit.kind() == ReplayLimit.Kind.DELAY && link.get().end().until().isAfter(limit.time()))
+        .isPresent()) {
       return false;
     }
-    channels.startArchive(link.get(), executed);
-    applying = Optional.of(link.get().end());
+    BinlogFeed.Position end = channels.startArchive(link.get(), executed, until);
+    if (executed.contains(end.gtids())) {
+      advanceTo(end.until());
+      return false;
+    }
+    applying = Optional.of(end);
     applyingSince = now();
     return true;
   }
@@ -187,9 +257,9 @@ final class MysqlFollower implements AutoCloseable {
   }
 
   /** The new log keeps the applied transactions out of the first file that this set archives. */
-  void release(Instance instance) throws SQLException {
+  void release(Upstream source) throws SQLException {
     session.within(LocalMysql.TIMEOUT);
-    if (channels.archive().isPresent() || channels.stream().isPresent()) {
+    if (source.isDetaching() || channels.archive().isPresent() || channels.stream().isPresent()) {
       PartialTransaction.stopReplica(session);
       // The runtime may have made a late unit an in-sync replica. Without its relay log, it is
       // none.
@@ -197,7 +267,10 @@ final class MysqlFollower implements AutoCloseable {
       session.run("RESET REPLICA ALL");
     }
     session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");
-    new PromotionPoint(instance).write(session.executed());
+    // A set that resumes continues its archive, which may still lack its last commits.
+    if (!source.isResuming()) {
+      new PromotionPoint(source.instance()).write(session.executed(), source.isDetaching());
+    }
   }
 
   static GtidSet reported(Upstream source) {

@@ -2,14 +2,18 @@ package io.upm.plugin.mysql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.MysqlRestoreRules;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.backup.pitr.BinlogFeed;
+import io.upm.plugin.mysql.backup.pitr.LastAppliedCommit;
+import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
@@ -17,6 +21,8 @@ import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.EventFailover;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
@@ -25,6 +31,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,14 +82,23 @@ public final class MysqlStandby implements StandbyEngine {
 
   @Override
   public Optional<Seed> findSeed(Upstream source, ObjectStore store) {
-    return BinlogFeed.continuedBackup(source.folder(), store, MysqlFollower.reported(source))
+    return BinlogFeed.continuedBackup(source.folder(), store, MysqlFollower.reported(source), ReplayLimit.of(source, agent.clock().instant()))
         .map(full -> {
           MysqlRestoreRules.checkVersion(full.manifest().version(), source.instance().version());
           FoundBackup backup =
               FoundBackup.of(full.place(), full.manifest(), store, source.context());
-          return context ->
-              new MysqlRestore(agent.clock()).seed(backup, source.passwords().getFirst(), context);
+          return context -> restore(backup, source, context);
         });
+  }
+
+  private ActionResult restore(FoundBackup backup, Upstream source, ActionContext context) {
+    ActionResult result =
+        new MysqlRestore(agent.clock()).seed(backup, source.passwords().getFirst(), context);
+    new LastAppliedCommit(context.instance())
+        .recordSeed(
+            GtidSet.parse(result.values().getOrDefault(LogicalBackup.GTID_SET, "")),
+            Instant.parse(backup.manifest().ended()));
+    return result;
   }
 
   @Override
@@ -147,7 +163,7 @@ public final class MysqlStandby implements StandbyEngine {
   @Override
   public Map<String, String> release(Upstream source) {
     try {
-      follower.orElseThrow().release(source.instance());
+      follower.orElseThrow().release(source);
       var facts = new HashMap<String, String>();
       source
           .report()

@@ -104,9 +104,14 @@ record StandbyChannels(MysqlSession session, Instance instance) {
     if (stopped.isApplying() && !session.executed().contains(stopped.received())) {
       return false;
     }
+    removeStream();
+    return true;
+  }
+
+  /** Removes the stream together with what it has received but not applied. */
+  void removeStream() throws SQLException {
     PartialTransaction.stopReplica(session);
     session.run("RESET REPLICA ALL");
-    return true;
   }
 
   /**
@@ -128,26 +133,32 @@ record StandbyChannels(MysqlSession session, Instance instance) {
   /**
    * The server reads a channel's index of relay logs when it creates the channel, and deletes the
    * files with it.
+   *
+   * @return where the server will be; no channel is created if it is there already
    */
-  void startArchive(BinlogFeed.Link link, GtidSet executed) throws SQLException {
+  BinlogFeed.Position startArchive(BinlogFeed.Link link, GtidSet executed, Instant until)
+      throws SQLException {
     Path folder = MysqlDataLayout.of(instance).relayLogs();
     Path file = folder.resolve("relay-" + ARCHIVE + ".000001");
-    long start =
+    BinlogFeed.Part part =
         FileWork.get(
             "the source's binary log can't be stored",
             () -> {
               Directories.deleteAll(folder, "relay-" + ARCHIVE);
-              long offset = link.download(file, executed);
               Files.writeString(folder.resolve("relay-" + ARCHIVE + ".index"), file + "\n");
-              return offset;
+              return link.download(file, executed, until);
             });
     session.within(LocalMysql.TIMEOUT);
+    if (executed.contains(part.end().gtids())) {
+      return part.end();
+    }
     session.run(
         "CHANGE REPLICATION SOURCE TO SOURCE_HOST = 'unused.invalid', RELAY_LOG_FILE = ?, RELAY_LOG_POS = ?, REQUIRE_TABLE_PRIMARY_KEY_CHECK = OFF"
             + FOR_ARCHIVE,
         file.getFileName().toString(),
-        start);
+        part.offset());
     session.run("START REPLICA SQL_THREAD" + FOR_ARCHIVE);
+    return part.end();
   }
 
   void removeArchive() throws SQLException {

@@ -54,10 +54,10 @@ public final class ArchiveGeneration {
   }
 
   /**
-   * Starts a new generation for the data of a standalone server, which may be running. The name
+   * Starts a new generation for a standalone or detached server, which may be running. The name
    * still starts with that of the last restore, which the timeline history has too.
    */
-  static void branch(Path data) throws IOException {
+  public static void branch(Path data) throws IOException {
     Path file = data.resolve(RESTORE_ID_FILE);
     String restore =
         Files.exists(file) ? Files.readString(file).strip().split("-", 2)[0] + "-" : "";

@@ -37,6 +37,24 @@ record LocalWal(Path data) {
     return Long.parseLong(name, 0, 8, 16);
   }
 
+  /** Returns a segment's number, counted from the start of all WAL. */
+  static long number(String name, long segmentBytes) {
+    return Long.parseLong(name, 8, 16, 16) * ((1L << 32) / segmentBytes)
+        + Long.parseLong(name, 16, 24, 16);
+  }
+
+  long segmentBytes() throws IOException {
+    return Files.size(file(segments().getFirst()));
+  }
+
+  /** Returns a position that the server can't have replayed beyond. */
+  long end() throws IOException {
+    String last = writtenSegments().getLast();
+    var records = new WalRecords(number(last, segmentBytes()) * segmentBytes(), segmentBytes());
+    records.read(file(last), _ -> true);
+    return records.position();
+  }
+
   /** All segment files in order, including those that were recycled for later use. */
   List<String> segments() {
     return list(file(""), SEGMENT);

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.Upstream;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.engine.StandbyStart;
@@ -28,14 +29,14 @@ import java.util.stream.Stream;
  * Supplies a running standby with the WAL of another set's archive. The server's {@link
  * #RESTORE_COMMAND} names the file that it needs, and takes it if it is there. So this needs no
  * session, which a server may refuse until it has replayed more. Like a {@link WalReplayPath}, it
- * supplies only files of the source's current history.
+ * supplies only files of the source's current history. With a limit, they pass a {@link WalGate}.
  */
 public final class WalFeed {
   /** It runs in the data directory. */
   public static final String RESTORE_COMMAND =
       ": >../standby-wal/wanted/%f; test -e ../standby-wal/fetched/%f && mv ../standby-wal/fetched/%f %p";
 
-  private static final int PREFETCH_FILES = 4;
+  static final int PREFETCH_FILES = 4;
   private static final long MAX_RECORD_BYTES = 1L << 30;
 
   /** A server keeps asking for an incomplete file, but may also have lost one in a crash. */
@@ -50,6 +51,8 @@ public final class WalFeed {
   private final long segmentBytes;
   private final Map<String, Instant> delivered = new HashMap<>();
   private Optional<TimelineHistory> history = Optional.empty();
+  private Optional<ReplayLimit> limit = Optional.empty();
+  private Optional<WalGate> gate = Optional.empty();
   private long wantedSegment = -1;
   private String missing = "";
   private Instant lastGapCheck = Instant.EPOCH;
@@ -58,7 +61,7 @@ public final class WalFeed {
   /**
    * The result of a round.
    *
-   * @param hasNews whether the server has files to take
+   * @param hasNews whether the server has files to take, or more may be due
    * @param gap the missing file, if the archive has later ones
    */
   public record Supply(boolean hasNews, boolean isDiverged, Optional<String> gap) {
@@ -69,12 +72,14 @@ public final class WalFeed {
     this.agent = agent;
     this.folder = folderOf(instance);
     this.local = new LocalWal(PostgresLayout.of(instance).data());
-    this.segmentBytes = Files.size(local.file(local.segments().getFirst()));
+    this.segmentBytes = local.segmentBytes();
     createFolders(instance);
+    Directories.deleteAll(folder.resolve("held"), "");
   }
 
   private static void createFolders(Instance instance) throws IOException {
     OwnerOnly.directory(folderOf(instance).resolve("wanted"));
+    OwnerOnly.directory(folderOf(instance).resolve("held"));
     OwnerOnly.directory(folderOf(instance).resolve("fetched"));
   }
 
@@ -83,6 +88,7 @@ public final class WalFeed {
     createFolders(instance);
     Directories.deleteAll(folderOf(instance).resolve("fetched"), "");
     Directories.deleteAll(folderOf(instance).resolve("wanted"), "");
+    Directories.deleteAll(folderOf(instance).resolve("held"), "");
   }
 
   private static Path folderOf(Instance instance) {
@@ -92,6 +98,37 @@ public final class WalFeed {
   /** Returns the latest timeline of which the server has any WAL. */
   public long timeline() {
     return LocalWal.timeline(local.segments().getLast());
+  }
+
+  /** Sets the limit, and takes back the supplied files if it is stricter than the last one. */
+  public void limitTo(Optional<ReplayLimit> next) throws IOException {
+    if (next.isEmpty() && limit.isPresent()) {
+      gate = Optional.empty();
+      Directories.deleteAll(folder.resolve("held"), "");
+    } else if (next.isPresent()
+        && limit.stream().allMatch(last -> last.time().isAfter(next.get().time()))) {
+      gate = Optional.empty();
+      delivered.clear();
+      for (Path file : fetchedFiles()) {
+        Files.deleteIfExists(file);
+      }
+    }
+    limit = next;
+    gate.ifPresent(open -> open.advanceTo(next.orElseThrow()));
+  }
+
+  /** Whether the next commit after this position is known to be beyond the limit. */
+  public boolean isAtLimit(long replayed) {
+    return replayedDueWal(replayed).filter(DueWal::hasFoundLaterCommit).isPresent();
+  }
+
+  /** Whether the WAL that is held back shows that no transaction before this one is left. */
+  public boolean hasEndOfAllBefore(long xid, long replayed) {
+    return replayedDueWal(replayed).filter(due -> due.hasEndOfAllBefore(xid)).isPresent();
+  }
+
+  private Optional<DueWal> replayedDueWal(long replayed) {
+    return gate.map(WalGate::due).filter(due -> due.end() <= replayed);
   }
 
   /**
@@ -130,22 +167,82 @@ public final class WalFeed {
             history,
             alreadyRead + PREFETCH_FILES,
             Optional.empty());
-    discardOthers(path);
-    Optional<String> lacking = Optional.empty();
-    for (long index = 0; index < path.files() && lacking.isEmpty(); index++) {
-      String name = path.name(index);
-      if (LocalWal.timeline(name) > timeline && replayed.isEmpty()) {
-        // A server that is beyond the fork would no longer start with that history.
-        break;
-      }
-      if (!isSupplied(name) && !download(name, archive, source) && index >= alreadyRead) {
-        lacking = Optional.of(name);
-      }
-    }
+    // A server that is beyond the fork would no longer start with the later history.
+    boolean mayLeaveTimeline =
+        later.isEmpty()
+            || replayed.isPresent()
+            || local.end() <= later.get().forkFrom(timeline).orElseThrow().lsn();
+    WalGate.Download download =
+        (name, target) ->
+            (mayLeaveTimeline || LocalWal.timeline(name) <= timeline)
+                && download(name, archive, source, target);
+    Optional<String> lacking =
+        limit.isPresent()
+            ? supplyDue(path, replayed.orElse(path.base().lsn()), alreadyRead, download)
+            : supplyWhole(path, path.files(), alreadyRead, download);
     return new Supply(
-        hasFetched(),
+        hasFetched()
+            || (lacking.isEmpty() && gate.filter(open -> open.due().needsMore()).isPresent()),
         /* isDiverged= */ false,
         lacking.flatMap(name -> confirmedGap(name, archive)));
+  }
+
+  /** Supplies the first files of a path, and returns the one that the archive lacks. */
+  private Optional<String> supplyWhole(
+      WalReplayPath path, long files, long alreadyRead, WalGate.Download download)
+      throws IOException {
+    discardOthers(path);
+    for (long index = 0; index < files; index++) {
+      String name = path.name(index);
+      Path held = folder.resolve("held").resolve(name);
+      if (isSupplied(name)) {
+        continue;
+      }
+      if (Files.exists(held) || download.copy(name, held)) {
+        deliver(held, name);
+        delivered.put(name, agent.clock().instant());
+      } else if (index >= alreadyRead) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> supplyDue(
+      WalReplayPath path, long position, long alreadyRead, WalGate.Download download)
+      throws IOException {
+    WalGate open =
+        gate.filter(one -> one.due().position() >= position)
+            .orElseGet(
+                () -> new WalGate(folder.resolve("held"), position, segmentBytes, limit.orElseThrow()));
+    gate = Optional.of(open);
+    Optional<String> unread = open.readAhead(path, download);
+    long whole = open.end() / segmentBytes - position / segmentBytes;
+    Optional<String> lacking =
+        supplyWhole(path, Math.min(whole, path.files()), alreadyRead, download);
+    if (lacking.isPresent()
+        || open.end() <= position
+        || whole >= path.files()
+        || open.end() % segmentBytes == 0) {
+      return lacking.or(() -> unread);
+    }
+    String last = path.name(whole);
+    if (!open.hold(last, download)) {
+      return Optional.of(last);
+    }
+    // The file replaces the server's own, which may be longer.
+    String name = open.nameOfDuePart(history, timeline());
+    if (!open.isDuePartIn(folder.resolve("fetched").resolve(name), last)
+        && !open.isDuePartIn(local.file(name), last)) {
+      open.copyDuePart(last, folder.resolve("due"));
+      deliver(folder.resolve("due"), name);
+    }
+    return unread;
+  }
+
+  private void deliver(Path file, String name) throws IOException {
+    installHistory(LocalWal.timeline(name));
+    Files.move(file, folder.resolve("fetched").resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private void updateHistory(WalArchive archive, long timeline) throws IOException {
@@ -154,7 +251,11 @@ public final class WalFeed {
     }
     archive
         .primaryHistoryAfter(history.map(TimelineHistory::timeline).orElse(timeline))
-        .ifPresent(newer -> history = Optional.of(newer));
+        .ifPresent(newer -> {
+          history = Optional.of(newer);
+          // It may have read beyond the fork.
+          gate = Optional.empty();
+        });
   }
 
   /**
@@ -165,9 +266,7 @@ public final class WalFeed {
     wantedSegment =
         Directories.deleteAll(folder.resolve("wanted"), "").stream()
             .filter(name -> name.matches(LocalWal.SEGMENT))
-            .mapToLong(name ->
-                Long.parseLong(name, 8, 16, 16) * ((1L << 32) / segmentBytes)
-                    + Long.parseLong(name, 16, 24, 16))
+            .mapToLong(name -> LocalWal.number(name, segmentBytes))
             .max()
             .orElse(wantedSegment);
     return wantedSegment;
@@ -176,6 +275,7 @@ public final class WalFeed {
   private void discardOthers(WalReplayPath path) throws IOException {
     var needed = new HashSet<String>();
     path.names().forEach(needed::add);
+    gate.ifPresent(open -> needed.add(open.nameOfDuePart(history, timeline())));
     delivered
         .entrySet()
         .removeIf(entry ->
@@ -196,7 +296,8 @@ public final class WalFeed {
    * A unit that was down while its set handed over finds the rest of the old timeline in its own
    * archive.
    */
-  private boolean download(String name, WalArchive archive, Upstream source) throws IOException {
+  private boolean download(String name, WalArchive archive, Upstream source, Path target)
+      throws IOException {
     WalArchive holder = archive;
     if (!archive.hasOne(name)
         && history.filter(one -> one.timeline() > LocalWal.timeline(name)).isPresent()) {
@@ -212,9 +313,7 @@ public final class WalFeed {
     Files.deleteIfExists(partial);
     FoundBackup file = holder.file(name, source.context());
     file.getFile(file.manifest().objects().getFirst().key(), partial, _ -> {});
-    installHistory(LocalWal.timeline(name));
-    Files.move(partial, folder.resolve("fetched").resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    delivered.put(name, agent.clock().instant());
+    Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
     return true;
   }
 

@@ -85,6 +85,7 @@ final class PostgresProbe implements AutoCloseable {
   private static Health queryHealth(Instance instance, PostgresSession session)
       throws SQLException {
     SynchronizedStandbySlots.update(instance, session);
+    new CopiedSubscriptions(PostgresLayout.of(instance).data()).disableIfMarked(session);
     return new Health(
         true,
         true,

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ExcessWal;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -203,8 +204,11 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     if (Files.exists(layout.data().resolve(STANDBY_SIGNAL))
         && Files.exists(layout.data().resolve("global"))) {
       FileWork.run(FAILED, () -> removeSkippedTimelines(layout.data().resolve("pg_wal")));
-      command.addAll(capacityOverrides(readControlData()));
+      Map<String, String> control = readControlData();
+      new ExcessWal(layout.data()).eraseIfRequested(control);
+      command.addAll(capacityOverrides(control));
     }
+    command.addAll(new CopiedSubscriptions(layout.data()).serverOptions());
     if (!PeerVerification.isRequested(instance)) {
       FileWork.run(FAILED, () -> removeVerification(layout.data()));
     }

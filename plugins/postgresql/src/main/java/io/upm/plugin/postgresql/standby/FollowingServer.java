@@ -11,6 +11,7 @@ import io.upm.plugin.postgresql.engine.StandbyStart;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -35,11 +36,14 @@ final class FollowingServer implements AutoCloseable {
         EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryRetrieveRetryInterval') AS starved,
         EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryApplyDelay') AS delayed,
         CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS paused,
+        %s AS blocked, current_setting('primary_conninfo') <> '' AS replica,
+        (extract(epoch FROM coalesce(pg_last_xact_replay_timestamp(),
+          (pg_control_checkpoint()).checkpoint_time + interval '1 s')) * 1000000)::bigint AS committed,
         coalesce(pg_last_wal_replay_lsn(), '0/0') AS replayed, %s AS snapshot,
         floor(extract(epoch FROM greatest(coalesce(pg_last_xact_replay_timestamp(), (pg_control_checkpoint()).checkpoint_time),
           (SELECT last_msg_send_time FROM pg_stat_wal_receiver WHERE status = 'streaming' AND latest_end_lsn <= pg_last_wal_replay_lsn())))) AS until
       """
-          .formatted(StandbyStart.IS_STREAMING, SNAPSHOT);
+          .formatted(StandbyStart.IS_STREAMING, StandbyStart.REPLAY_CONFLICT, SNAPSHOT);
 
   private @Nullable PostgresSession session;
 
@@ -47,15 +51,27 @@ final class FollowingServer implements AutoCloseable {
    * The state of the replay.
    *
    * @param isStarved whether it has replayed all WAL that it has, and receives none
+   * @param isBlocked whether it waits for a query
+   * @param lastCommit not before its last commit. If it has replayed none since its start, all are
+   *     older than its checkpoint
    */
   record Replay(
       boolean isStreaming,
       boolean isStarved,
       boolean isDelayed,
       boolean isPaused,
+      boolean isBlocked,
+      boolean isReceiving,
+      boolean hasPrimaryConninfo,
+      Instant lastCommit,
       long lsn,
       String snapshot,
       Instant until) {
+    /** Whether all transactions before this one have ended here. */
+    boolean hasEndOfAllBefore(long xid) {
+      return includes(xid + ":" + xid);
+    }
+
     /** Whether all transactions that had ended in a snapshot of the source have ended here. */
     boolean includes(String sourceSnapshot) {
       String[] own = snapshot.split(":", 2);
@@ -73,6 +89,10 @@ final class FollowingServer implements AutoCloseable {
         is.test("starved") && !is.test("receiving"),
         is.test("delayed"),
         is.test("paused"),
+        is.test("blocked"),
+        is.test("receiving"),
+        is.test("replica"),
+        Instant.EPOCH.plus(Long.parseLong(row.get("committed")), ChronoUnit.MICROS),
         BasePoint.lsn(row.getOrDefault("replayed", "")),
         row.getOrDefault("snapshot", ""),
         Instant.ofEpochSecond(Long.parseLong(row.get("until"))));

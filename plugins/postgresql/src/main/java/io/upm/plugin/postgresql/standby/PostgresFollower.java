@@ -2,6 +2,8 @@ package io.upm.plugin.postgresql.standby;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.standby.ReplayLimit;
+import io.upm.plugin.kit.standby.ReplayLimit.Kind;
 import io.upm.plugin.kit.standby.SourceReport;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
@@ -18,6 +20,7 @@ import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.plugin.postgresql.engine.CopiedSubscriptions;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.FirstElection;
 import io.upm.spi.PluginException;
@@ -26,17 +29,22 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps a server in recovery from another cluster's archive or stream. The server itself alternates
- * between the two.
+ * between the two. With a delay or a target, it gets only archived WAL that is due.
  */
 final class PostgresFollower implements AutoCloseable {
   static final String GENERATION = "generation";
@@ -48,6 +56,11 @@ final class PostgresFollower implements AutoCloseable {
   /** A source that is only cut off may start further timelines, whose numbers must stay its own. */
   private static final int TIMELINES_LEFT_TO_SOURCE = 10;
 
+  /** A set that resumes must also skip the timelines of the set that has fenced it. */
+  private static final int TIMELINES_SKIPPED_BY_RESUME = 4 * TIMELINES_LEFT_TO_SOURCE;
+
+  private static final Duration MAX_DELAY_STEP = Duration.ofSeconds(30);
+
   /**
    * The set's units no longer stream from each other, so their slots would only fill the volume.
    */
@@ -57,24 +70,35 @@ final class PostgresFollower implements AutoCloseable {
   private final AgentContext agent;
   private final FollowingServer server = new FollowingServer();
   private final WalFeed feed;
+  private final TargetGuard guard;
+  private Optional<ReplayLimit> limit = Optional.empty();
+  private Duration delay = Duration.ZERO;
+  private boolean wasDetaching;
+  private boolean wasWaiting;
+  private boolean wasReplica;
 
   PostgresFollower(Instance instance, AgentContext agent) {
     this.agent = agent;
+    this.guard = new TargetGuard(PostgresLayout.of(instance).data());
     this.feed = FileWork.get(FAILED, () -> new WalFeed(instance, agent));
   }
 
-  /** Returns whether the settings have changed. */
-  static boolean writeSettings(Upstream source) {
+  /**
+   * Returns whether the settings have changed.
+   *
+   * @param delay for the commits that were in {@code pg_wal} before the feed held any back
+   */
+  static boolean writeSettings(Upstream source, Duration delay) {
     var settings =
         new TreeMap<>(
             Map.of(
                 "restore_command",
                 WalFeed.RESTORE_COMMAND,
                 "recovery_min_apply_delay",
-                source.delay().toSeconds() + "s"));
+                delay.toSeconds() + "s"));
     // Each attempt is logged, and the agent wakes the server when it has a file.
     settings.put("wal_retrieve_retry_interval", "10s");
-    if (source.isForced() || source.finalPosition().isPresent()) {
+    if (isPromoting(source)) {
       // Writers are waiting, so queries must no longer delay the replay.
       settings.putAll(Map.of("max_standby_archive_delay", "0", "max_standby_streaming_delay", "0"));
     }
@@ -85,50 +109,148 @@ final class PostgresFollower implements AutoCloseable {
     if (Files.exists(file) && SettingsFile.read(file).equals(settings)) {
       return false;
     }
-    FileWork.run(FAILED, () -> Files.createDirectories(file.resolveSibling("")));
-    SettingsFile.write(file, settings);
+    FileWork.run(
+        FAILED,
+        () -> {
+          // The archiver takes the WAL from before this time for the set's own.
+          FileTime followsSince = Files.exists(file) ? Files.getLastModifiedTime(file) : null;
+          SettingsFile.write(file, settings);
+          if (followsSince != null) {
+            Files.setLastModifiedTime(file, followsSince);
+          }
+        });
     return true;
   }
 
+  private static boolean isPromoting(Upstream source) {
+    return source.isForced() || source.isDetaching() || source.finalPosition().isPresent();
+  }
+
   StandbyProgress follow(Upstream source) {
-    if (writeSettings(source)) {
-      reload(source);
+    updateLimit(source);
+    // A detachment ends all open transactions, so it need not stay before their locks.
+    Optional<ReplayLimit> target =
+        isLimitedBy(Kind.DELAY)
+            ? limit.filter(_ -> source.isDetaching()).map(due -> new ReplayLimit(due.time(), Kind.UNTIL))
+            : limit;
+    FileWork.run(FAILED, () -> feed.limitTo(target.or(() -> limit)));
+    if (target.isEmpty() || Files.notExists(PostgresLayout.of(source.instance()).standbySettings())) {
+      guard.forget();
+      applySettings(source, source.delay());
     }
     try {
       FollowingServer.Replay before = readOrSupply(source);
-      WalFeed.Supply supply =
-          before.isStreaming() && source.address().isPresent()
-              ? WalFeed.Supply.NOTHING
-              : supply(source, OptionalLong.of(before.lsn()));
-      boolean isForeign =
-          source
-              .report()
-              .filter(report -> !report.value(GENERATION).equals(generation(source)))
-              .isPresent();
-      server.alterSystem(
-          source,
-          Map.of(
-              "primary_slot_name",
-              "",
-              "primary_conninfo",
-              source
-                  .address()
-                  .filter(_ -> !isForeign && !supply.isDiverged())
-                  .map(address -> conninfo(source.instance(), address))
-                  .orElse("")));
-      server.session(source).run(DROP_SLOTS);
-      FollowingServer.Replay replay = server.read(source);
-      if (supply.hasNews() && replay.isStarved()) {
-        reload(source);
+      wasReplica |= before.hasPrimaryConninfo();
+      if (target.isPresent() && !enforceTarget(source, target.get())) {
+        return applying(before);
       }
-      if (replay.isPaused()) {
-        resumeIfNeeded(source);
+      StandbyProgress progress = continueReplay(source, before);
+      wasWaiting = progress.phase() == Phase.WAITING;
+      if (progress.phase() != Phase.APPLYING
+          && new CopiedSubscriptions(PostgresLayout.of(source.instance()).data())
+              .prepare(source.isDetaching(), server.session(source))) {
+        restart(source);
+        return applying(before);
       }
-      return progress(source, replay, supply, isForeign, replay.lsn() != before.lsn());
+      return progress;
     } catch (SQLException e) {
       server.close();
       throw PostgresFailure.queryFailed(e);
     }
+  }
+
+  /**
+   * A delay's limit moves in steps, because each step copies a segment. It rests during a
+   * detachment, which would otherwise never catch up with a busy source.
+   */
+  private void updateLimit(Upstream source) {
+    Optional<ReplayLimit> next = ReplayLimit.of(source, agent.clock().instant());
+    boolean isSameDelay =
+        isLimitedBy(Kind.DELAY)
+            && next.filter(one -> one.kind() == Kind.DELAY).isPresent()
+            && delay.equals(source.delay())
+            && wasDetaching == source.isDetaching();
+    if (!isSameDelay || (!source.isDetaching() && isStepOver(next.orElseThrow()))) {
+      limit = next;
+    }
+    delay = source.delay();
+    wasDetaching = source.isDetaching();
+  }
+
+  private boolean isStepOver(ReplayLimit next) {
+    return wasWaiting || limit.orElseThrow().time().plus(MAX_DELAY_STEP).isBefore(next.time());
+  }
+
+  private boolean isLimitedBy(Kind kind) {
+    return limit.filter(one -> one.kind() == kind).isPresent();
+  }
+
+  private boolean isPastTarget(FollowingServer.Replay replay) {
+    return isLimitedBy(Kind.UNTIL) && replay.lastCommit().isAfter(limit.orElseThrow().time());
+  }
+
+  /** Returns false while the server may still replay a commit beyond the target. */
+  private boolean enforceTarget(Upstream source, ReplayLimit target) throws SQLException {
+    server.alterSystem(source, Map.of("primary_conninfo", ""));
+    FollowingServer.Replay replay = server.read(source);
+    TargetGuard.Verdict verdict =
+        guard.check(
+            isPastTarget(replay) ? new ReplayLimit(Instant.EPOCH, Kind.HOLD) : target,
+            replay,
+            agent.clock().instant());
+    if (verdict == TargetGuard.Verdict.RESTART) {
+      server.session(source).run("SELECT pg_wal_replay_pause()");
+      restart(source);
+    } else if (verdict == TargetGuard.Verdict.CONTINUE) {
+      applySettings(source, Duration.ZERO);
+    }
+    return verdict == TargetGuard.Verdict.CONTINUE;
+  }
+
+  private StandbyProgress continueReplay(Upstream source, FollowingServer.Replay before)
+      throws SQLException {
+    WalFeed.Supply supply =
+        (before.isStreaming() && streamAddress(source).isPresent()) || isPastTarget(before)
+            ? WalFeed.Supply.NOTHING
+            : supply(source, OptionalLong.of(before.lsn()));
+    boolean isForeign =
+        source
+            .report()
+            .filter(report -> !report.value(GENERATION).equals(generation(source)))
+            .isPresent();
+    server.alterSystem(
+        source,
+        Map.of(
+            "primary_slot_name",
+            "",
+            "primary_conninfo",
+            streamAddress(source)
+                .filter(_ -> !isForeign && !supply.isDiverged())
+                .map(address -> conninfo(source.instance(), address))
+                .orElse("")));
+    server.session(source).run(DROP_SLOTS);
+    FollowingServer.Replay replay = server.read(source);
+    if (supply.hasNews() && replay.isStarved()) {
+      reload(source);
+    }
+    if (replay.isPaused()) {
+      resumeIfNeeded(source);
+    }
+    return progress(source, replay, supply, isForeign, replay.lsn() != before.lsn());
+  }
+
+  private Optional<Upstream.Address> streamAddress(Upstream source) {
+    return source.address().filter(_ -> limit.isEmpty() && !source.isDetaching());
+  }
+
+  private static StandbyProgress applying(FollowingServer.Replay replay) {
+    return new StandbyProgress(
+        Phase.APPLYING,
+        BasePoint.formatLsn(replay.lsn()),
+        replay.lsn(),
+        replay.until(),
+        /* hasFinalPosition= */ false,
+        /* problem= */ "");
   }
 
   /** A server may need more WAL before it accepts a session, or the current password. */
@@ -144,21 +266,26 @@ final class PostgresFollower implements AutoCloseable {
     }
   }
 
-  private static StandbyProgress progress(
+  private StandbyProgress progress(
       Upstream source,
       FollowingServer.Replay replay,
       WalFeed.Supply supply,
       boolean isForeign,
       boolean hasMoved) {
+    Instant until = isForeign || supply.isDiverged() ? replay.until() : dataUntil(source, replay);
     Phase phase = Phase.APPLYING;
     if (supply.isDiverged() && !isForeign) {
       phase = Phase.DIVERGED;
+    } else if (isPastTarget(replay)) {
+      phase = Phase.PAST_TARGET;
+    } else if (isAtTarget(replay, until)) {
+      phase = Phase.AT_TARGET;
     } else if (replay.isStreaming()) {
       phase = Phase.STREAMING;
-    } else if ((replay.isDelayed() && source.delay().isPositive())
+    } else if ((replay.isDelayed() && isLimitedBy(Kind.DELAY) && !source.isDetaching())
         || (!supply.hasNews()
             && !hasMoved
-            && (replay.isStarved() || source.address().isPresent()))) {
+            && (replay.isStarved() || streamAddress(source).isPresent()))) {
       phase = Phase.WAITING;
     }
     String problem = supply.gap().map(name -> source.gap("the WAL file " + name)).orElse("");
@@ -167,14 +294,6 @@ final class PostgresFollower implements AutoCloseable {
     } else if (replay.isPaused()) {
       problem = "Its WAL replay is paused. To continue, run: SELECT pg_wal_replay_resume()";
     }
-    Instant until =
-        source
-            .report()
-            .filter(report ->
-                !isForeign && !supply.isDiverged() && replay.includes(report.value(SNAPSHOT)))
-            .map(SourceReport::time)
-            .filter(replay.until()::isBefore)
-            .orElse(replay.until());
     boolean hasFinalPosition =
         !isForeign
             && !supply.isDiverged()
@@ -182,13 +301,40 @@ final class PostgresFollower implements AutoCloseable {
                 .finalPosition()
                 .filter(checkpoint -> replay.lsn() > BasePoint.lsn(checkpoint))
                 .isPresent();
+    // Positions are multiples of eight, so this only breaks a tie.
+    long rank = replay.lsn() + (source.isResuming() && !wasReplica ? 1 : 0);
     return new StandbyProgress(
-        phase, BasePoint.formatLsn(replay.lsn()), replay.lsn(), until, hasFinalPosition, problem);
+        phase, BasePoint.formatLsn(replay.lsn()), rank, until, hasFinalPosition, problem);
+  }
+
+  private boolean isAtTarget(FollowingServer.Replay replay, Instant until) {
+    return (replay.isStarved() || replay.isPaused())
+        && limit.filter(one -> one.kind() != Kind.DELAY && !until.isBefore(one.time())).isPresent();
+  }
+
+  private Instant dataUntil(Upstream source, FollowingServer.Replay replay) {
+    return Stream.of(
+            Optional.of(replay.until()),
+            limit.filter(_ -> feed.isAtLimit(replay.lsn())).map(ReplayLimit::time),
+            source.report().filter(report -> hasCommitsOf(report, replay)).map(SourceReport::time))
+        .flatMap(Optional::stream)
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /** A commit that is held back may be between the bounds of two equal snapshots. */
+  private boolean hasCommitsOf(SourceReport report, FollowingServer.Replay replay) {
+    if (limit.isEmpty()) {
+      return replay.includes(report.value(SNAPSHOT));
+    }
+    long xmax = Long.parseLong(report.value(SNAPSHOT).split(":", 2)[1]);
+    return replay.hasEndOfAllBefore(xmax) || feed.hasEndOfAllBefore(xmax, replay.lsn());
   }
 
   private WalFeed.Supply supply(Upstream source, OptionalLong replayed) {
     return source
         .store()
+        .filter(_ -> !isLimitedBy(Kind.HOLD))
         .map(store -> FileWork.get(FAILED, () -> feed.supply(source, store, replayed)))
         .orElse(WalFeed.Supply.NOTHING);
   }
@@ -202,11 +348,11 @@ final class PostgresFollower implements AutoCloseable {
         PostgresPrograms.of(source.instance())
             .controlData(agent.processes(), PostgresLayout.of(source.instance()).data());
     PostgresSession session = server.session(source);
-    boolean resumes = source.isForced() || source.finalPosition().isPresent();
-    for (Map.Entry<String, String> limit : StandbyStart.CAPACITY.entrySet()) {
+    boolean resumes = isPromoting(source);
+    for (Map.Entry<String, String> capacity : StandbyStart.CAPACITY.entrySet()) {
       resumes |=
-          Integer.parseInt(control.get(limit.getValue() + " setting"))
-              > Integer.parseInt(session.value("SHOW " + limit.getKey()));
+          Integer.parseInt(control.get(capacity.getValue() + " setting"))
+              > Integer.parseInt(session.value("SHOW " + capacity.getKey()));
     }
     if (resumes) {
       session.run("SELECT pg_wal_replay_resume()");
@@ -256,6 +402,12 @@ final class PostgresFollower implements AutoCloseable {
       session.run("SELECT pg_reload_conf()");
       String systemId = session.value("SELECT (pg_control_system()).system_identifier");
       FileWork.run(FAILED, () -> WalFeed.clear(instance));
+      guard.forget();
+      if (source.isDetaching()) {
+        // The source will use the same timeline numbers, and so may this set after a reseeding.
+        FileWork.run(FAILED, () -> ArchiveGeneration.branch(PostgresLayout.of(instance).data()));
+      }
+      int skipped = source.isResuming() ? TIMELINES_SKIPPED_BY_RESUME : TIMELINES_LEFT_TO_SOURCE;
       // After a disaster, commits must not wait for units that may be down.
       return source.finalPosition().isPresent()
           ? FirstElection.facts(
@@ -263,10 +415,21 @@ final class PostgresFollower implements AutoCloseable {
               highest,
               instance.peers().stream().map(Peer::unit).collect(Collectors.toSet()))
           : FirstElection.facts(
-              systemId, highest + TIMELINES_LEFT_TO_SOURCE, Set.of(instance.identity().unit()));
+              systemId, highest + skipped, Set.of(instance.identity().unit()));
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }
+  }
+
+  private void applySettings(Upstream source, Duration applyDelay) {
+    if (writeSettings(source, applyDelay)) {
+      reload(source);
+    }
+  }
+
+  private void restart(Upstream source) {
+    server.close();
+    PostgresStandby.requestShutdown(source.instance(), agent);
   }
 
   /** This also wakes a server that waits before it asks for WAL again. */

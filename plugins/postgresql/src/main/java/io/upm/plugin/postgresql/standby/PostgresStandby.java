@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -36,7 +37,7 @@ import java.util.Optional;
 
 /**
  * PostgreSQL's part of a standby in another cluster. Both sets keep one archive generation, and
- * each promotion starts a timeline.
+ * each promotion starts a timeline. A detached set starts a generation of its own.
  */
 public final class PostgresStandby implements StandbyEngine {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -76,13 +77,12 @@ public final class PostgresStandby implements StandbyEngine {
   @Override
   public Optional<Seed> findSeed(Upstream source, ObjectStore store) {
     String generation = source.report().orElseThrow().value(PostgresFollower.GENERATION);
-    return BaseBackups.of(source.folder(), generation, store)
-        .findFirst()
-        .filter(base ->
-            new WalArchive(source.folder(), generation, store)
-                .replayPath(base.point())
-                .gap()
-                .isEmpty())
+    var archive = new WalArchive(source.folder(), generation, store);
+    return ReplayLimit.chooseSeed(
+            ReplayLimit.of(source, agent.clock().instant()),
+            () -> BaseBackups.of(source.folder(), generation, store),
+            base -> base.point().time(),
+            base -> archive.replayPath(base.point()).gap().isEmpty())
         .map(base ->
             BaseFiles.of(
                 FoundBackup.of(base.place(), base.manifest(), store, source.context()),
@@ -103,7 +103,7 @@ public final class PostgresStandby implements StandbyEngine {
               StandbyStart.markData(data, StandbyStart.CLONED);
               StandbyStart.createStandbySignal(data);
               WalFeed.clear(instance);
-              PostgresFollower.writeSettings(source);
+              PostgresFollower.writeSettings(source, Duration.ZERO);
               return new ActionResult(
                   "the unit is seeded from " + files.backup().place(), Map.of());
             });
@@ -138,15 +138,21 @@ public final class PostgresStandby implements StandbyEngine {
   public void fence(Instance instance) {
     Path data = PostgresLayout.of(instance).data();
     if (Files.notExists(data.resolve(StandbyStart.STANDBY_SIGNAL))) {
-      PostgresPrograms.of(instance)
-          .run(
-              agent.processes(),
-              "pg_ctl",
-              List.of("stop", "--pgdata=" + data, "--mode=fast", "--no-wait"),
-              "",
-              TIMEOUT);
+      requestShutdown(instance, agent);
       StandbyStart.createStandbySignal(data);
     }
+  }
+
+  /** The agent starts the server again. */
+  static void requestShutdown(Instance instance, AgentContext agent) {
+    Path data = PostgresLayout.of(instance).data();
+    PostgresPrograms.of(instance)
+        .run(
+            agent.processes(),
+            "pg_ctl",
+            List.of("stop", "--pgdata=" + data, "--mode=fast", "--no-wait"),
+            "",
+            TIMEOUT);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The stored backups of one UnitSet. The object store's listing is the only catalog. */
 public final class BackupArchive {
@@ -64,22 +65,26 @@ public final class BackupArchive {
   }
 
   Optional<ArchivedBackup> newestFull() {
-    return firstFull(locations.reversed());
+    return fullNewestFirst().findFirst();
+  }
+
+  /** Manifests are read lazily. */
+  Stream<ArchivedBackup> fullNewestFirst() {
+    return fullAmong(locations.reversed());
   }
 
   Optional<ArchivedBackup> oldestFull() {
-    return firstFull(locations);
+    return fullAmong(locations).findFirst();
   }
 
   /** The listing shows which manifests are worth reading. */
-  private Optional<ArchivedBackup> firstFull(List<Place> places) {
+  private Stream<ArchivedBackup> fullAmong(List<Place> places) {
     return places.stream()
         .filter(place ->
             keys.contains(place.prefix() + LogicalBackup.DATA)
                 || keys.contains(place.prefix() + PhysicalBackup.DATA))
         .map(this::read)
-        .filter(ArchivedBackup::isFull)
-        .findFirst();
+        .filter(ArchivedBackup::isFull);
   }
 
   /** Returns the newest full or binary log backup. Names start with the time. */

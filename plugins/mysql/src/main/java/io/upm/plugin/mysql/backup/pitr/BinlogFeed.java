@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -12,13 +13,22 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Finds and downloads the archived binary logs that a standby of another set needs next. */
 public final class BinlogFeed {
   private final Deque<Place> links = new ArrayDeque<>();
 
-  /** The end of an archive, or of one file in it. */
+  /** A point in an archive. */
   public record Position(GtidSet gtids, Instant until) {}
+
+  /**
+   * The part of a downloaded file that a server applies.
+   *
+   * @param offset where its first transaction starts
+   * @param end where the server is afterwards
+   */
+  public record Part(long offset, Position end) {}
 
   /**
    * A file that a server lacks.
@@ -27,42 +37,66 @@ public final class BinlogFeed {
    */
   public record Link(FoundBackup file, Position base, Position end) {
     /**
-     * Downloads the file without an incomplete last transaction, and returns the offset of the
-     * first one that the server lacks.
+     * Downloads the file, and cuts it before an incomplete transaction or the first commit after a
+     * time.
      */
-    public long download(Path target, GtidSet executed) throws IOException {
+    public Part download(Path target, GtidSet executed, Instant until) throws IOException {
       file.getFile(file.manifest().objects().getFirst().key(), target, _ -> {});
-      ReplayRange range = ReplayRange.find(target, executed, _ -> true, _ -> {});
-      if (!executed.plus(range.transactions()).contains(end.gtids())) {
+      var isCut = new AtomicBoolean();
+      ReplayRange range =
+          ReplayRange.find(
+              target,
+              executed,
+              next -> {
+                isCut.set(next.time().isAfter(until));
+                return !isCut.get();
+              },
+              _ -> {});
+      GtidSet reached = executed.plus(range.transactions());
+      if (!isCut.get() && !reached.contains(end.gtids())) {
         throw PluginException.user(
             "%s lacks transactions that its manifest lists.".formatted(file.place()));
       }
       range.truncate(target);
-      return range.start();
+      return new Part(range.start(), isCut.get() ? new Position(reached, until) : end);
     }
   }
 
+  /**
+   * The end of a set's archive.
+   *
+   * @param written by the clock of that set
+   * @param isDetached whether the set was a detached standby then
+   */
+  public record Head(GtidSet gtids, Instant until, Instant written, boolean isDetached) {}
+
   /** Returns the end of a set's archive, if it has one. */
-  public static Optional<Position> head(Place set, ObjectStore store) {
+  public static Optional<Head> head(Place set, ObjectStore store) {
     return new BinlogArchive(set, store)
         .head()
-        .map(head -> new Position(head.gtids(), head.until()));
+        .map(head ->
+            new Head(
+                head.gtids(),
+                head.until(),
+                Instant.parse(head.manifest().ended()),
+                !head.position(PromotionPoint.DETACHED).isEmpty()));
   }
 
   /**
-   * Returns a set's newest full backup, if its archive leads from there to a source with these
-   * transactions.
+   * Returns a set's full backup for a standby with this limit, if its archive leads from there to a
+   * source with these transactions.
    */
   public static Optional<ArchivedBackup> continuedBackup(
-      Place set, ObjectStore store, GtidSet source) {
+      Place set, ObjectStore store, GtidSet source, Optional<ReplayLimit> limit) {
     var archive = new BinlogArchive(set, store);
     return archive
         .head()
         .flatMap(head ->
-            BackupArchive.open(set, store)
-                .newestFull()
-                .filter(
-                    full -> source.contains(full.maxGtids()) && archive.isComplete(full, head)));
+            ReplayLimit.chooseSeed(
+                limit,
+                BackupArchive.open(set, store)::fullNewestFirst,
+                ArchivedBackup::until,
+                full -> source.contains(full.maxGtids()) && archive.isComplete(full, head)));
   }
 
   /** Returns the first link of the archive's current history that the server hasn't applied. */

@@ -141,11 +141,13 @@ final class BinlogUploader {
   /** No backup leads to such a generation, so it starts with an open gap. */
   private Optional<ArchivedBackup> startAtPromotion(
       Optional<ArchivedBackup> previous, ServerLogs logs) throws SQLException {
-    Optional<GtidSet> promoted =
-        new PromotionPoint(instance)
-            .read()
-            .filter(gtids -> previous.filter(head -> head.gtids().contains(gtids)).isEmpty());
-    if (promoted.isEmpty() || !logs.continues(promoted.get())) {
+    var point = new PromotionPoint(instance);
+    Optional<GtidSet> promoted = point.read();
+    if (promoted.isEmpty()
+        || (previous.isPresent()
+            && previous.get().gtids().contains(promoted.get())
+            && !point.supersedes(previous.get(), logs.executed()))
+        || !logs.continues(promoted.get())) {
       return Optional.empty();
     }
     Instant now = clock.instant();
@@ -293,6 +295,9 @@ final class BinlogUploader {
     // The position may continue an unauthenticated head, and must not be signed as a full backup's.
     var values = new HashMap<>(position);
     values.remove(BackupDescriptor.DEFINITION);
+    if (new PromotionPoint(instance).isDetached()) {
+      values.put(PromotionPoint.DETACHED, "true");
+    }
     values.putIfAbsent(BinlogBackup.BASE, archive.set().toString());
     return new BackupManifest(
         BackupManifest.FORMAT,

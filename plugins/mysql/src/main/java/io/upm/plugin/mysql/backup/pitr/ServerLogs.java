@@ -75,7 +75,7 @@ final class ServerLogs implements AutoCloseable {
   }
 
   /** The first event follows the magic number, and starts with its time in seconds. */
-  private static Instant creationTime(Path file) {
+  static Instant creationTime(Path file) {
     return FileWork.get(
         "a binary log can't be read",
         () -> {
