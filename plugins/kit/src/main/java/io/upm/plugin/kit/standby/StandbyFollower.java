@@ -3,7 +3,6 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.kit.standby.PromotionTimeouts.Archive;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.records.standby.FollowerStatus;
@@ -43,23 +42,35 @@ final class StandbyFollower {
   private static final long NOT_DIVERGED = 1L << 62;
 
   private final StandbyStateFile file;
+  private final OwnershipRounds ownership;
   private final SourceWatch source;
+  private final AccountPasswordWatch passwords;
   private final FollowerMemory memory;
   private final IdleSource idle = new IdleSource();
   private Optional<PrimaryClaim> promotion = Optional.empty();
-  private Optional<Phase> lastPhase = Optional.empty();
+
+  /** The last target time that the unit was seen not to have passed. */
+  private Optional<Instant> reachableTarget = Optional.empty();
+
   private boolean hasAsked;
   private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
   /** The values for the runtime, and the pause until the next round. */
   record Round(StandbyReply status, Duration pause) {}
 
-  StandbyFollower(StandbyStateFile file, StandbyUnit unit, Place source) {
+  StandbyFollower(
+      StandbyStateFile file, OwnershipRounds ownership, StandbyUnit unit, Place source) {
+    this.ownership = ownership;
     this.memory = new FollowerMemory(unit.instance(), source);
     this.file = file;
     this.source =
         new SourceWatch(
             source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
+    this.passwords = new AccountPasswordWatch(this.source);
+  }
+
+  void relayWindowTo(RelayedWindow window, StandbyUnit unit) {
+    window.observe(unit, source.folder(), source.report().filter(_ -> source.failure().isEmpty()));
   }
 
   boolean follows(Place folder) {
@@ -150,8 +161,7 @@ final class StandbyFollower {
   /** A promotion to a time must not fence the source for other data than the user has chosen. */
   private boolean mayBeForced(StandbySettings peer) {
     return !peer.detaches()
-        && (peer.targetTime().isEmpty()
-            || lastPhase.filter(phase -> phase != Phase.PAST_TARGET).isPresent());
+        && (peer.targetTime().isEmpty() || peer.targetTime().equals(reachableTarget));
   }
 
   private StandbyState force(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
@@ -189,11 +199,13 @@ final class StandbyFollower {
         state.detachedFrom().isPresent()
             ? FollowingTarget.DETACHED_DATA
             : idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
-    lastPhase = Optional.of(progress.phase());
+    reachableTarget = peer.targetTime().filter(_ -> progress.phase() != Phase.PAST_TARGET);
     var target = new FollowingTarget(peer, upstream, progress);
-    if (target.isReadyToDetach()) {
+    if (target.isReadyToDetach() && !passwords.awaitsSecret(unit, status)) {
       Round last = release(unit, state, state.epoch() + 1, upstream, progress);
-      source.withdraw(unit);
+      if (ownership.mayWrite()) {
+        source.withdraw(unit);
+      }
       return last;
     }
     status.follower = target.status(source.liveness(unit));
@@ -211,9 +223,10 @@ final class StandbyFollower {
     }
     if (status.problem.isEmpty()) {
       noteMissingStream(upstream, progress, status);
-      reportPasswords(unit, status);
     }
-    if (source.failure().isEmpty()) {
+    passwords.report(unit, status);
+    // A copy would overwrite the heartbeats of its original, so it sends only its request.
+    if (source.failure().isEmpty() && (!ownership.isCopy() || unit.desired().isEmpty())) {
       sendHeartbeat(unit, state, poll, progress, status);
     }
     boolean isBusy = progress.phase() == Phase.APPLYING && progress.problem().isEmpty();
@@ -266,21 +279,6 @@ final class StandbyFollower {
         unit);
   }
 
-  private void reportPasswords(StandbyUnit unit, Draft status) {
-
-    if (source.passwordsFailure().isPresent()) {
-      status.notice = source.passwordsFailure();
-      return;
-    }
-    status.passwords =
-        source.passwords().differingFrom(new DesiredPasswords(unit.agent().accounts()));
-    if (!status.passwords.isEmpty()) {
-      status.notice =
-          Optional.of(
-              "The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own.");
-    }
-  }
-
   private static void noteMissingStream(Upstream upstream, StandbyProgress progress, Draft status) {
     upstream
         .address()
@@ -293,8 +291,7 @@ final class StandbyFollower {
   }
 
   private String handoverObstacle(StandbyUnit unit, Draft status) {
-    if (source.passwordsFailure().isPresent()
-        || !source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
+    if (!passwords.usesCurrentPasswords(unit)) {
       return "That set doesn't use this set's current passwords yet.";
     }
     boolean isCaughtUp =
@@ -363,14 +360,14 @@ final class StandbyFollower {
                           timeouts.archiveDeadline().truncatedTo(ChronoUnit.SECONDS),
                           archiveFailure));
     }
-    if (progress.problem().isEmpty()) {
-      reportPasswords(unit, status);
-    }
+    passwords.report(unit, status);
     boolean isDrained = progress.phase() != Phase.APPLYING && progress.phase() != Phase.STREAMING;
     if (claim.isHandover()
         ? progress.hasFinalPosition()
         : isDrained && timeouts.haveElapsed(unit, state)) {
-      return release(unit, state, claim.epoch(), upstream, progress);
+      return passwords.awaitsSecret(unit, status)
+          ? new Round(status.build(), SWITCHOVER_INTERVAL)
+          : release(unit, state, claim.epoch(), upstream, progress);
     }
     return new Round(
         status.build(),

@@ -3,7 +3,8 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.Futures;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.PrimaryClaim;
-import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
+import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -30,8 +31,9 @@ public record StandbyRecords(Place set, ObjectStore store) {
   /** Retention no longer keeps logs for a standby that is further behind. */
   static final Duration MAX_LAG = Duration.ofDays(14);
 
-  private static final String CLAIMS = "claims";
+  private static final String CLAIMS = StoredClaimCodec.CLAIMS;
   private static final String STANDBYS = "standbys";
+  private static final String SETS = "sets";
 
   /** The store retries for much longer, and a promotion must not wait for a lost bucket. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -41,7 +43,8 @@ public record StandbyRecords(Place set, ObjectStore store) {
    *
    * @param claims their folders, the newest last
    */
-  record Listing(List<Place> claims, List<Place> heartbeats, boolean hasPasswords) {}
+  record Listing(
+      List<Place> claims, List<Place> heartbeats, List<Place> registrations, boolean hasPasswords) {}
 
   /**
    * Returns the standbys' units whose next logs must not be deleted. Keeping logs is safe, so
@@ -62,6 +65,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
     return new Listing(
         published(keys, CLAIMS),
         published(keys, STANDBYS),
+        published(keys, SETS),
         keys.contains(reportFolder().prefix() + SharedPasswords.OBJECT));
   }
 
@@ -99,6 +103,11 @@ public record StandbyRecords(Place set, ObjectStore store) {
    * loses no data.
    */
   void publish(PrimaryClaim claim, StandbyUnit author) {
+    publish(claim, StandbyReply.NONE, author);
+  }
+
+  /** Also records when and with which data the author stopped following, for restores. */
+  void publish(PrimaryClaim claim, StandbyReply release, StandbyUnit author) {
     String kind = claim.names(set.toString()) ? "own" : "peer";
     String name =
         String.format(
@@ -108,7 +117,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
             claim.isHandover() ? "planned" : kind,
             claim.primary().hashCode());
     write(
-        root().below(CLAIMS).below(name), author.manifest(StandbyCodec.encodeClaim(claim)), author);
+        root().below(CLAIMS).below(name), author.manifest(StoredClaimCodec.encode(claim, release)), author);
     announce(author);
   }
 
@@ -121,10 +130,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   /** Deletes a unit's heartbeat, so that retention no longer keeps logs for it. */
   void withdrawHeartbeat(StandbyUnit author) {
-    bounded(() -> {
-      store.remove(heartbeatFolder(author.folder().toString(), author).prefix());
-      return true;
-    });
+    remove(heartbeatFolder(author.folder().toString(), author));
     announce(author);
   }
 
@@ -136,6 +142,28 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   void publish(SourceReport report, StandbyUnit author) {
     write(reportFolder(), report.manifest(), author);
+  }
+
+  void publish(SetRegistration record, StandbyUnit author) {
+    write(
+        registrationsFolder().below(RegistrationReader.nameOf(record, author.instance())),
+        author.manifest(record.encode()),
+        author);
+  }
+
+  List<Place> listRegistrations() {
+    return published(bounded(() -> store.list(registrationsFolder().prefix())), SETS);
+  }
+
+  Place registrationsFolder() {
+    return root().below(SETS);
+  }
+
+  void remove(Place record) {
+    bounded(() -> {
+      store.remove(record.prefix());
+      return true;
+    });
   }
 
   Place reportFolder() {
@@ -200,6 +228,6 @@ public record StandbyRecords(Place set, ObjectStore store) {
   }
 
   private Place root() {
-    return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_standby/"));
+    return new Place(set.bucket(), set.prefix().replaceFirst("/$", StoredClaimCodec.RECORDS_SUFFIX + "/"));
   }
 }

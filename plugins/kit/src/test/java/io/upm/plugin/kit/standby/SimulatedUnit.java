@@ -2,7 +2,9 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
@@ -51,10 +53,13 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   boolean reachesBucket = true;
   boolean serverIsUp = true;
   boolean hasKey = true;
+  final Map<String, String> secret = new HashMap<>();
+  final Map<String, String> serverPasswords = new HashMap<>();
   Phase phase = Phase.WAITING;
   Duration pause = Duration.ZERO;
   Map<String, String> description = Map.of();
   Optional<Upstream> followed = Optional.empty();
+  Health health = Health.down("");
   long archived;
   long applied;
   String name = "db-0";
@@ -112,6 +117,14 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     settings.putAll(Map.of("encryption", "AES256", "secretMount", mount.toString()));
   }
 
+  OwnershipRounds ownership() {
+    return rounds.ownership();
+  }
+
+  Optional<String> relayedWindow() {
+    return ArchiveReportCodec.textIn(rounds.window().addTo(Health.down(""), unit()));
+  }
+
   boolean doubtsRole() {
     return rounds.doubtsRole();
   }
@@ -124,7 +137,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   void runRound() {
     try {
-      var round = rounds.run(unit(), Health.down(""), StandbyCodec.decodePoll(poll).orElseThrow());
+      var round = rounds.run(unit(), health, StandbyCodec.decodePoll(poll).orElseThrow());
       status = StandbyCodec.encodeReply(round.status());
       refusal = round.status().refusal().orElse("");
       pause = round.pause();
@@ -140,7 +153,21 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   @Override
   public List<Account> sharedAccounts() {
-    return List.of();
+    return secret.keySet().stream()
+        .map(user -> new Account(user, "USER", user, /* required= */ true, "An account."))
+        .toList();
+  }
+
+  @Override
+  public Optional<ServerPasswords> storedPasswords() {
+    return Optional.of((_, _, users) ->
+        users.stream()
+            .map(ServerPasswords.UserAtHost::name)
+            .filter(serverPasswords::containsKey)
+            .collect(
+                Collectors.toMap(
+                    user -> user,
+                    user -> password -> password.reveal().equals(serverPasswords.get(user)))));
   }
 
   @Override
@@ -211,7 +238,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   @Override
   public Accounts accounts() {
-    return _ -> Optional.empty();
+    return user -> Optional.ofNullable(secret.get(user)).map(Password::of);
   }
 
   @Override

@@ -73,18 +73,36 @@ public final class BackupArchive {
     return fullAmong(locations.reversed());
   }
 
+  /** Returns no backup or two, which may be the same. */
+  List<ArchivedBackup> oldestAndNewestFull() {
+    return newestFull()
+        .map(newest -> List.of(usableFulls().findFirst().orElse(newest), newest))
+        .orElse(List.of());
+  }
+
   Optional<ArchivedBackup> oldestFull() {
     return fullAmong(locations).findFirst();
   }
 
-  /** The listing shows which manifests are worth reading. */
+  /** Returns the full backups whose manifests are accepted, oldest first. It reads them lazily. */
+  Stream<ArchivedBackup> usableFulls() {
+    return locations.stream()
+        .filter(this::hasFullData)
+        .flatMap(place -> new RefusedManifests().skipping(() -> read(place)).stream())
+        .filter(ArchivedBackup::isFull);
+  }
+
   private Stream<ArchivedBackup> fullAmong(List<Place> places) {
     return places.stream()
-        .filter(place ->
-            keys.contains(place.prefix() + LogicalBackup.DATA)
-                || keys.contains(place.prefix() + PhysicalBackup.DATA))
+        .filter(this::hasFullData)
         .map(this::read)
         .filter(ArchivedBackup::isFull);
+  }
+
+  /** The listing shows which manifests are worth reading. */
+  private boolean hasFullData(Place place) {
+    return keys.contains(place.prefix() + LogicalBackup.DATA)
+        || keys.contains(place.prefix() + PhysicalBackup.DATA);
   }
 
   /** Returns the newest full or binary log backup. Names start with the time. */
