@@ -51,6 +51,7 @@ final class PostgresFollower implements AutoCloseable {
   static final String SNAPSHOT = "snapshot";
   static final String TIMELINE = "timeline";
 
+  private static final String APPLY_DELAY = "recovery_min_apply_delay";
   private static final String FAILED = "the source's WAL can't be stored";
 
   /** A source that is only cut off may start further timelines, whose numbers must stay its own. */
@@ -76,6 +77,7 @@ final class PostgresFollower implements AutoCloseable {
   private boolean wasDetaching;
   private boolean wasWaiting;
   private boolean wasReplica;
+  private boolean hasReplayedLocalWal;
 
   PostgresFollower(Instance instance, AgentContext agent) {
     this.agent = agent;
@@ -94,7 +96,7 @@ final class PostgresFollower implements AutoCloseable {
             Map.of(
                 "restore_command",
                 WalFeed.RESTORE_COMMAND,
-                "recovery_min_apply_delay",
+                APPLY_DELAY,
                 delay.toSeconds() + "s"));
     // Each attempt is logged, and the agent wakes the server when it has a file.
     settings.put("wal_retrieve_retry_interval", "10s");
@@ -136,10 +138,11 @@ final class PostgresFollower implements AutoCloseable {
     FileWork.run(FAILED, () -> feed.limitTo(target.or(() -> limit)));
     if (target.isEmpty() || Files.notExists(PostgresLayout.of(source.instance()).standbySettings())) {
       guard.forget();
-      applySettings(source, source.delay());
+      applySettings(source, needsApplyDelay(source) ? source.delay() : Duration.ZERO);
     }
     try {
       FollowingServer.Replay before = readOrSupply(source);
+      hasReplayedLocalWal |= before.isStarved();
       wasReplica |= before.hasPrimaryConninfo();
       if (target.isPresent() && !enforceTarget(source, target.get())) {
         return applying(before);
@@ -157,6 +160,16 @@ final class PostgresFollower implements AutoCloseable {
       server.close();
       throw PostgresFailure.queryFailed(e);
     }
+  }
+
+  /**
+   * 0.3.0 supplied WAL that wasn't due, so its setting stays until that is replayed. After that, it
+   * would only make a restarted server wait with a lock, at a commit that it has applied before.
+   */
+  private boolean needsApplyDelay(Upstream source) {
+    Path file = PostgresLayout.of(source.instance()).standbySettings();
+    return !hasReplayedLocalWal
+        && !SettingsFile.read(file).getOrDefault(APPLY_DELAY, "0s").equals("0s");
   }
 
   /**

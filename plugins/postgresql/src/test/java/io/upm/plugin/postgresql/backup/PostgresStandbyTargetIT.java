@@ -260,7 +260,7 @@ class PostgresStandbyTargetIT {
               .until(this::follow, one -> one.phase() == phase);
       assertThat(progress.problem()).isEmpty();
       assertThat(unit.value(LOCKS)).as("exclusive locks").isEqualTo("0");
-      assertThat(rows(unit)).as(unit::log).isEqualTo(expectedRows);
+      assertThat(rows(unit)).isEqualTo(expectedRows);
       return progress;
     }
 
