@@ -199,11 +199,13 @@ class MysqlStandbyTargetIT {
       for (Map.Entry<String, String> key : S3Server.KEYS.entrySet()) {
         Files.writeString(secret.resolve(key.getKey()), key.getValue());
       }
+      Files.writeString(secret.resolve("encryptionKey"), BackupContext.KEY);
       Instance plain = unit.instance();
       Map<String, String> settings =
           Map.of(
               "BINLOG_ARCHIVE_DESTINATION", destination,
               "BINLOG_ARCHIVE_ENDPOINT", server.endpoint(unit.box()),
+              "BINLOG_ARCHIVE_ENCRYPTION", "AES256",
               "BINLOG_ARCHIVE_SECRET_MOUNT", secret.toString());
       instance =
           new Instance(
@@ -217,7 +219,7 @@ class MysqlStandbyTargetIT {
 
     void backUp() {
       new PhysicalBackup(clock())
-          .run(new BackupParameters(destination, server.endpoint(unit.box()), null, null, null),
+          .run(new BackupParameters(destination, server.endpoint(unit.box()), null, null, "AES256"),
               new BackupContext(unit, BackupContext.KEY));
     }
 
