@@ -34,7 +34,8 @@ final class TakeoverRules {
     }
     // The loser's folder has the claim of its earlier successor until it has published its own.
     boolean isEarlier = newest.epoch() < claim.epoch() && newest.epoch() <= state.epoch();
-    return !(isEarlier && (state.isFenced() || newest.names(claim.primary())));
+    boolean precedesFence = state.isFenced() && newest.epoch() < state.epoch();
+    return !(isEarlier && (precedesFence || newest.names(claim.primary())));
   }
 
   /** Returns the claim of a forced promotion. */

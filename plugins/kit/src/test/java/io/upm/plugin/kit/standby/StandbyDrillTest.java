@@ -212,6 +212,17 @@ class StandbyDrillTest {
     assertThat(late.applied).isZero();
   }
 
+  @Test
+  void aSetThatResumesDoesNotOverlookAnotherOneThatHasResumed() {
+    assertThat(
+            TakeoverRules.isOvertaken(
+                PrimaryClaim.withoutHandover(4, "east"),
+                PrimaryClaim.withoutHandover(3, "west"),
+                "north",
+                StandbyState.fenced(3, "north")))
+        .isTrue();
+  }
+
   private FollowerStatus.Liveness liveness() {
     return StandbyCodec.decodeReply(west.status).follower().source();
   }
