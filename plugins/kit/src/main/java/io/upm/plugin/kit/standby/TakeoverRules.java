@@ -27,14 +27,15 @@ final class TakeoverRules {
   static boolean isOvertaken(
       PrimaryClaim claim, PrimaryClaim newest, String loser, StandbyState state) {
     if (newest.names(loser)) {
-      return newest.epoch() > claim.epoch();
+      return newest.epoch() >= claim.epoch();
     }
     if (newest.names(claim.primary(), claim.setId())) {
       return false;
     }
     // The loser's folder has the claim of its earlier successor until it has published its own.
     boolean isEarlier = newest.epoch() < claim.epoch() && newest.epoch() <= state.epoch();
-    return !(isEarlier && (state.isFenced() || newest.names(claim.primary())));
+    boolean precedesFence = state.isFenced() && newest.epoch() < state.epoch();
+    return !(isEarlier && (precedesFence || newest.names(claim.primary())));
   }
 
   /** Returns the claim of a forced promotion. */

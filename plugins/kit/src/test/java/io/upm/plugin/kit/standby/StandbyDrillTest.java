@@ -148,6 +148,81 @@ class StandbyDrillTest {
     assertThat(liveness()).isEqualTo(FollowerStatus.Liveness.UNKNOWN);
   }
 
+  @Test
+  void aPendingMarkerDoesNotFenceTheNextSource() {
+    SimulatedUnit north = unit("north");
+    north.writable = true;
+    west.reachesBucket = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(5);
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(60);
+    west.reachesBucket = true;
+    run(20);
+    assertThat(north.writable).isTrue();
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test
+  void aLateMarkerDoesNotFenceASetThatWasPromotedMeanwhile() {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    west.reachesBucket = false;
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    north.writable = true;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(10);
+    west.reachesBucket = true;
+    run(60);
+    assertThat(north.writable).isTrue();
+    assertThat(west.state().isSource()).isFalse();
+  }
+
+  @Test
+  void aSetThatWasFencedDuringAPendingSwitchoverFencesTheRealPrimary() {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    east.settings.put(StandbyProtocol.SOURCE_SETTING, west.folder());
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    north.writable = true;
+    east.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(30);
+    assertThat(east.state().isSource()).isTrue();
+    assertThat(north.writable).isFalse();
+  }
+
+  @Test
+  void aUnitThatMissedThePromotionOfItsSetIsFencedWithIt() {
+    var late = new SimulatedUnit(volumes.resolve("late/west"), bucket);
+    late.seedFrom(east);
+    late.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    west.writable = true;
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(20);
+    late.archived = 9;
+    units.add(late);
+    run(5);
+    assertThat(late.state().isFenced()).isTrue();
+    assertThat(late.applied).isZero();
+  }
+
+  @Test
+  void aSetThatResumesDoesNotOverlookAnotherOneThatHasResumed() {
+    assertThat(
+            TakeoverRules.isOvertaken(
+                PrimaryClaim.withoutHandover(4, "east"),
+                PrimaryClaim.withoutHandover(3, "west"),
+                "north",
+                StandbyState.fenced(3, "north")))
+        .isTrue();
+  }
+
   private FollowerStatus.Liveness liveness() {
     return StandbyCodec.decodeReply(west.status).follower().source();
   }

@@ -60,6 +60,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param overwrite whether existing data may be replaced
    * @param until the target of a point-in-time recovery
    * @param history the folder of the set whose logs to follow
+   * @param trustOwners whether an old dump is loaded without a check
    */
   public record Parameters(
       @JsonPropertyDescription(
@@ -85,7 +86,9 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       @JsonPropertyDescription(SetHistories.DESCRIPTION)
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
           @FormField(advanced = true)
-          @Nullable String history) {
+          @Nullable String history,
+      @JsonPropertyDescription(MysqlDumpLoad.TRUST_OWNERS) @FormField(advanced = true)
+          @Nullable Boolean trustOwners) {
     /** Restores the history of the backup's own set. */
     public Parameters(
         String source,
@@ -93,7 +96,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         @Nullable String region,
         @Nullable String overwrite,
         @Nullable String until) {
-      this(source, endpoint, region, overwrite, until, /* history= */ null);
+      this(source, endpoint, region, overwrite, until, /* history= */ null, /* trustOwners= */ null);
     }
 
     private SourceParameters from() {
@@ -130,7 +133,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
 
   /** Restores a full backup for a standby, whose accounts get these passwords. */
   public ActionResult seed(FoundBackup source, Accounts passwords, ActionContext context) {
-    return restore(new Plan(source, Optional.empty()), passwords, context);
+    return restore(new Plan(source, /* trustsOwners= */ false, Optional.empty()), passwords, context);
   }
 
   private static Plan plan(Parameters parameters, ActionContext context) {
@@ -152,6 +155,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
                 source.place(), Instant.parse(source.manifest().ended()), parameters.history());
     return new Plan(
         source,
+        Boolean.TRUE.equals(parameters.trustOwners()),
         (isLatest ? PointInTimePlan.findLatest(source, history) : until)
             .map(to ->
                 PointInTimePlan.find(source, history, to, String.valueOf(parameters.until()), context)));
@@ -163,7 +167,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param source the full backup
    * @param history the binary logs to replay after it
    */
-  private record Plan(FoundBackup source, Optional<PointInTimePlan> history) {
+  private record Plan(FoundBackup source, boolean trustsOwners, Optional<PointInTimePlan> history) {
     long bytes() {
       return source.bytes() + history.map(PointInTimePlan::bytes).orElse(0L);
     }
@@ -203,7 +207,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     context.progress(plan.progress(0, "creating a data directory"));
     Map<String, String> position = source.manifest().position();
     LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loading"));
-    try (PrivateServer server = BackupLoader.open(source, newData, staging, context, loaded)) {
+    try (PrivateServer server = BackupLoader.open(source, plan.trustsOwners(), newData, staging, context, loaded)) {
       if (ArchivedBackup.of(source).isPhysical()) {
         position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
       }

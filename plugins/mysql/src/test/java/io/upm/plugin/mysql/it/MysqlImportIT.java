@@ -8,6 +8,8 @@ import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.event.EnableEvents;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.importing.MysqlImporter;
 import io.upm.spi.Password;
 import io.upm.spi.action.AgentAction;
@@ -24,9 +26,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Imports from the oldest series into the newest, with an account that has neither SUPER nor
@@ -42,6 +47,7 @@ class MysqlImportIT {
   private MysqlLoop loop;
   private String ca;
   private boolean trustOwners = true;
+  private String lastCreated = "awkward";
 
   @BeforeAll
   void startServers() throws Exception {
@@ -130,6 +136,7 @@ class MysqlImportIT {
 
   @Test
   void importsTheAwkwardDatabaseExactly() throws Exception {
+    lastCreated = "awkward";
     MysqlAwkwardDatabase.run("create", source);
     target.run("CREATE USER awkward_owner");
     source.run(
@@ -270,14 +277,7 @@ class MysqlImportIT {
 
   @Test
   void refusesTheCutoverAfterAPrivilegedDefinerHasArrived() throws Exception {
-    create("late");
-    Stream.of(
-            "TRIGGER late.audited",
-            "VIEW late.total",
-            "FUNCTION late.twice",
-            "EVENT late.tick",
-            "EVENT late.idle")
-        .forEach(object -> source.run("DROP " + object));
+    createWithoutPrograms("late");
     trustOwners = false;
     try {
       run("start", "late");
@@ -297,6 +297,76 @@ class MysqlImportIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          byrole | monitor | VIEW byrole.v AS SELECT 1
+          dynamic | BACKUP_ADMIN ON *.* | FUNCTION dynamic.f () RETURNS INT NO SQL RETURN 1
+          bytable | UPDATE ON mysql.user | TRIGGER bytable.g BEFORE INSERT ON bytable.orders FOR EACH ROW DO 1
+          dropper | DROP ON *.* | PROCEDURE dropper.p () DO 1
+          """)
+  void refusesEachKindOfPrivilegeAndObject(String name, String grant, String object) throws Exception {
+    createWithoutPrograms(name);
+    Stream.of(source, target).forEach(server -> server.run("CREATE USER `%s`".formatted(name)));
+    target.run("GRANT %s TO `%s`".formatted(grant, name));
+    trustOwners = false;
+    run("start", name);
+    source.run("CREATE DEFINER = `%s` %s".formatted(name, object));
+
+    run("status", name);
+
+    assertThatThrownBy(() -> run("cutover", name)).hasMessageContaining(name + "@%");
+    run("abort", name);
+    assertThat(run("check", name).get("blockers")).contains("(" + name + "@%)");
+    assertNoTrace(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"viewed, VIEW viewed.v AS SELECT 1", "called, PROCEDURE called.p () DO 1"})
+  void holdsBackADefinerThatArrivesBetweenTheCheckAndTheCopy(String name, String object) throws Exception {
+    createWithoutPrograms(name);
+    trustOwners = false;
+    source.run("CREATE " + object);
+
+    assertThatThrownBy(new MysqlImporter(parameters(name), context())::start)
+        .hasMessageContaining("--trust-owners");
+
+    assertThat(target.rows("SELECT 1 FROM information_schema.routines WHERE routine_schema = '%s'".formatted(name))).isEmpty();
+  }
+
+  @Test
+  void holdsBackEventsUntilTheCutover() throws Exception {
+    createWithoutPrograms("timed");
+    source.run("CREATE EVENT timed.`ON COMPLETION PRESERVE ENABLE x` ON SCHEDULE EVERY 1 DAY DO DO 1");
+    run("start", "timed");
+    source.run("CREATE EVENT timed.later ON SCHEDULE EVERY 1 DAY DO DO 1");
+    awaitFollowing("timed");
+    // The database's owner can replicate this.
+    target.run("ALTER DATABASE timed READ ONLY = 0");
+
+    new EnableEvents(new EventRefresh()).run(new EnableEvents.Parameters(null, null, null), context());
+
+    String enabled = "SELECT event_name FROM information_schema.events WHERE event_schema = 'timed' AND status = 'ENABLED'";
+    assertThat(target.rows(enabled)).isEmpty();
+    run("cutover", "timed");
+    assertThat(target.rows(enabled)).hasSize(2);
+  }
+
+  @AfterEach
+  void reset() {
+    trustOwners = true;
+    source.run("REVOKE IF EXISTS SELECT ON mysql.* FROM mover");
+    run("abort", lastCreated);
+  }
+
+  private void createWithoutPrograms(String database) throws SQLException {
+    create(database);
+    Stream.of("TRIGGER %s.audited", "VIEW %s.total", "FUNCTION %s.twice", "EVENT %s.tick", "EVENT %s.idle")
+        .forEach(object -> source.run("DROP " + object.formatted(database)));
+  }
+
   private void setGtidModes(String... modes) {
     Stream.of(modes).forEach(mode -> source.run("SET GLOBAL gtid_mode = " + mode));
   }
@@ -310,6 +380,7 @@ class MysqlImportIT {
   }
 
   private void create(String database) throws SQLException {
+    lastCreated = database;
     try (MysqlSession session = source.admin()) {
       for (String statement :
           List.of(
@@ -341,13 +412,6 @@ class MysqlImportIT {
   }
 
   private Map<String, String> run(String step, String database) {
-    var context =
-        new MysqlUnitContext(target) {
-          @Override
-          public Optional<Password> secret(String key) {
-            return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
-          }
-        };
     @SuppressWarnings("unchecked")
     var action =
         (AgentAction<ImportParameters>)
@@ -355,8 +419,20 @@ class MysqlImportIT {
                 .filter(one -> one.descriptor().name().equals("import-" + step))
                 .findFirst()
                 .orElseThrow();
-    var parameters =
-        new ImportParameters(
+    return action.run(parameters(database), context()).values();
+  }
+
+  private MysqlUnitContext context() {
+    return new MysqlUnitContext(target) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
+          }
+        };
+  }
+
+  private ImportParameters parameters(String database) {
+    return new ImportParameters(
             database.replace("_", ""),
             source.box().address(),
             source.box().port(),
@@ -367,6 +443,5 @@ class MysqlImportIT {
             null,
             null,
             trustOwners);
-    return action.run(parameters, context).values();
   }
 }
