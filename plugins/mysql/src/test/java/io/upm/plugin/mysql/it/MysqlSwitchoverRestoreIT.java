@@ -100,7 +100,7 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
   }
 
   private void recordPromotion() {
-    new PromotionPoint(unit.instance()).write(GtidSet.parse(unit.value("SELECT @@gtid_executed")));
+    new PromotionPoint(unit.instance()).write(GtidSet.parse(unit.value("SELECT @@gtid_executed")), /* isDetached= */ false);
   }
 
   private String backUp(String side) {

@@ -65,7 +65,12 @@ public final class BackupArchive {
   }
 
   Optional<ArchivedBackup> newestFull() {
-    return firstFull(locations.reversed());
+    return fullNewestFirst().findFirst();
+  }
+
+  /** Manifests are read lazily. */
+  Stream<ArchivedBackup> fullNewestFirst() {
+    return fullAmong(locations.reversed());
   }
 
   /** Returns no backup or two, which may be the same. */
@@ -76,7 +81,7 @@ public final class BackupArchive {
   }
 
   Optional<ArchivedBackup> oldestFull() {
-    return firstFull(locations);
+    return fullAmong(locations).findFirst();
   }
 
   /** Returns the full backups whose manifests are accepted, oldest first. It reads them lazily. */
@@ -87,12 +92,11 @@ public final class BackupArchive {
         .filter(ArchivedBackup::isFull);
   }
 
-  private Optional<ArchivedBackup> firstFull(List<Place> places) {
+  private Stream<ArchivedBackup> fullAmong(List<Place> places) {
     return places.stream()
         .filter(this::hasFullData)
         .map(this::read)
-        .filter(ArchivedBackup::isFull)
-        .findFirst();
+        .filter(ArchivedBackup::isFull);
   }
 
   /** The listing shows which manifests are worth reading. */
