@@ -71,8 +71,7 @@ public record StandbyOfSpec(
             .replaceFirst("(UTC|GMT)$", "Z")
             .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
     try {
-      return Optional.of(OffsetDateTime.parse(clean).toInstant())
-          .filter(Instant.EPOCH::isBefore);
+      return Optional.of(OffsetDateTime.parse(clean).toInstant()).filter(Instant.EPOCH::isBefore);
     } catch (DateTimeParseException malformed) {
       return Optional.empty();
     }

@@ -269,7 +269,8 @@ class StandbyApiIT extends WithFreshRecording {
           "sandbox/postgresreplications/orders/status",
           "{'status':{'topology':{'orders-1':{'differingParameters':'work_mem differs.'}}}}");
       JsonNode request = tree("{'role':'source','peerCluster':'local','peerProject':'shop'}");
-      assertThat(admin.post(STANDBY + "/switchover?dryRun", request).ok().path("warnings").toString())
+      assertThat(
+              admin.post(STANDBY + "/switchover?dryRun", request).ok().path("warnings").toString())
           .contains("work_mem differs.");
     }
 

@@ -159,7 +159,11 @@ public final class Main {
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(
-                            environment(client, "databaseuser"), plugins, agents, units.index(), objects),
+                            environment(client, "databaseuser"),
+                            plugins,
+                            agents,
+                            units.index(),
+                            objects),
                         Optional.of(
                             installed.reconciler(
                                 new Events(client, "plugin", config.instance()),

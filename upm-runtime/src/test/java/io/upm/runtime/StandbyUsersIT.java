@@ -69,7 +69,9 @@ class StandbyUsersIT {
 
     annotate("blog-owner", Names.ANNOTATION_ROTATE_PASSWORD, "as on the source");
     eventually(() ->
-        assertThat(GeneratedPasswords.rotationOf(scene.cluster().get(Secret.class, "blog-owner-password")))
+        assertThat(
+                GeneratedPasswords.rotationOf(
+                    scene.cluster().get(Secret.class, "blog-owner-password")))
             .isNotEmpty());
     assertThat(password("blog-owner-password")).isEqualTo("first");
 
@@ -94,7 +96,9 @@ class StandbyUsersIT {
     }
     Password current = Password.of(inServer.getOrDefault(query.user(), ""));
     return new PasswordQuery.Answer(
-        current.equals(query.password()) ? PasswordQuery.Verdict.CURRENT : PasswordQuery.Verdict.DIFFERENT,
+        current.equals(query.password())
+            ? PasswordQuery.Verdict.CURRENT
+            : PasswordQuery.Verdict.DIFFERENT,
         Optional.of(current).filter(_ -> !query.user().equals("keyless")),
         Instant.EPOCH);
   }
@@ -115,7 +119,11 @@ class StandbyUsersIT {
         .agents()
         .operation(call.getMetadata().getUid() + "-1")
         .ifPresent(operation -> {
-          operation.order().secrets().values().forEach(one -> applied.putIfAbsent(user, one.toStringUtf8()));
+          operation
+              .order()
+              .secrets()
+              .values()
+              .forEach(one -> applied.putIfAbsent(user, one.toStringUtf8()));
           operation.succeed("It is applied.", Map.of());
         });
   }
@@ -124,7 +132,8 @@ class StandbyUsersIT {
     String primary = role.isStandby() ? "" : "orders-0";
     RunningControllers.NoTopologies.STATES.put(
         scene.cluster().namespace(),
-        new TopologyObjects.TopologyState(true, "", primary, Set.of("orders-0"), Set.of(), Map.of(), role));
+        new TopologyObjects.TopologyState(
+            true, "", primary, Set.of("orders-0"), Set.of(), Map.of(), role));
     scene.runtime().nudgeAll();
   }
 

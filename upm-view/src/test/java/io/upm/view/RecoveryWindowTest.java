@@ -138,7 +138,8 @@ class RecoveryWindowTest {
 
   @Test
   void theBackupOfAPastDrillIsNotTakenForThePrimarys() {
-    List<Unit> units = primary("now inherited=%1$s elsewhere=%1$s,%2$s".formatted(hour(0), hour(2)));
+    List<Unit> units =
+        primary("now inherited=%1$s elsewhere=%1$s,%2$s".formatted(hour(0), hour(2)));
     StoredSet set = CatalogCodec.fromObjects("shop", "db", List.of(FULL), units);
 
     assertThat(RestoreChoice.needsInheritedBackup(set, "", "latest")).isTrue();

@@ -38,6 +38,7 @@ final class ModelCall {
       phase = GrpcCallStatus.Phase.FAILED;
     }
     return new GrpcCallStatus(
-        null, phase, null, message, null, null, null, null, null, null, values, List.of(), null, List.of());
+        null, phase, null, message, null, null, null, null, null, null, values, List.of(), null,
+        List.of());
   }
 }

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An engine whose log is a chain of commits. A folder has the archived logs of each
- * generation, and the newest backup. It applies whatever the kit supplies, if
- * that continues its data, so only the protocol keeps foreign commits out.
+ * An engine whose log is a chain of commits. A folder has the archived logs of each generation, and
+ * the newest backup. It applies whatever the kit supplies, if that continues its data, so only the
+ * protocol keeps foreign commits out.
  */
 record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine {
   static final EngineVersion VERSION = EngineVersion.parse("1.0");
@@ -87,9 +87,19 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
         .publish(
             folder.below(name).prefix(),
             new BackupManifest(
-                BackupManifest.FORMAT, engine(), VERSION.toString(), "physical", instance.identity().namespace(),
-                instance.identity().set(), unit.name(), time, time, Map.of(HEAD, head.position()),
-                Encoding.Compression.NONE, /* keyId= */ "", List.of()));
+                BackupManifest.FORMAT,
+                engine(),
+                VERSION.toString(),
+                "physical",
+                instance.identity().namespace(),
+                instance.identity().set(),
+                unit.name(),
+                time,
+                time,
+                Map.of(HEAD, head.position()),
+                Encoding.Compression.NONE,
+                /* keyId= */ "",
+                List.of()));
   }
 
   @Override
@@ -136,7 +146,11 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
         phase,
         data().position(),
         data().depth,
-        reported(source).filter(unit::has).flatMap(_ -> source.report()).map(SourceReport::time).orElse(data().time),
+        reported(source)
+            .filter(unit::has)
+            .flatMap(_ -> source.report())
+            .map(SourceReport::time)
+            .orElse(data().time),
         source.finalPosition().map(unit.set.world::commitAt).filter(unit::has).isPresent(),
         problem);
   }
@@ -149,20 +163,22 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
         // Each earlier commit stands for an earlier backup.
         .map(backup -> backup.newest(one -> target.filter(one.time::isAfter).isEmpty()))
         .filter(backup -> target.filter(backup.time::isAfter).isEmpty())
-        .map(backup -> _ -> {
-          // The download takes time, so it can fail after the agent has stored its new role.
-          var _ = download(store, source.folder(), BACKUP);
-          unit.set.world.checks.onSeed(unit, source, backup);
-          unit.data = Optional.of(backup);
-          return new ActionResult("the unit is seeded", Map.of());
-        });
+        .map(backup ->
+            _ -> {
+              // The download takes time, so it can fail after the agent has stored its new role.
+              var _ = download(store, source.folder(), BACKUP);
+              unit.set.world.checks.onSeed(unit, source, backup);
+              unit.data = Optional.of(backup);
+              return new ActionResult("the unit is seeded", Map.of());
+            });
   }
 
   private Optional<ModelCommit> endOfArchive(ObjectStore store, Place folder) {
     String prefix = folder.below(logsOf(data())).prefix();
     return store.list(prefix).reversed().stream()
         .findFirst()
-        .map(key -> unit.set.world.commitAt(key.substring(prefix.length() + 1, key.lastIndexOf('/'))));
+        .map(key ->
+            unit.set.world.commitAt(key.substring(prefix.length() + 1, key.lastIndexOf('/'))));
   }
 
   private Optional<ModelCommit> download(ObjectStore store, Place folder, String name) {

@@ -24,8 +24,8 @@ record ModelManager(ModelSet set, Memory memory) {
       return set.units.stream()
           .filter(this::isCandidate)
           .max(Comparator.comparingInt(unit -> unit.data.orElseThrow().depth))
-          .<Decision>map(unit ->
-              new Decision.Remember(memory.withSource(unit.name()), unit + " is elected"))
+          .<Decision>map(
+              unit -> new Decision.Remember(memory.withSource(unit.name()), unit + " is elected"))
           .orElse(Decision.WaitFor.forUser("a unit with every commit runs", "start it"));
     }
     if (!primary.get().isWritable) {

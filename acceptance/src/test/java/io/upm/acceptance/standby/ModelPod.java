@@ -108,7 +108,9 @@ final class ModelPod implements AgentContext {
     reseed = Optional.empty();
     if (takesOverFolder) {
       takesOverFolder = false;
-      var _ = new TakeOverFolder(standby::agent).run(new TakeOverFolder.Parameters(), engine.archive(instance).mountedSecret(this));
+      var _ =
+          new TakeOverFolder(standby::agent)
+              .run(new TakeOverFolder.Parameters(), engine.archive(instance).mountedSecret(this));
     }
     return health.isPresent() ? standby.runRound() : Duration.ZERO;
   }

@@ -52,7 +52,8 @@ final class ModelRuntime {
         state.isStandby()
             ? decideAsStandby()
             : DecideSource.handover(state, demotion()).orElseGet(() -> amend(manager));
-    set.world.noteChange(set + " reports", reason() + (report.ready() ? "" : ", not ready. " + report.message()));
+    set.world.noteChange(
+        set + " reports", reason() + (report.ready() ? "" : ", not ready. " + report.message()));
     switch (decision) {
       case Decision.Remember(Memory memory, String reason) -> {
         set.world.time.note("%s decides: %s", set, reason);
@@ -73,7 +74,8 @@ final class ModelRuntime {
 
   private Decision decideAsStandby() {
     Instant now = set.cluster.now();
-    var poll = new RuntimePoll(report.ready(), forcedEpoch, /* primaryEpoch= */ 0, state.handover());
+    var poll =
+        new RuntimePoll(report.ready(), forcedEpoch, /* primaryEpoch= */ 0, state.handover());
     var readings = new LinkedHashMap<String, Reading<StandbyNode>>();
     for (ModelUnit unit : set.units) {
       readings.put(
@@ -94,7 +96,9 @@ final class ModelRuntime {
     Instant now = set.cluster.now();
     List<Node> nodes =
         set.units.stream()
-            .map(unit -> new Node(new Endpoint(unit.name(), unit.name(), 1), /* managed= */ true, unit.health()))
+            .map(unit ->
+                new Node(
+                    new Endpoint(unit.name(), unit.name(), 1), /* managed= */ true, unit.health()))
             .toList();
     polled =
         StandbyNode.fromFacts(nodes).stream()

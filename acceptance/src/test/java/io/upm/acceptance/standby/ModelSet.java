@@ -71,7 +71,8 @@ final class ModelSet {
     this.created = world.time.now();
     this.roleSince = created;
     this.cluster = new ModelCluster(world.time);
-    this.units = IntStream.range(0, size).mapToObj(ordinal -> new ModelUnit(this, ordinal)).toList();
+    this.units =
+        IntStream.range(0, size).mapToObj(ordinal -> new ModelUnit(this, ordinal)).toList();
     revisions.add(new Revision(created, spec));
   }
 
@@ -95,9 +96,15 @@ final class ModelSet {
   }
 
   private static String describe(StandbySettings spec) {
-    return "standbyOf " + spec.source()
+    return "standbyOf "
+        + spec.source()
         + (spec.delay().isZero() ? "" : ", delay " + spec.delay())
-        + spec.until().map(time -> time.equals(StandbySettings.HOLD) ? ", hold" : ", until " + VirtualTime.format(time)).orElse("")
+        + spec.until()
+            .map(time ->
+                time.equals(StandbySettings.HOLD)
+                    ? ", hold"
+                    : ", until " + VirtualTime.format(time))
+            .orElse("")
         + spec.detach().map(detach -> ", detach " + detach).orElse("");
   }
 
@@ -109,7 +116,10 @@ final class ModelSet {
 
   void setDetach(String source, boolean detach) {
     StandbySettings kept = spec().filter(_ -> detach).orElse(StandbySettings.throughBucket(source));
-    apply(Optional.of(new StandbySettings(source, kept.address(), kept.delay(), kept.until(), Optional.of(detach))));
+    apply(
+        Optional.of(
+            new StandbySettings(
+                source, kept.address(), kept.delay(), kept.until(), Optional.of(detach))));
   }
 
   /** Does what {@code upm promote --accept-data-loss} does. */
@@ -122,7 +132,9 @@ final class ModelSet {
           runtime.forcedEpoch = Optional.of(epoch);
           wasForced = true;
           forcedAt = world.time.now();
-          wasForcedWithOwnData = lastCommit.isPresent() && units.stream().allMatch(unit -> unit.data.equals(lastCommit));
+          wasForcedWithOwnData =
+              lastCommit.isPresent()
+                  && units.stream().allMatch(unit -> unit.data.equals(lastCommit));
           hadWrongSource = world.sets().stream().anyMatch(this::isWrongSource);
           apply(Optional.empty());
         });
@@ -130,8 +142,13 @@ final class ModelSet {
 
   private boolean isWrongSource(ModelSet other) {
     return other.isStandby()
-        && runtime.polled.stream().map(StandbyNode::reply).anyMatch(reply -> reply.role() == Role.FOLLOWING && reply.peer().equals(other.folder()))
-        && units.stream().flatMap(unit -> unit.data.stream()).noneMatch(data -> data.author.prefix.equals(other.prefix));
+        && runtime.polled.stream()
+            .map(StandbyNode::reply)
+            .anyMatch(
+                reply -> reply.role() == Role.FOLLOWING && reply.peer().equals(other.folder()))
+        && units.stream()
+            .flatMap(unit -> unit.data.stream())
+            .noneMatch(data -> data.author.prefix.equals(other.prefix));
   }
 
   void delete() {
@@ -164,7 +181,12 @@ final class ModelSet {
     if (before.isStandby() && !isStandby()) {
       ModelUnit primary = unit(runtime.state.memory().source().orElseThrow());
       lastTakeover =
-          runtime.polled.stream().filter(node -> node.name().equals(primary.name())).findFirst().orElseThrow().reply().promotion();
+          runtime.polled.stream()
+              .filter(node -> node.name().equals(primary.name()))
+              .findFirst()
+              .orElseThrow()
+              .reply()
+              .promotion();
       lastCommit = primary.data;
       needsBackup = true;
       world.checks.onTakeover(primary);
@@ -173,17 +195,22 @@ final class ModelSet {
     } else if (before.isDemoting()) {
       world.time.count("aborted switchover");
     }
-    roleSince = before.isStandby() == isStandby() || before.memory().equals(Memory.EMPTY) ? roleSince : world.time.now();
+    roleSince =
+        before.isStandby() == isStandby() || before.memory().equals(Memory.EMPTY)
+            ? roleSince
+            : world.time.now();
   }
 
   void write() {
-    writer().filter(_ -> !world.time.isWithin(CLIENTS_PAUSE, clientsStopped)).ifPresent(primary -> {
-      Optional<ModelCommit> before = primary.data;
-      lastCommit = Optional.of(world.commit(before.orElseThrow(), this));
-      units.stream()
-          .filter(unit -> unit.health().isPresent() && unit.data.equals(before))
-          .forEach(unit -> unit.data = lastCommit);
-    });
+    writer()
+        .filter(_ -> !world.time.isWithin(CLIENTS_PAUSE, clientsStopped))
+        .ifPresent(primary -> {
+          Optional<ModelCommit> before = primary.data;
+          lastCommit = Optional.of(world.commit(before.orElseThrow(), this));
+          units.stream()
+              .filter(unit -> unit.health().isPresent() && unit.data.equals(before))
+              .forEach(unit -> unit.data = lastCommit);
+        });
   }
 
   Optional<ModelUnit> writer() {

@@ -32,7 +32,9 @@ final class ModelWorld implements AutoCloseable {
     this.seed = seed;
     // The agents flush their files, which would take most of the time on a disk.
     Path memory = Path.of("/dev/shm");
-    this.volumes = newDirectory(Files.isWritable(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir")));
+    this.volumes =
+        newDirectory(
+            Files.isWritable(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir")));
     time.every(Duration.ofSeconds(1), checks::checkWriters);
     time.every(Duration.ofSeconds(3), () -> sets().forEach(ModelSet::write));
   }
@@ -40,7 +42,8 @@ final class ModelWorld implements AutoCloseable {
   /** Creates a set in a new cluster. Sets with the same prefix have the same folder. */
   ModelSet create(String prefix, int units, Optional<StandbySettings> spec) {
     long earlier = sets.stream().filter(set -> set.prefix.equals(prefix)).count();
-    var set = new ModelSet(this, prefix + (earlier == 0 ? "" : "-" + (earlier + 1)), prefix, units, spec);
+    var set =
+        new ModelSet(this, prefix + (earlier == 0 ? "" : "-" + (earlier + 1)), prefix, units, spec);
     sets.add(set);
     SplittableRandom random = randomFor(set.id);
     for (ModelUnit unit : set.units) {
@@ -84,7 +87,8 @@ final class ModelWorld implements AutoCloseable {
   }
 
   private static Path newDirectory(Path parent) {
-    return FileWork.get("A volume can't be created", () -> Files.createTempDirectory(parent, "upm-standby"));
+    return FileWork.get(
+        "A volume can't be created", () -> Files.createTempDirectory(parent, "upm-standby"));
   }
 
   @Override

@@ -30,13 +30,15 @@ final class MutantLoader extends ClassLoader {
 
   /** Returns the violation of one history. */
   Optional<?> run(long seed) throws ReflectiveOperationException {
-    var run = loadClass(StandbyHistory.class.getName()).getDeclaredMethod("violationOf", long.class);
+    var run =
+        loadClass(StandbyHistory.class.getName()).getDeclaredMethod("violationOf", long.class);
     run.setAccessible(true);
     return (Optional<?>) run.invoke(null, seed);
   }
 
   @Override
-  protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+  protected synchronized Class<?> loadClass(String name, boolean resolve)
+      throws ClassNotFoundException {
     if (!name.startsWith(KIT) && !name.startsWith(getClass().getPackageName())) {
       return super.loadClass(name, resolve);
     }
@@ -56,7 +58,10 @@ final class MutantLoader extends ClassLoader {
   }
 
   private byte[] mutate(byte[] original) {
-    var files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofClassLoading(MutantLoader.class.getClassLoader())));
+    var files =
+        ClassFile.of(
+            ClassFile.ClassHierarchyResolverOption.of(
+                ClassHierarchyResolver.ofClassLoading(MutantLoader.class.getClassLoader())));
     return files.transformClass(
         files.parse(original),
         ClassTransform.transformingMethodBodies((code, element) -> {

@@ -29,20 +29,29 @@ record SettlingCheck(ModelWorld world) {
   private static final int MAX_STEPS = 28;
 
   void run() {
-    world.time.runFor(Collections.max(List.of(Duration.ZERO, Duration.between(world.time.now(), world.faultsEnd))));
+    world.time.runFor(
+        Collections.max(
+            List.of(Duration.ZERO, Duration.between(world.time.now(), world.faultsEnd))));
     world.time.note("the faults have ended");
     world.time.runFor(STEP.multipliedBy(3));
-    await("Changes end", () -> world.sets().stream().filter(this::isChanging).findFirst(), () -> {});
+    await(
+        "Changes end", () -> world.sets().stream().filter(this::isChanging).findFirst(), () -> {});
     world.time.note("the user repairs what is left");
     await("Sets settle", this::unsettled, this::repair);
   }
 
   private void await(String invariant, Supplier<Optional<ModelSet>> pending, Runnable help) {
-    for (int step = 0; step < MAX_STEPS && pending.get().isPresent() && world.time.violation().isEmpty(); step++) {
+    for (int step = 0;
+        step < MAX_STEPS && pending.get().isPresent() && world.time.violation().isEmpty();
+        step++) {
       help.run();
       world.time.runFor(STEP);
     }
-    pending.get().ifPresent(set -> world.time.fail("%s: %s stays at %s. %s", invariant, set, set.runtime.reason(), adviceOf(set)));
+    pending
+        .get()
+        .ifPresent(set ->
+            world.time.fail(
+                "%s: %s stays at %s. %s", invariant, set, set.runtime.reason(), adviceOf(set)));
   }
 
   private boolean isChanging(ModelSet set) {
@@ -50,7 +59,10 @@ record SettlingCheck(ModelWorld world) {
         set.reports(StandbyReasons.PROMOTION_PENDING)
             && set.runtime.report.ready()
             && world.sets().stream().noneMatch(set::sharesFolderWith)
-            && set.runtime.polled.stream().allMatch(unit -> unit.reply().promotion() == Promotion.AGREED && unit.reply().follower().source() == FollowerStatus.Liveness.ALIVE);
+            && set.runtime.polled.stream()
+                .allMatch(unit ->
+                    unit.reply().promotion() == Promotion.AGREED
+                        && unit.reply().follower().source() == FollowerStatus.Liveness.ALIVE);
     boolean awaitsTime = set.spec().flatMap(StandbySettings::targetTime).isPresent();
     return (isAgreed
             || set.reports(StandbyReasons.DEMOTING)
@@ -71,7 +83,9 @@ record SettlingCheck(ModelWorld world) {
     Optional<ModelSet> primary = primary();
     return primary.isEmpty()
         ? survivor()
-        : world.sets().stream().filter(set -> !set.equals(primary.get()) && !follows(set, primary.get())).findFirst();
+        : world.sets().stream()
+            .filter(set -> !set.equals(primary.get()) && !follows(set, primary.get()))
+            .findFirst();
   }
 
   private boolean follows(ModelSet set, ModelSet primary) {
@@ -80,13 +94,19 @@ record SettlingCheck(ModelWorld world) {
     return set.reports(StandbyReasons.FOLLOWING)
         && set.runtime.report.ready()
         && set.names(primary)
-        && set.units.stream().allMatch(unit -> unit.has(due) && head.contains(unit.data.orElseThrow()));
+        && set.units.stream()
+            .allMatch(unit -> unit.has(due) && head.contains(unit.data.orElseThrow()));
   }
 
   private Optional<ModelSet> survivor() {
     return world.sets().stream()
-        .filter(set -> set.runtime.polled.stream().anyMatch(unit -> unit.isSuperseded() ? unit.reply().detachedFrom().isEmpty() : !set.isStandby()))
-        .min(Comparator.comparing(ModelSet::isStandby).thenComparing(set -> !set.reports(StandbyReasons.PROMOTING)));
+        .filter(set ->
+            set.runtime.polled.stream()
+                .anyMatch(unit ->
+                    unit.isSuperseded() ? unit.reply().detachedFrom().isEmpty() : !set.isStandby()))
+        .min(
+            Comparator.comparing(ModelSet::isStandby)
+                .thenComparing(set -> !set.reports(StandbyReasons.PROMOTING)));
   }
 
   private void repair() {
@@ -107,7 +127,8 @@ record SettlingCheck(ModelWorld world) {
     } else if (advised.isPresent()) {
       set.apply(advised.get().asSource());
     } else if (adviceOf(set).contains("spec.standbyOf.until")) {
-      set.apply(Optional.of(StandbySettings.throughBucket(set.runtime.polled.getFirst().reply().peer())));
+      set.apply(
+          Optional.of(StandbySettings.throughBucket(set.runtime.polled.getFirst().reply().peer())));
     } else {
       world.noteChange("the user promotes", set.id);
       set.force();
@@ -123,14 +144,17 @@ record SettlingCheck(ModelWorld world) {
       if (set.equals(primary)) {
         continue;
       }
-      boolean isDetached = set.runtime.polled.stream().anyMatch(unit -> unit.reply().detachedFrom().isPresent());
+      boolean isDetached =
+          set.runtime.polled.stream().anyMatch(unit -> unit.reply().detachedFrom().isPresent());
       if (!folders.add(set.prefix) || (set.isWritable() && !isDetached)) {
         world.time.note("the user deletes %s, which is a copy or another database", set);
         set.delete();
       } else {
         takeOverFolderIfAdvised(set.units.getFirst());
         set.setDetach(primary.folder(), /* detach= */ false);
-        set.units.stream().filter(this::isAdvisedToReseed).forEach(unit -> unit.pod.ifPresent(pod -> pod.call(StandbyProtocol.RESEED_ACTION)));
+        set.units.stream()
+            .filter(this::isAdvisedToReseed)
+            .forEach(unit -> unit.pod.ifPresent(pod -> pod.call(StandbyProtocol.RESEED_ACTION)));
       }
     }
   }
@@ -142,10 +166,16 @@ record SettlingCheck(ModelWorld world) {
   }
 
   private boolean isAdvisedToReseed(ModelUnit unit) {
-    return unit.health().isPresent() && Stream.of(unit.name(), "UNIT").anyMatch(name -> adviceOf(unit.set).contains(name + " " + StandbyProtocol.RESEED_ACTION));
+    return unit.health().isPresent()
+        && Stream.of(unit.name(), "UNIT")
+            .anyMatch(
+                name -> adviceOf(unit.set).contains(name + " " + StandbyProtocol.RESEED_ACTION));
   }
 
   private static String adviceOf(ModelSet set) {
-    return set.runtime.report.message() + " " + set.runtime.condition.map(TopologyCondition::message).orElse("") + (set.runtime.decision instanceof Decision.WaitFor wait ? " " + wait.unblock() : "");
+    return set.runtime.report.message()
+        + " "
+        + set.runtime.condition.map(TopologyCondition::message).orElse("")
+        + (set.runtime.decision instanceof Decision.WaitFor wait ? " " + wait.unblock() : "");
   }
 }

@@ -39,15 +39,33 @@ enum StandbyEvent {
   CUT_OFF_BUCKET,
   EXPIRE_OBJECTS;
 
-  static final List<StandbyEvent> FAULTS = Stream.concat(EnumSet.range(CRASH_UNIT, EXPIRE_OBJECTS).stream(), Stream.of(CRASH_UNIT, SLOW_BUCKET, CUT_OFF_BUCKET)).toList();
+  static final List<StandbyEvent> FAULTS =
+      Stream.concat(
+              EnumSet.range(CRASH_UNIT, EXPIRE_OBJECTS).stream(),
+              Stream.of(CRASH_UNIT, SLOW_BUCKET, CUT_OFF_BUCKET))
+          .toList();
 
   /** A history keeps to one theme, because its events then meet each other more often. */
   static final List<List<StandbyEvent>> THEMES =
       List.of(
           List.of(SWITCH_OVER_TO, SWITCH_OVER_TO, REVERT_MANIFEST, FOLLOW_PRIMARY, DELAY),
-          List.of(FORCE_PROMOTION, STOP_CLIENTS_AND_FORCE, RESUME, RESUME, FOLLOW_PRIMARY, SWITCH_OVER_TO),
-          List.of(DETACH, DETACH, REATTACH, HOLD, ADVANCE_TO_TIME, REVERT_MANIFEST, REMOVE_STANDBY_OF),
-          List.of(COPY_MANIFEST, SWITCH_OVER_TO, SWITCH_OVER_TO, RESTORE_COPY, RESTORE_NAMESPACE, RECREATE, DELETE),
+          List.of(
+              FORCE_PROMOTION,
+              STOP_CLIENTS_AND_FORCE,
+              RESUME,
+              RESUME,
+              FOLLOW_PRIMARY,
+              SWITCH_OVER_TO),
+          List.of(
+              DETACH, DETACH, REATTACH, HOLD, ADVANCE_TO_TIME, REVERT_MANIFEST, REMOVE_STANDBY_OF),
+          List.of(
+              COPY_MANIFEST,
+              SWITCH_OVER_TO,
+              SWITCH_OVER_TO,
+              RESTORE_COPY,
+              RESTORE_NAMESPACE,
+              RECREATE,
+              DELETE),
           List.copyOf(EnumSet.range(SWITCH_OVER_TO, DELETE)));
 
   private static final int MAX_SETS = 5;
@@ -78,9 +96,12 @@ enum StandbyEvent {
 
   private boolean appliesTo(ModelSet set) {
     return switch (this) {
-      case SWITCH_OVER_TO -> set.isStandby() && set.world.sets().stream().anyMatch(one -> one.isWritable() && set.names(one));
+      case SWITCH_OVER_TO ->
+          set.isStandby()
+              && set.world.sets().stream().anyMatch(one -> one.isWritable() && set.names(one));
       case REVERT_MANIFEST -> set.revisions.size() > 1;
-      case FORCE_PROMOTION, STOP_CLIENTS_AND_FORCE -> set.isStandby() && !set.reports(StandbyReasons.FENCED);
+      case FORCE_PROMOTION, STOP_CLIENTS_AND_FORCE ->
+          set.isStandby() && !set.reports(StandbyReasons.FENCED);
       case RESUME -> set.reports(StandbyReasons.FENCED);
       case FOLLOW_PRIMARY -> set.isStandby() && !set.runtime.report.ready();
       case DETACH, HOLD, ADVANCE_TO_TIME, DELAY -> set.isStandby() && set.spec().isPresent();
@@ -95,26 +116,46 @@ enum StandbyEvent {
 
   private void happenTo(ModelSet set, EventScope scope) {
     switch (this) {
-      case SWITCH_OVER_TO -> scope.onSet(one -> one.isWritable() && set.names(one), source -> switchOver(source, set, scope));
+      case SWITCH_OVER_TO ->
+          scope.onSet(
+              one -> one.isWritable() && set.names(one), source -> switchOver(source, set, scope));
       case REVERT_MANIFEST -> set.apply(set.revisions.get(set.revisions.size() - 2).spec());
       case FORCE_PROMOTION, RESUME -> set.force();
       case STOP_CLIENTS_AND_FORCE -> {
         scope.onSet(set::names, source -> source.clientsStopped = set.world.time.now());
         set.world.time.after(Duration.ofSeconds(10), set::force);
       }
-      case FOLLOW_PRIMARY -> scope.onSet(one -> one.isWritable() && !one.prefix.equals(set.prefix), one -> set.apply(one.asSource()));
+      case FOLLOW_PRIMARY ->
+          scope.onSet(
+              one -> one.isWritable() && !one.prefix.equals(set.prefix),
+              one -> set.apply(one.asSource()));
       case DETACH, REATTACH -> set.setDetach(set.spec().orElseThrow().source(), this == DETACH);
       case REMOVE_STANDBY_OF -> set.apply(Optional.empty());
       case HOLD -> stopAt(set, StandbySettings.HOLD);
-      case ADVANCE_TO_TIME -> stopAt(set, set.world.time.now().plusSeconds(scope.random().nextInt(-40, 30)));
-      case DELAY -> set.apply(set.spec().map(spec -> new StandbySettings(spec.source(), spec.address(), scope.upToSeconds(90), spec.until(), spec.detach())));
+      case ADVANCE_TO_TIME ->
+          stopAt(set, set.world.time.now().plusSeconds(scope.random().nextInt(-40, 30)));
+      case DELAY ->
+          set.apply(
+              set.spec()
+                  .map(spec ->
+                      new StandbySettings(
+                          spec.source(),
+                          spec.address(),
+                          scope.upToSeconds(90),
+                          spec.until(),
+                          spec.detach())));
       case COPY_MANIFEST, RESTORE_COPY, RESTORE_NAMESPACE, RECREATE -> copy(set);
       case DELETE -> set.delete();
       case CRASH_UNIT -> crash(List.of(scope.pick(set.units)), scope.faultDuration());
       case CRASH_CLUSTER -> crash(set.units, scope.faultDuration());
       case STOP_RUNTIME -> set.cluster.runtimeDownUntil = scope.faultEnd();
-      case LOSE_VOLUME -> scope.pick(set.units.stream().filter(StandbyEvent::isReplaceable).toList()).loseVolume(scope.faultDuration());
-      case SKEW_CLOCK -> set.cluster.skew = Duration.ofSeconds(scope.random().nextInt(-MAX_SKEW_SECONDS, MAX_SKEW_SECONDS + 1));
+      case LOSE_VOLUME ->
+          scope
+              .pick(set.units.stream().filter(StandbyEvent::isReplaceable).toList())
+              .loseVolume(scope.faultDuration());
+      case SKEW_CLOCK ->
+          set.cluster.skew =
+              Duration.ofSeconds(scope.random().nextInt(-MAX_SKEW_SECONDS, MAX_SKEW_SECONDS + 1));
       case SLOW_BUCKET -> set.cluster.slowUntil = scope.faultEnd();
       case CUT_OFF_BUCKET -> set.cluster.cutOffUntil = scope.faultEnd();
       case EXPIRE_OBJECTS -> set.world.checks.onExpiry(set.world.bucket.expire(EXPIRY_AGE));
@@ -155,6 +196,8 @@ enum StandbyEvent {
   private static boolean isReplaceable(ModelUnit unit) {
     ModelSet set = unit.set;
     return set.isStandby()
-        || set.units.stream().anyMatch(other -> other.ordinal != unit.ordinal && set.lastCommit.filter(other::has).isPresent());
+        || set.units.stream()
+            .anyMatch(other ->
+                other.ordinal != unit.ordinal && set.lastCommit.filter(other::has).isPresent());
   }
 }

@@ -82,7 +82,9 @@ record StandbyHistory(long seed, List<Planned> events) {
       for (Planned planned : events) {
         world.time.after(
             planned.at(),
-            () -> StandbyEvent.runOneOf(planned.kinds(), new EventScope(world, new SplittableRandom(planned.seed()))));
+            () ->
+                StandbyEvent.runOneOf(
+                    planned.kinds(), new EventScope(world, new SplittableRandom(planned.seed()))));
       }
       world.time.runFor(events.isEmpty() ? SETUP : events.getLast().at());
       new SettlingCheck(world).run();

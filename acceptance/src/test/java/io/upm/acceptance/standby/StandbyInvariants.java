@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What must hold at every moment of a history. The checks compare what the servers do with what
- * the users have asked for. Each message starts with the name of its invariant.
+ * What must hold at every moment of a history. The checks compare what the servers do with what the
+ * users have asked for. Each message starts with the name of its invariant.
  */
 final class StandbyInvariants {
   static final String ONE_WRITER = "One writer";
@@ -54,7 +54,9 @@ final class StandbyInvariants {
     }
   }
 
-  /** Returns the limit in docs/operate/standby-disaster.md under which both sets may be writable. */
+  /**
+   * Returns the limit in docs/operate/standby-disaster.md under which both sets may be writable.
+   */
   private Optional<String> limitThatAllows(ModelSet one, ModelSet other) {
     if (!wasAnySetForced() && world.deletedSets().isEmpty()) {
       return Optional.empty();
@@ -73,7 +75,9 @@ final class StandbyInvariants {
 
   /** An old primary finds its replacement in its own folder, if it can read the bucket. */
   private boolean couldNotKnowThePrimary(ModelSet set) {
-    return set.hadWrongSource && (!set.wasForcedWithOwnData || set.cluster.hadBucketFaultWithin(Duration.between(set.forcedAt, world.time.now())));
+    return set.hadWrongSource
+        && (!set.wasForcedWithOwnData
+            || set.cluster.hadBucketFaultWithin(Duration.between(set.forcedAt, world.time.now())));
   }
 
   void onTakeover(ModelUnit primary) {
@@ -82,7 +86,8 @@ final class StandbyInvariants {
     world.time.count("takeover " + set.lastTakeover);
     boolean hasAsked =
         switch (set.lastTakeover) {
-          case DETACHING -> recentSpecs(set).flatMap(Optional::stream).anyMatch(StandbySettings::detaches);
+          case DETACHING ->
+              recentSpecs(set).flatMap(Optional::stream).anyMatch(StandbySettings::detaches);
           case PLANNED -> set.specsSince(set.roleSince).anyMatch(Optional::isEmpty);
           default -> set.wasForced;
         };
@@ -105,9 +110,11 @@ final class StandbyInvariants {
   void onStepDown(ModelSet set) {
     Optional<PrimaryClaim> handover = set.runtime.state.handover();
     handover.ifPresent(claim -> handedOver.put(claim.primary(), set.lastCommit.orElseThrow()));
-    boolean hasAsked = recentSpecs(set).flatMap(Optional::stream).anyMatch(spec -> !spec.detaches());
+    boolean hasAsked =
+        recentSpecs(set).flatMap(Optional::stream).anyMatch(spec -> !spec.detaches());
     // A copy is fenced with its original, because it has the same folder.
-    boolean isCopy = allSets().anyMatch(one -> one.sharesFolderWith(set) && !one.created.isAfter(set.created));
+    boolean isCopy =
+        allSets().anyMatch(one -> one.sharesFolderWith(set) && !one.created.isAfter(set.created));
     if (!hasAsked && !isCopy && !wasAnySetForced()) {
       world.time.fail("Others are left alone: %s has lost the primary role.", set);
     }
@@ -123,7 +130,8 @@ final class StandbyInvariants {
     boolean isPastTarget =
         unit.set
             .specsSince(world.time.now().minus(ROUND))
-            .allMatch(spec -> spec.flatMap(StandbySettings::until).filter(commit.time::isAfter).isPresent());
+            .allMatch(spec ->
+                spec.flatMap(StandbySettings::until).filter(commit.time::isAfter).isPresent());
     if (isPastTarget && source.finalPosition().isEmpty()) {
       world.time.fail("Hold and until: %s applied %s.", unit, commit);
     }
@@ -140,7 +148,9 @@ final class StandbyInvariants {
     String folder = source.folder().toString();
     ModelSet set = unit.set;
     boolean isNamed =
-        (set.isStandby() ? recentSpecs(set) : set.specsSince(Instant.EPOCH)).flatMap(Optional::stream).anyMatch(spec -> spec.source().equals(folder))
+        (set.isStandby() ? recentSpecs(set) : set.specsSince(Instant.EPOCH))
+                .flatMap(Optional::stream)
+                .anyMatch(spec -> spec.source().equals(folder))
             || set.runtime.state.handover().filter(claim -> claim.names(folder)).isPresent();
     if (!isNamed) {
       world.time.fail("%s: %s got %s from %s.", ONLY_FROM_SOURCE, unit, commit, folder);
@@ -153,14 +163,21 @@ final class StandbyInvariants {
     StandbyCodec.decodeClaim(manifest.position())
         .ifPresent(claim -> {
           world.time.note("%s writes %s for %s", unit, key, claim.setId().orElse(claim.primary()));
-          if (!isOwnFolder && !claim.isHandover() && allSets().noneMatch(one -> one.prefix.equals(set.prefix) && one.wasForced)) {
+          if (!isOwnFolder
+              && !claim.isHandover()
+              && allSets().noneMatch(one -> one.prefix.equals(set.prefix) && one.wasForced)) {
             world.time.fail("Others are left alone: %s wrote the claim %s.", unit, key);
           }
         });
     if (ModelEngine.headOf(manifest, world).isPresent()) {
       ModelSet previous = archivers.put(set.prefix, set);
-      if (previous != null && previous.sharesFolderWith(set) && previous.isWritable() && !mayChangeOwner(previous, set) && !mayChangeOwner(set, previous)) {
-        world.time.fail("One writer of an archive: %s and %s write to %s.", previous, set, set.folder());
+      if (previous != null
+          && previous.sharesFolderWith(set)
+          && previous.isWritable()
+          && !mayChangeOwner(previous, set)
+          && !mayChangeOwner(set, previous)) {
+        world.time.fail(
+            "One writer of an archive: %s and %s write to %s.", previous, set, set.folder());
       }
     }
   }
@@ -170,9 +187,17 @@ final class StandbyInvariants {
    * silent while the other set waited for its answer.
    */
   private boolean mayChangeOwner(ModelSet owner, ModelSet other) {
-    boolean wasPromoted = !EnumSet.of(Promotion.NONE, Promotion.DETACHING).contains(owner.lastTakeover) && world.time.isWithin(OWNER_CHANGE, owner.roleSince);
-    boolean wasSilent = owner.cluster.hadBucketFaultWithin(OWNER_CHANGE) || owner.units.stream().anyMatch(unit -> world.time.isWithin(OWNER_CHANGE, unit.downUntil));
-    return wasPromoted || (wasSilent && !world.time.isWithin(OWNER_CHANGE, other.created) && other.created.isAfter(owner.created));
+    boolean wasPromoted =
+        !EnumSet.of(Promotion.NONE, Promotion.DETACHING).contains(owner.lastTakeover)
+            && world.time.isWithin(OWNER_CHANGE, owner.roleSince);
+    boolean wasSilent =
+        owner.cluster.hadBucketFaultWithin(OWNER_CHANGE)
+            || owner.units.stream()
+                .anyMatch(unit -> world.time.isWithin(OWNER_CHANGE, unit.downUntil));
+    return wasPromoted
+        || (wasSilent
+            && !world.time.isWithin(OWNER_CHANGE, other.created)
+            && other.created.isAfter(owner.created));
   }
 
   void onExpiry(List<String> keys) {

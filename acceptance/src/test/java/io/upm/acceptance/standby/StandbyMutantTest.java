@@ -19,13 +19,17 @@ class StandbyMutantTest {
 
   @Test
   void findsASwitchoverThatPromotesACopy() throws ReflectiveOperationException {
-    assertThat(firstViolation(new MutantLoader("StandbyFollower", "isFor"), StandbyEvent.COPY_MANIFEST))
+    assertThat(
+            firstViolation(
+                new MutantLoader("StandbyFollower", "isFor"), StandbyEvent.COPY_MANIFEST))
         .startsWith(StandbyInvariants.ONLY_ON_REQUEST);
   }
 
-  private static String firstViolation(MutantLoader mutant, StandbyEvent needed) throws ReflectiveOperationException {
+  private static String firstViolation(MutantLoader mutant, StandbyEvent needed)
+      throws ReflectiveOperationException {
     for (long seed = 0; seed < MAX_HISTORIES; seed++) {
-      Optional<?> violation = StandbyHistory.themeOf(seed).contains(needed) ? mutant.run(seed) : Optional.empty();
+      Optional<?> violation =
+          StandbyHistory.themeOf(seed).contains(needed) ? mutant.run(seed) : Optional.empty();
       if (violation.isPresent()) {
         assertThat(StandbyHistory.violationOf(seed)).as("seed %d with the fix", seed).isEmpty();
         return violation.get().toString();

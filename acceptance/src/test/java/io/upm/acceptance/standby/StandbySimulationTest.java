@@ -15,7 +15,10 @@ class StandbySimulationTest {
 
   @Test
   void everyHistoryKeepsTheInvariantsAndSettles() {
-    long histories = Math.max(MIN_HISTORIES, Long.getLong("upm.simulation.histories", HISTORIES_FOR_RARE_EVENTS * COST) / COST);
+    long histories =
+        Math.max(
+            MIN_HISTORIES,
+            Long.getLong("upm.simulation.histories", HISTORIES_FOR_RARE_EVENTS * COST) / COST);
     long firstSeed = Long.getLong("upm.simulation.seed", 0);
     Outcome outcome = StandbyHistory.runAll(firstSeed, histories);
 
@@ -23,12 +26,20 @@ class StandbySimulationTest {
     if (firstSeed == 0) {
       assertThat(outcome.tally())
           .containsKeys(namesOf(StandbyEvent.FAULTS))
-          .containsKeys("takeover PLANNED", "takeover FORCED", "takeover RESUMING", "takeover DETACHING", "reseed", "COPY_MANIFEST", "REVERT_MANIFEST");
+          .containsKeys(
+              "takeover PLANNED",
+              "takeover FORCED",
+              "takeover RESUMING",
+              "takeover DETACHING",
+              "reseed",
+              "COPY_MANIFEST",
+              "REVERT_MANIFEST");
     }
     if (histories >= HISTORIES_FOR_RARE_EVENTS) {
       assertThat(outcome.tally())
           .containsKeys(namesOf(List.of(StandbyEvent.values())))
-          .containsKeys("aborted switchover", "crash during a request", "two writers: the marker is late");
+          .containsKeys(
+              "aborted switchover", "crash during a request", "two writers: the marker is late");
     }
   }
 

@@ -1,4 +1,6 @@
-/** A seeded simulation of the standby protocol, with the kit's agents and the runtime's decisions. */
+/**
+ * A seeded simulation of the standby protocol, with the kit's agents and the runtime's decisions.
+ */
 @NullMarked
 package io.upm.acceptance.standby;
 

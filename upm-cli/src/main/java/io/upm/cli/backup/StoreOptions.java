@@ -74,7 +74,8 @@ public final class StoreOptions {
           "namespace \"%s\" has no BackupStore. Create one that names your bucket; its fields are in: kubectl explain backupstore.spec"
               .formatted(namespace));
     }
-    List<BackupStore> current = stores.stream().filter(one -> one.getSpec().asOf() == null).toList();
+    List<BackupStore> current =
+        stores.stream().filter(one -> one.getSpec().asOf() == null).toList();
     if (current.size() == 1) {
       return current.getFirst();
     }

@@ -62,7 +62,9 @@ public final class PromoteCommand implements Callable<Integer> {
           ExitCodes.USAGE, "--until is for a standby set, so it can't be combined with --to.");
     }
     return to == null
-        ? takeOver.betweenSets().promote(acceptDataLoss, Optional.ofNullable(until).map(StandbyCommand::parseUntil))
+        ? takeOver
+            .betweenSets()
+            .promote(acceptDataLoss, Optional.ofNullable(until).map(StandbyCommand::parseUntil))
         : takeOver.run(Optional.of(to), (planner, unit) -> planner.promote(unit, acceptDataLoss));
   }
 }

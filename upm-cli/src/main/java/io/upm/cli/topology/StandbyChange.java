@@ -94,7 +94,8 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
       Found topology = session.finder().findByName(name);
       if (runner.cluster().find(UnitSet.class, name).isEmpty()) {
         throw new CliException(
-            ExitCodes.USAGE, "To promote a unit of %s, add --to UNIT.".formatted(topology.displayName()));
+            ExitCodes.USAGE,
+            "To promote a unit of %s, add --to UNIT.".formatted(topology.displayName()));
       }
       var planner = new ForcedPromotionPlanner(session.observe(), until);
       OperationPlan promotion = planner.promotion();
@@ -106,7 +107,8 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
         throw new CliException(
             ExitCodes.FAILURE,
             planner.resumesWithOwnData()
-                ? "Nothing was changed. To resume %s and fence the other set, add --accept-data-loss.".formatted(name)
+                ? "Nothing was changed. To resume %s and fence the other set, add --accept-data-loss."
+                    .formatted(name)
                 : "A promotion without the source loses the commits that the source has not archived. If the source is lost, add --accept-data-loss. Otherwise use upm switchover with --to-context.");
       }
       runner.confirm(
@@ -140,8 +142,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
     return new StandbySession(side.runner(), side.name(), waiting.timeout());
   }
 
-  private int await(Supplier<Optional<String>> awaited, Side primary)
-      throws InterruptedException {
+  private int await(Supplier<Optional<String>> awaited, Side primary) throws InterruptedException {
     if (waiting.waits()) {
       sessionOf(primary).poll(awaited, Function.identity());
       String role =

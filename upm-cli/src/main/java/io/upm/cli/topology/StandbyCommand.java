@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 /** {@code upm standby}. */
 @Command(
     name = "standby",
-    description = "Detaches a standby set for a drill, or holds it at a time. Its source is not changed.",
+    description =
+        "Detaches a standby set for a drill, or holds it at a time. Its source is not changed.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
@@ -35,7 +36,10 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {ExitCodes.HELP_OK, ExitCodes.HELP_USAGE},
     footerHeading = "%nExample:%n",
-    footer = {"  upm standby detach demo --context west", "  upm standby attach demo --context west"})
+    footer = {
+      "  upm standby detach demo --context west",
+      "  upm standby attach demo --context west"
+    })
 public final class StandbyCommand {
   private static final String UNTIL = "Time of the last commit to apply, with its zone.";
 
@@ -77,7 +81,8 @@ public final class StandbyCommand {
         present(runner, plan);
         plan.writes().forEach(runner::sendNewFields);
         if (!waiting.waits() || before.suspension().isPresent()) {
-          runner.print("The change is requested. To check it, run: " + before.role().command("status"));
+          runner.print(
+              "The change is requested. To check it, run: " + before.role().command("status"));
           return ExitCodes.OK;
         }
         StandbyObservation after =
@@ -96,9 +101,15 @@ public final class StandbyCommand {
       name = "detach",
       description =
           "Makes a standby an independent, writable set, as for a drill. Its source keeps running, but loses this standby's protection meanwhile.",
-      footer = {"  upm standby detach demo", "  upm standby detach demo --until 2026-11-22T14:03:59Z"})
+      footer = {
+        "  upm standby detach demo",
+        "  upm standby detach demo --until 2026-11-22T14:03:59Z"
+      })
   static final class Detach extends Subcommand {
-    @Option(names = "--until", paramLabel = "TIME", description = UNTIL + " Default: all that are due.")
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = UNTIL + " Default: all that are due.")
     private @Nullable String until;
 
     @Override
@@ -168,7 +179,9 @@ public final class StandbyCommand {
     String result(StandbyObservation now) {
       return name
           + " is held."
-          + now.dataUntil().map(" It has its source's commits up to at least %s."::formatted).orElse("");
+          + now.dataUntil()
+              .map(" It has its source's commits up to at least %s."::formatted)
+              .orElse("");
     }
   }
 

@@ -64,7 +64,10 @@ class StandbyCommandIT {
   StandbyCommandIT(@TempDir Path home) throws IOException {
     user = new ScriptedUser(home);
     cluster.client().resource(CRD).serverSideApply();
-    await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> topology().create() != null);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> topology().create() != null);
   }
 
   @BeforeEach
@@ -87,11 +90,13 @@ class StandbyCommandIT {
   @Test
   void detachesForADrillAndAttachesAgain() {
     user.types("n");
-    assertThat(run("standby detach orders").err()).contains(SOURCE, "loses this standby's protection");
+    assertThat(run("standby detach orders").err())
+        .contains(SOURCE, "loses this standby's protection");
     assertThat(field().detach()).isNull();
 
     var detach = start("standby detach orders --until", " 2026-01-01 11:00 Europe/Berlin");
-    assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h", null, TIME.toString(), true));
+    assertThat(field())
+        .isEqualTo(new StandbyOfSpec(SOURCE, null, "1h", null, TIME.toString(), true));
     report(StandbyReasons.DETACHED, Liveness.UNKNOWN);
     assertThat(detach.join().ok()).contains("orders is detached, and accepts writes");
     assertThat(run("get").ok()).contains("detached");
@@ -151,7 +156,8 @@ class StandbyCommandIT {
 
   @Test
   void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
-    assertThat(run(PROMOTE + " --timeout 1s --until", TIME).failure(1)).contains("was not promoted");
+    assertThat(run(PROMOTE + " --timeout 1s --until", TIME).failure(1))
+        .contains("was not promoted");
     echo(TIME, Target.PASSED);
     assertThat(run(PROMOTE + " --until", TIME).failure(1)).contains("already has commits after");
     assertThat(isPromoted()).isFalse();
@@ -176,7 +182,8 @@ class StandbyCommandIT {
 
   @Test
   void changesNothingForABadTimeAnOldPluginOrASource() {
-    for (String time : List.of("", "yesterday", "2026-01-01 10:00", "2999-01-01T00:00Z", "1970-01-01T00:00Z")) {
+    for (String time :
+        List.of("", "yesterday", "2026-01-01 10:00", "2999-01-01T00:00Z", "1970-01-01T00:00Z")) {
       assertThat(run("standby detach orders --until", time).failure(2)).contains("--until");
     }
     report(StandbyReasons.FOLLOWING, Liveness.UNKNOWN);
@@ -250,23 +257,30 @@ class StandbyCommandIT {
     cluster
         .set("orders")
         .patch(
-            new PatchContext.Builder().withPatchType(PatchType.JSON_MERGE).withFieldManager(manager).build(),
+            new PatchContext.Builder()
+                .withPatchType(PatchType.JSON_MERGE)
+                .withFieldManager(manager)
+                .build(),
             json("{'spec':{'standbyOf':%s}}".formatted(value)));
   }
 
   private boolean isPromoted() {
-    return "3".equals(topology().get().getMetadata().getAnnotations().get(Names.ANNOTATION_PROMOTE_STANDBY));
+    return "3"
+        .equals(
+            topology().get().getMetadata().getAnnotations().get(Names.ANNOTATION_PROMOTE_STANDBY));
   }
 
   private Resource<HasMetadata> topology() {
     return cluster
         .client()
-        .resource("apiVersion: upm.syntropycloud.io/v1alpha1\nkind: Drill\nmetadata: {name: orders}")
+        .resource(
+            "apiVersion: upm.syntropycloud.io/v1alpha1\nkind: Drill\nmetadata: {name: orders}")
         .inNamespace(cluster.namespace());
   }
 
   private void echo(Instant until, Target target) {
-    report(StandbyReasons.FOLLOWING, new FollowerStatus(Liveness.ALIVE, Optional.of(until), target));
+    report(
+        StandbyReasons.FOLLOWING, new FollowerStatus(Liveness.ALIVE, Optional.of(until), target));
   }
 
   private void report(String reason, Liveness source) {
@@ -278,7 +292,13 @@ class StandbyCommandIT {
     var unit =
         new HashMap<>(
             StandbyCodec.encodeStatus(
-                new FollowedSource(SOURCE, 3, /* isStreaming= */ false, Optional.of(TIME), follower, Optional.empty())));
+                new FollowedSource(
+                    SOURCE,
+                    3,
+                    /* isStreaming= */ false,
+                    Optional.of(TIME),
+                    follower,
+                    Optional.empty())));
     unit.put("ready", true);
     String status =
         isStandby

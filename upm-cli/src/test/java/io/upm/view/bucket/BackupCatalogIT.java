@@ -182,7 +182,8 @@ class BackupCatalogIT {
     putLogFile("west", "one", "02", "\"recoverableUntil\":\"%s\"".formatted(hour(8)));
     putClaim("east", new PrimaryClaim(1, folder("west"), Optional.of("end")));
     Optional<String> none = Optional.empty();
-    putClaim("west", new PrimaryClaim(1, folder("west"), none, none, Optional.of(folder("east")), none));
+    putClaim(
+        "west", new PrimaryClaim(1, folder("west"), none, none, Optional.of(folder("east")), none));
 
     for (StoredSet set : List.of(readSet("east"), readSet("west"))) {
       assertThat(RecoveryWindow.of(set).orElseThrow().describe())

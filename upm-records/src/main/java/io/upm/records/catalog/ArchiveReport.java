@@ -25,12 +25,14 @@ public record ArchiveReport(
    * The oldest usable backup in the bucket.
    *
    * @param time empty if there is none
-   * @param isInherited whether another set may have taken it, so that there is no Backup object for it
+   * @param isInherited whether another set may have taken it, so that there is no Backup object for
+   *     it
    * @param elsewhere the periods in which another set was the primary. The set's own backups of
    *     those, as from a drill, are no part of its history
    */
   public record Start(Optional<Instant> time, boolean isInherited, List<Gap> elsewhere) {
-    public static final Start NONE = new Start(Optional.empty(), /* isInherited= */ false, List.of());
+    public static final Start NONE =
+        new Start(Optional.empty(), /* isInherited= */ false, List.of());
 
     /** Describes the oldest backup of a history, which is in the given folder. */
     public static Start of(Instant time, String folder, SetHistory history) {
@@ -46,7 +48,8 @@ public record ArchiveReport(
     }
 
     public boolean wasElsewhereAt(Instant when) {
-      return elsewhere.stream().anyMatch(one -> when.isAfter(one.from()) && when.isBefore(one.until()));
+      return elsewhere.stream()
+          .anyMatch(one -> when.isAfter(one.from()) && when.isBefore(one.until()));
     }
   }
 

@@ -59,7 +59,9 @@ public final class ArchiveReportCodec {
             .matcher(text)
             .results()
             .map(one ->
-                new Gap(time(one.group(1)).orElse(Instant.EPOCH), time(one.group(2)).orElse(Instant.MAX)))
+                new Gap(
+                    time(one.group(1)).orElse(Instant.EPOCH),
+                    time(one.group(2)).orElse(Instant.MAX)))
             .toList();
     return word.find()
         ? new ArchiveReport.Start(time(word.group(2)), word.group(1).equals("inherited"), elsewhere)
@@ -80,7 +82,8 @@ public final class ArchiveReportCodec {
           case BACKUP -> State.FAILING;
           default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
         };
-    return new ArchiveReport(state, time(end).orElse(null), parseGaps(text), lastObserved, parseStart(text));
+    return new ArchiveReport(
+        state, time(end).orElse(null), parseGaps(text), lastObserved, parseStart(text));
   }
 
   public static String formatGaps(List<Gap> gaps) {

@@ -49,7 +49,8 @@ final class ClaimChain {
   }
 
   private boolean hasRejoined(PrimaryClaim term) {
-    return term.detachedFrom().isPresent() && endOf(term).filter(end -> !end.isHandover()).isPresent();
+    return term.detachedFrom().isPresent()
+        && endOf(term).filter(end -> !end.isHandover()).isPresent();
   }
 
   private static List<StoredClaim> walk(

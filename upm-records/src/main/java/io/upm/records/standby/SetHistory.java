@@ -42,7 +42,8 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
   /**
    * Follows the claims, within the set's bucket.
    *
-   * @param claims returns a folder's authenticated claims in key order, or empty if it is unreadable
+   * @param claims returns a folder's authenticated claims in key order, or empty if it is
+   *     unreadable
    */
   public static SetHistory of(String set, Function<String, Optional<List<StoredClaim>>> claims) {
     return new ClaimChain(set, claims).follow();
@@ -79,6 +80,7 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
   /** Whether a restore to a time can start from the backup that a folder got at an earlier one. */
   public boolean leadsTo(Instant target, String folder, Instant backup) {
     Term term = termAt(target);
-    return includes(folder, backup) || (term.folder().equals(folder) && term.equals(termAt(backup)));
+    return includes(folder, backup)
+        || (term.folder().equals(folder) && term.equals(termAt(backup)));
   }
 }

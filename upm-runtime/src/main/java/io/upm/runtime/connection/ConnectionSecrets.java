@@ -100,7 +100,8 @@ public final class ConnectionSecrets {
       return Map.of();
     }
     var entries =
-        new ClientEndpoint(database, engine, sharedPorts(database)).entries(login, Optional.empty());
+        new ClientEndpoint(database, engine, sharedPorts(database))
+            .entries(login, Optional.empty());
     Optional<String> uri = Optional.ofNullable(entries.get(ConnectionProfile.URI));
     entries.keySet().retainAll(List.of(Names.KEY_READ_ONLY_HOST, Names.KEY_READ_ONLY_PORT));
     uri.ifPresent(direct -> entries.put("direct-uri", direct));

@@ -162,7 +162,9 @@ public final class GeneratedPasswords {
   private Secret rotateIfRequested(
       HasMetadata owner, Secret live, String key, RotationRequest request) {
     String requested = rotationOf(owner);
-    if (request == RotationRequest.POSTPONE || requested.isEmpty() || requested.equals(rotationOf(live))) {
+    if (request == RotationRequest.POSTPONE
+        || requested.isEmpty()
+        || requested.equals(rotationOf(live))) {
       return live;
     }
     var patch =
@@ -173,7 +175,9 @@ public final class GeneratedPasswords {
                     live.getMetadata().getResourceVersion(),
                     "annotations",
                     Map.of(Names.ANNOTATION_ROTATE_PASSWORD, requested)),
-            "data", SecretData.encode(request == RotationRequest.APPLY ? Map.of(key, newPassword()) : Map.of()));
+            "data",
+                SecretData.encode(
+                    request == RotationRequest.APPLY ? Map.of(key, newPassword()) : Map.of()));
     return client
         .resource(live)
         .patch(PatchContext.of(PatchType.JSON_MERGE), CanonicalJson.tree(patch).toString());

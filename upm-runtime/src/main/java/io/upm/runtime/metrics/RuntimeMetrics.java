@@ -108,8 +108,8 @@ public final class RuntimeMetrics {
   public void sharedFolders(Map<String, Set<String>> names) {
     var rows = new ArrayList<MultiGauge.Row<?>>();
     names.forEach((namespace, inNamespace) ->
-        inNamespace.forEach(
-            set -> rows.add(MultiGauge.Row.of(Tags.of("set_namespace", namespace, "set", set), 1))));
+        inNamespace.forEach(set ->
+            rows.add(MultiGauge.Row.of(Tags.of("set_namespace", namespace, "set", set), 1))));
     sharedFolders.register(rows, true);
   }
 

@@ -130,7 +130,8 @@ final class ProvisionObserver {
   void refreshSecret(Declaration declared) {
     declared
         .password()
-        .ifPresent(where -> secrets.of(declared.meta().getNamespace(), where.name(), Duration.ZERO));
+        .ifPresent(
+            where -> secrets.of(declared.meta().getNamespace(), where.name(), Duration.ZERO));
   }
 
   /** Returns the engine of the object's UnitSet; empty while that has no Unit or no plugin. */

@@ -167,7 +167,9 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     }
     ProvisionedSet set = observer.role(declared);
     ClientAccess.Preparation preparation =
-        declared.isBeingDeleted() ? new ClientAccess.MayApply() : kind.access().prepare(declared, set);
+        declared.isBeingDeleted()
+            ? new ClientAccess.MayApply()
+            : kind.access().prepare(declared, set);
     ProvisionView view =
         observer.observe(
             declared,

@@ -54,7 +54,8 @@ record UnitPasswords(Agents agents) {
     try {
       return call.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("{} has not answered about the password of {}: {}", unit, query.user(), e.toString());
+      LOG.warn(
+          "{} has not answered about the password of {}: {}", unit, query.user(), e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -94,7 +94,13 @@ public final class UnitRules {
     }
     var subject =
         new UnitSubject(
-            unit, container, engine, version.get(), parameters, sources.ports(), sources.clusterId());
+            unit,
+            container,
+            engine,
+            version.get(),
+            parameters,
+            sources.ports(),
+            sources.clusterId());
     InstanceDocument document = UnitDocuments.of(subject);
     problems.addAll(EngineRules.parameters(engine, version.get(), document.parameters()));
     ParameterValues.withoutRejected(problems, parameters)

@@ -92,7 +92,12 @@ public final class SetValidation {
     EngineContainer container = EngineContainer.of(unit).orElseThrow();
     return UnitDocuments.of(
         new UnitSubject(
-            unit, container, plan.engine(), plan.version(), parameters, plan.sharedPorts(),
+            unit,
+            container,
+            plan.engine(),
+            plan.version(),
+            parameters,
+            plan.sharedPorts(),
             /* clusterId= */ Optional.empty()));
   }
 }

@@ -37,7 +37,8 @@ public final class SimulatedAgents implements Agents {
   private final Map<UnitKey, String> digests = new ConcurrentHashMap<>();
   private final Map<String, SimulatedOperation> operations = new ConcurrentHashMap<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
-  private volatile Optional<Function<PasswordQuery, PasswordQuery.Answer>> passwords = Optional.empty();
+  private volatile Optional<Function<PasswordQuery, PasswordQuery.Answer>> passwords =
+      Optional.empty();
 
   /** Makes the agents that are attached afterwards answer queries about passwords. */
   public void answerPasswordQueries(Function<PasswordQuery, PasswordQuery.Answer> answers) {

@@ -40,7 +40,7 @@ record ArchiveListing(
       StoredBackup base = bases.get(index);
       List<String> generation = roots.stream().map(root -> root + base.generation() + "/").toList();
       String mark = String.valueOf(base.time().toEpochMilli());
-      boolean isMarked = 
+      boolean isMarked =
           generation.stream()
               .map(folder -> marks.computeIfAbsent(folder + CatalogKeys.GAPS + "/", folders))
               .anyMatch(names -> names.contains(mark));

@@ -283,8 +283,7 @@ public final class BucketReader implements AutoCloseable {
   }
 
   private Optional<byte[]> readStart(String url) {
-    return read(
-        prefixOf(url), Optional.of("bytes=0-" + (ManifestVerifier.MARK_BYTES - 1)));
+    return read(prefixOf(url), Optional.of("bytes=0-" + (ManifestVerifier.MARK_BYTES - 1)));
   }
 
   private Optional<byte[]> read(String key, Optional<String> range) {

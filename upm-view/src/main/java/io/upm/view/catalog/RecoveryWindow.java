@@ -110,7 +110,10 @@ public record RecoveryWindow(
    */
   public static Optional<Instant> startOf(StoredSet set) {
     Instant inBucket =
-        set.archive().map(ArchiveReport::start).flatMap(ArchiveReport.Start::time).orElse(Instant.MIN);
+        set.archive()
+            .map(ArchiveReport::start)
+            .flatMap(ArchiveReport.Start::time)
+            .orElse(Instant.MIN);
     return set.inheritedSince()
         .or(() -> set.bases().stream().findFirst().map(base -> later(base.time(), inBucket)));
   }

@@ -59,13 +59,15 @@ public record StoredSet(
 
   /** Returns a copy for a set that is known to archive continuously. */
   public StoredSet withLogArchive() {
-    return new StoredSet(namespace, name, backups, /* logArchive= */ true, archive, skipped, history);
+    return new StoredSet(
+        namespace, name, backups, /* logArchive= */ true, archive, skipped, history);
   }
 
   /** Returns what a flush of the logs will provide. It doesn't fix a reported failure. */
   public StoredSet assumingLogsUntilNow() {
     var flushed = archive.or(() -> Optional.of(ArchiveReport.of(ArchiveReport.State.CURRENT)));
-    return new StoredSet(namespace, name, backups, /* logArchive= */ true, flushed, skipped, history);
+    return new StoredSet(
+        namespace, name, backups, /* logArchive= */ true, flushed, skipped, history);
   }
 
   @JsonProperty

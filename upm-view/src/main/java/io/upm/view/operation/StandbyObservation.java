@@ -128,8 +128,8 @@ public record StandbyObservation(UnitSet set, Optional<Found> topology) {
 
   public void requireValidSpec() {
     Optional.ofNullable(set.getStatus())
-        .filter(
-            status -> Objects.equals(status.observedGeneration(), set.getMetadata().getGeneration()))
+        .filter(status ->
+            Objects.equals(status.observedGeneration(), set.getMetadata().getGeneration()))
         .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.VALID))
         .filter(valid -> Conditions.FALSE.equals(valid.getStatus()))
         .ifPresent(invalid -> {

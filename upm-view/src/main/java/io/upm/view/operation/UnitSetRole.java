@@ -32,7 +32,8 @@ public record UnitSetRole(UnitSet set) {
   public boolean isDetached() {
     // With standbys of its own, it has the reason of any other source.
     return hasReason(StandbyReasons.DETACHED)
-        || (requestsDetachment() && hasReason(StandbyReasons.SOURCE, StandbyReasons.STANDBY_REFUSED));
+        || (requestsDetachment()
+            && hasReason(StandbyReasons.SOURCE, StandbyReasons.STANDBY_REFUSED));
   }
 
   public boolean isOrBecomesDetached() {

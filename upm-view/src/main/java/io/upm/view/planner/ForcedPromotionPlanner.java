@@ -24,7 +24,8 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
   public OperationPlan limit() {
     if (hasBegun()) {
       return new OperationPlan()
-          .warnIf(until.isPresent(), "The promotion has begun already, so --until changes nothing.");
+          .warnIf(
+              until.isPresent(), "The promotion has begun already, so --until changes nothing.");
     }
     // A repeated command finds spec.standbyOf removed, and only the agents still know the time.
     boolean isRepeated = standby.role().field().isEmpty() && standby.reportedUntil().equals(until);
@@ -43,7 +44,9 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
     return standby.role().hasReason(StandbyReasons.PROMOTING);
   }
 
-  /** Returns where the promotion stops applying commits; {@link StandbySettings#HOLD} for a hold. */
+  /**
+   * Returns where the promotion stops applying commits; {@link StandbySettings#HOLD} for a hold.
+   */
   public Optional<Instant> effectiveUntil() {
     return until.or(
         standby.role().field().isPresent() ? standby::desiredUntil : standby::reportedUntil);

@@ -2,15 +2,14 @@ package io.upm.view.planner;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.records.standby.FollowedSource;
 import io.upm.view.ViewException;
-import io.upm.view.operation.UnitSetRole;
 import io.upm.view.operation.StandbySwitchover;
+import io.upm.view.operation.UnitSetRole;
 import io.upm.view.plan.GitOpsTools;
 import io.upm.view.status.ClusterReader;
 import java.util.List;

@@ -88,7 +88,8 @@ public record ListRow(
             switch (Fields.text(role.getReason())) {
               case StandbyReasons.DETACHING, StandbyReasons.DETACHED, StandbyReasons.FENCED ->
                   role.getReason().toLowerCase(Locale.ROOT);
-              default -> !role.getStatus().equals("True") ? "" : isHeld ? "held standby" : "standby";
+              default ->
+                  !role.getStatus().equals("True") ? "" : isHeld ? "held standby" : "standby";
             })
         .orElse("");
   }

@@ -36,7 +36,9 @@ final class StandbyLoginChecks {
     return entry(primary, "password");
   }
 
-  /** Waits until the connection Secret logs in at its read-only address, and returns its password. */
+  /**
+   * Waits until the connection Secret logs in at its read-only address, and returns its password.
+   */
   static String awaitLogin(StandbySite site) {
     site.cluster.await("a login with " + CONNECTION, () -> logsIn(site));
     return entry(site, "password");
@@ -58,7 +60,14 @@ final class StandbyLoginChecks {
 
   private static boolean logsIn(StandbySite site) {
     String service = entry(site, "readonly-host").replaceFirst("\\..*", "");
-    if (service.isEmpty() || site.cluster.client.services().inNamespace(site.cluster.namespace).withName(service).get() == null) {
+    if (service.isEmpty()
+        || site.cluster
+                .client
+                .services()
+                .inNamespace(site.cluster.namespace)
+                .withName(service)
+                .get()
+            == null) {
       return false;
     }
     String address = site.address(service);
@@ -76,7 +85,12 @@ final class StandbyLoginChecks {
 
   private static String entry(StandbySite site, String key) {
     return Optional.ofNullable(
-            site.cluster.client.secrets().inNamespace(site.cluster.namespace).withName(CONNECTION).get())
+            site.cluster
+                .client
+                .secrets()
+                .inNamespace(site.cluster.namespace)
+                .withName(CONNECTION)
+                .get())
         .map(secret -> secret.getData().get(key))
         .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))
         .orElse("");

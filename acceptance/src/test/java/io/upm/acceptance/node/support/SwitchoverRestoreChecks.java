@@ -37,7 +37,8 @@ record SwitchoverRestoreChecks(StandbySite oldPrimary, StandbySite newPrimary) {
   private static void assertWindow(StandbySite site, StandbySite other) {
     site.cluster.await(
         "a recovery window without a gap", () -> site.status(StandbySite.SET).contains("to now."));
-    assertThat(site.tool.runInProcess("backups", site.cluster.namespace + "/" + StandbySite.SET).out())
+    assertThat(
+            site.tool.runInProcess("backups", site.cluster.namespace + "/" + StandbySite.SET).out())
         .contains(other.folder())
         .doesNotContain("except between");
   }

@@ -62,7 +62,9 @@ record PgbouncerObservation(
   }
 
   private boolean lacksLookupRole(PoolerState pooler) {
-    return lookup.filter(one -> !one.toInstall().isEmpty() || !one.role().isKnownTo(pooler)).isPresent();
+    return lookup
+        .filter(one -> !one.toInstall().isEmpty() || !one.role().isKnownTo(pooler))
+        .isPresent();
   }
 
   TopologyReport report() {

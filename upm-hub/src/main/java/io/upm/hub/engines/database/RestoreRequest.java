@@ -179,21 +179,22 @@ public final class RestoreRequest {
   private StoredSet readBucket(String store) {
     String path = from.contains("/") ? from : project + "/" + from;
     return new StoreBucket(buckets, cluster, project, store)
-            .read(path).stream()
-                .filter(set -> set.path().equals(path))
-                .findFirst()
-                .orElseThrow(() ->
-                    ApiProblem.invalid(
-                        "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
+        .read(path).stream()
+            .filter(set -> set.path().equals(path))
+            .findFirst()
+            .orElseThrow(() ->
+                ApiProblem.invalid(
+                    "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
   }
 
   private PlannedChange planFromBucket(StoredSet stored, String store, Optional<UnitSet> original) {
     Optional<BackupStore> bucket = Optional.of(cluster.require(BackupStore.class, project, store));
-    var source =
-        new RestoreSource(stored, choose(stored), bucket, original);
+    var source = new RestoreSource(stored, choose(stored), bucket, original);
     PlannedChange change = describe(source, store, fields.flag("copyDeclared"));
     bucket.flatMap(one -> one.getSpec().asOfWarning(Instant.now())).ifPresent(change::warn);
-    stored.history().ifPresent(_ -> change.varies("spec.restoreFrom.parameters." + SetHistory.PARAMETER));
+    stored
+        .history()
+        .ifPresent(_ -> change.varies("spec.restoreFrom.parameters." + SetHistory.PARAMETER));
     return change.varies("spec.restoreFrom.parameters.source");
   }
 

@@ -41,7 +41,9 @@ final class PasswordHistoryFile {
     return add(unit, PasswordHistory.EMPTY);
   }
 
-  /** Adds passwords, and returns all. It also encrypts the file again if the store has a new key. */
+  /**
+   * Adds passwords, and returns all. It also encrypts the file again if the store has a new key.
+   */
   static synchronized PasswordHistory add(StandbyUnit unit, PasswordHistory added) {
     Path file = unit.instance().layout().data().resolve(NAME);
     if (added.firstSeen().isEmpty() && !Files.exists(file)) {

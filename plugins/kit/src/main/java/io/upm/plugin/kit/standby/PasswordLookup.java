@@ -36,7 +36,8 @@ record PasswordLookup(StandbyUnit unit, ServerPasswords server, PasswordHistory 
   public List<Password> passwordsOf(String account) {
     Accounts own = unit.agent().accounts();
     return Stream.concat(
-            Stream.of(own, new DesiredPasswords(own)).flatMap(one -> one.password(account).stream()),
+            Stream.of(own, new DesiredPasswords(own))
+                .flatMap(one -> one.password(account).stream()),
             history.passwordsOf(account))
         .distinct()
         .toList();

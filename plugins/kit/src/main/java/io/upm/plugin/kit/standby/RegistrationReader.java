@@ -61,8 +61,7 @@ final class RegistrationReader {
     for (List<Place> places : bySite.values().stream().limit(MAX_SITES).toList()) {
       newest(records, places, secret)
           .ifPresentOrElse(
-              others::add,
-              () -> fetch(records, places.getFirst()).ifPresent(unauthenticated::add));
+              others::add, () -> fetch(records, places.getFirst()).ifPresent(unauthenticated::add));
     }
     return new RegisteredSets(own, others, unauthenticated);
   }

@@ -28,7 +28,8 @@ final class RelayedWindow {
 
   /** Reads the claims once for each term of a source. */
   void observe(StandbyUnit unit, Place source, Optional<SourceReport> latest) {
-    Optional<SourceReport> report = latest.filter(one -> one.epoch() > 0 && !one.value(KEY).isEmpty());
+    Optional<SourceReport> report =
+        latest.filter(one -> one.epoch() > 0 && !one.value(KEY).isEmpty());
     String term = report.map(one -> source.toString() + one.epoch()).orElse(checkedTerm);
     if (!term.equals(checkedTerm)) {
       try {

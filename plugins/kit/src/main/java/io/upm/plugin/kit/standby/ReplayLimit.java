@@ -56,7 +56,11 @@ public record ReplayLimit(Instant time, Kind kind) {
     // An engine may know the age of its data only to the second.
     Instant time = limit.get().time.truncatedTo(ChronoUnit.SECONDS);
     Optional<B> oldEnough =
-        backups.get().filter(one -> ended.apply(one).isBefore(time)).filter(isContinued).findFirst();
+        backups
+            .get()
+            .filter(one -> ended.apply(one).isBefore(time))
+            .filter(isContinued)
+            .findFirst();
     if (oldEnough.isPresent() || limit.get().kind == Kind.DELAY) {
       return oldEnough.or(() -> backups.get().findFirst().filter(isContinued));
     }

@@ -100,6 +100,7 @@ public record SetHistories(ObjectStore store, ActionContext secret) {
             ArchiveReportCodec.time(manifest.ended())
                 .flatMap(written -> StoredClaimCodec.decode(manifest.position(), written)))
         .orElseThrow(() ->
-            PluginException.user("The record %s is damaged or not authenticated.".formatted(folder)));
+            PluginException.user(
+                "The record %s is damaged or not authenticated.".formatted(folder)));
   }
 }

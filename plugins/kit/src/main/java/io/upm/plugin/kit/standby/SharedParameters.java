@@ -40,7 +40,8 @@ final class SharedParameters {
   private static final Pattern LINE = Pattern.compile("([\\w.-]{1,250})=([ -~]{0,200})");
   private static final Pattern PLAIN = Pattern.compile("(?!#)[ -~]{0,200}");
   private static final Pattern WORDS = Pattern.compile("[\\w.:/+-]*(, ?[\\w.:/+-]+)*");
-  private static final Pattern SCALAR = Pattern.compile("(?i)on|off|true|false|yes|no|-?[\\d.]{1,12}[a-z]{0,3}");
+  private static final Pattern SCALAR =
+      Pattern.compile("(?i)on|off|true|false|yes|no|-?[\\d.]{1,12}[a-z]{0,3}");
   private static final Pattern SECRET_NAME =
       Pattern.compile("(?i)pass|pwd|secret|token|key|credential|salt|seed|pin");
 
@@ -111,8 +112,7 @@ final class SharedParameters {
               .formatted(abbreviate(differences)));
     }
     if (isTruncated) {
-      sentences.add(
-          "Only the source's first %s parameters are compared.".formatted(source.size()));
+      sentences.add("Only the source's first %s parameters are compared.".formatted(source.size()));
     }
     return sentences.stream().reduce((first, second) -> first + " " + second);
   }
@@ -123,7 +123,8 @@ final class SharedParameters {
     while (named < differences.size() && text.length() < MAX_MESSAGE_LENGTH) {
       text.add(differences.get(named++));
     }
-    return text + (named < differences.size() ? " and " + (differences.size() - named) + " more" : "");
+    return text
+        + (named < differences.size() ? " and " + (differences.size() - named) + " more" : "");
   }
 
   private Optional<String> describe(String name, Optional<String> reported) {

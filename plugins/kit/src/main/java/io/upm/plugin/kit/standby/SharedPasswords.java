@@ -49,7 +49,9 @@ final class SharedPasswords {
     PasswordHistory known = remember(unit);
     if (key.isEmpty()) {
       objects = List.of();
-    } else if (!current.equals(passwords) || !known.equals(history) || !key.get().id().equals(keyId)) {
+    } else if (!current.equals(passwords)
+        || !known.equals(history)
+        || !key.get().id().equals(keyId)) {
       StandbyRecords records = unit.ownRecords();
       var salted = new HashMap<>(current);
       salted.put(SALT, UUID.randomUUID().toString());

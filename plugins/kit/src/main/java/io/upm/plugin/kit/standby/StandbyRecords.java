@@ -44,7 +44,10 @@ public record StandbyRecords(Place set, ObjectStore store) {
    * @param claims their folders, the newest last
    */
   record Listing(
-      List<Place> claims, List<Place> heartbeats, List<Place> registrations, boolean hasPasswords) {}
+      List<Place> claims,
+      List<Place> heartbeats,
+      List<Place> registrations,
+      boolean hasPasswords) {}
 
   /**
    * Returns the standbys' units whose next logs must not be deleted. Keeping logs is safe, so
@@ -117,7 +120,9 @@ public record StandbyRecords(Place set, ObjectStore store) {
             claim.isHandover() ? "planned" : kind,
             claim.primary().hashCode());
     write(
-        root().below(CLAIMS).below(name), author.manifest(StoredClaimCodec.encode(claim, release)), author);
+        root().below(CLAIMS).below(name),
+        author.manifest(StoredClaimCodec.encode(claim, release)),
+        author);
     announce(author);
   }
 
@@ -228,6 +233,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
   }
 
   private Place root() {
-    return new Place(set.bucket(), set.prefix().replaceFirst("/$", StoredClaimCodec.RECORDS_SUFFIX + "/"));
+    return new Place(
+        set.bucket(), set.prefix().replaceFirst("/$", StoredClaimCodec.RECORDS_SUFFIX + "/"));
   }
 }

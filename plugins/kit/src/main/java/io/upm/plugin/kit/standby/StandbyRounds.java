@@ -263,7 +263,8 @@ final class StandbyRounds {
     StandbySettings peer = desired.or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(StandbyUnit.folderOf(peer))).isEmpty()) {
       unit.engine().reset();
-      follower = Optional.of(new StandbyFollower(file, ownership, unit, StandbyUnit.folderOf(peer)));
+      follower =
+          Optional.of(new StandbyFollower(file, ownership, unit, StandbyUnit.folderOf(peer)));
     }
     follower.orElseThrow().relayWindowTo(window, unit);
     // A fenced unit follows only a set that its spec names.

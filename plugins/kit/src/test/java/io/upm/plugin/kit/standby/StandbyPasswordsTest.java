@@ -104,7 +104,14 @@ class StandbyPasswordsTest {
     rotate("second");
     rotate("third");
     replay("second");
-    west.settings.putAll(StandbyCodec.encodeSettings(new StandbySettings(east.folder(), /* address= */ "", Duration.ZERO, Optional.empty(), Optional.of(true))));
+    west.settings.putAll(
+        StandbyCodec.encodeSettings(
+            new StandbySettings(
+                east.folder(),
+                /* address= */ "",
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.of(true))));
     run(10, east, west);
     assertThat(west.state().isSource()).isFalse();
     west.secret.putAll(reported());
@@ -203,19 +210,20 @@ class StandbyPasswordsTest {
 
   /** Adds the content of files to a bucket, and requires their encryption. */
   private ObjectStore keepingFiles(MemoryBucket bucket) {
-    InvocationHandler handler = (proxy, method, arguments) -> {
-      Object result = method.invoke(bucket, arguments);
-      if (method.getName().equals("putFile")) {
-        assertThat(((Encoding) arguments[1]).key()).isPresent();
-        String checksum = Integer.toString(files.size());
-        files.put(checksum, Files.readAllBytes((Path) arguments[2]));
-        return new StoredObject((String) arguments[0], 1, checksum, 1, checksum);
-      }
-      if (method.getName().equals("getFile")) {
-        Files.write((Path) arguments[2], files.get(((StoredObject) arguments[0]).sha256()));
-      }
-      return result instanceof ObjectStore ? proxy : result;
-    };
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          Object result = method.invoke(bucket, arguments);
+          if (method.getName().equals("putFile")) {
+            assertThat(((Encoding) arguments[1]).key()).isPresent();
+            String checksum = Integer.toString(files.size());
+            files.put(checksum, Files.readAllBytes((Path) arguments[2]));
+            return new StoredObject((String) arguments[0], 1, checksum, 1, checksum);
+          }
+          if (method.getName().equals("getFile")) {
+            Files.write((Path) arguments[2], files.get(((StoredObject) arguments[0]).sha256()));
+          }
+          return result instanceof ObjectStore ? proxy : result;
+        };
     return (ObjectStore)
         Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);

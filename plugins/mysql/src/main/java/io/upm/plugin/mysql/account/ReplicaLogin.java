@@ -67,8 +67,11 @@ final class ReplicaLogin {
     Optional<Password> desired = accounts.password(user);
     if (desired.isPresent()
         && instance.mode().equals(MysqlEngine.GROUP_REPLICATION)
-        && session.rows(GROUP_PASSWORD, user).stream().anyMatch(row -> !row.containsValue(desired.get().reveal()))) {
-      session.run("CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ? FOR CHANNEL 'group_replication_recovery'", desired.get().reveal());
+        && session.rows(GROUP_PASSWORD, user).stream()
+            .anyMatch(row -> !row.containsValue(desired.get().reveal()))) {
+      session.run(
+          "CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ? FOR CHANNEL 'group_replication_recovery'",
+          desired.get().reveal());
     }
   }
 

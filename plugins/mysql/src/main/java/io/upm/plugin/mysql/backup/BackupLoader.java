@@ -29,7 +29,12 @@ final class BackupLoader {
    * @param progress receives the number of bytes loaded so far
    */
   static PrivateServer open(
-      FoundBackup source, boolean trustsOwners, Path newData, Path staging, ActionContext context, LongConsumer progress)
+      FoundBackup source,
+      boolean trustsOwners,
+      Path newData,
+      Path staging,
+      ActionContext context,
+      LongConsumer progress)
       throws IOException {
     PrivateServer server =
         ArchivedBackup.of(source).isPhysical()
@@ -52,7 +57,12 @@ final class BackupLoader {
   }
 
   private static PrivateServer loadDump(
-      FoundBackup source, boolean trustsOwners, Path newData, Path staging, ActionContext context, LongConsumer progress)
+      FoundBackup source,
+      boolean trustsOwners,
+      Path newData,
+      Path staging,
+      ActionContext context,
+      LongConsumer progress)
       throws IOException {
     Instance instance = context.instance();
     new DataDirectoryInitializer(context.processes(), MysqlDataLayout.of(instance))

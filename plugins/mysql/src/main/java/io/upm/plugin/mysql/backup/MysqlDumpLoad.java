@@ -51,9 +51,13 @@ record MysqlDumpLoad(FoundBackup source, Path staging) {
       Path definitions = folder.path().resolve("definitions.sql");
       source.get(
           LogicalBackup.DATA,
-          DumpRepair.into(OldDumpCheck.saveDefinitions(definitions), staging.resolve(UNCHECKED_PROGRAMS)),
-          bytes -> context.progress(new ActionContext.Progress(bytes, source.bytes(), "checking the dump")));
-      Optional<String> program = hasUncheckedPrograms() ? findTampering(definitions, server) : Optional.empty();
+          DumpRepair.into(
+              OldDumpCheck.saveDefinitions(definitions), staging.resolve(UNCHECKED_PROGRAMS)),
+          bytes ->
+              context.progress(
+                  new ActionContext.Progress(bytes, source.bytes(), "checking the dump")));
+      Optional<String> program =
+          hasUncheckedPrograms() ? findTampering(definitions, server) : Optional.empty();
       if (program.isPresent()) {
         throw PluginException.user(
             ("Backup %s is refused, and nothing was restored. The text of \"%s\" is not one valid statement, so its author may have added others,"
@@ -65,12 +69,15 @@ record MysqlDumpLoad(FoundBackup source, Path staging) {
     }
   }
 
-  private Optional<String> findTampering(Path definitions, Connector server) throws IOException, SQLException {
+  private Optional<String> findTampering(Path definitions, Connector server)
+      throws IOException, SQLException {
     try (VerbatimSession session = server.open()) {
-      StoredProgram.StatementSink sink = text -> session.run(text.getBytes(StandardCharsets.ISO_8859_1));
+      StoredProgram.StatementSink sink =
+          text -> session.run(text.getBytes(StandardCharsets.ISO_8859_1));
       // The server parses a program only with a default database.
       sink.run("USE mysql");
-      return new OldDumpCheck(sink, ArchivedBackup.of(source).isPartial()).findTampering(definitions);
+      return new OldDumpCheck(sink, ArchivedBackup.of(source).isPartial())
+          .findTampering(definitions);
     }
   }
 

@@ -96,7 +96,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         @Nullable String region,
         @Nullable String overwrite,
         @Nullable String until) {
-      this(source, endpoint, region, overwrite, until, /* history= */ null, /* trustOwners= */ null);
+      this(
+          source, endpoint, region, overwrite, until, /* history= */ null, /* trustOwners= */ null);
     }
 
     private SourceParameters from() {
@@ -133,7 +134,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
 
   /** Restores a full backup for a standby, whose accounts get these passwords. */
   public ActionResult seed(FoundBackup source, Accounts passwords, ActionContext context) {
-    return restore(new Plan(source, /* trustsOwners= */ false, Optional.empty()), passwords, context);
+    return restore(
+        new Plan(source, /* trustsOwners= */ false, Optional.empty()), passwords, context);
   }
 
   private static Plan plan(Parameters parameters, ActionContext context) {
@@ -158,7 +160,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         Boolean.TRUE.equals(parameters.trustOwners()),
         (isLatest ? PointInTimePlan.findLatest(source, history) : until)
             .map(to ->
-                PointInTimePlan.find(source, history, to, String.valueOf(parameters.until()), context)));
+                PointInTimePlan.find(
+                    source, history, to, String.valueOf(parameters.until()), context)));
   }
 
   /**
@@ -207,7 +210,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     context.progress(plan.progress(0, "creating a data directory"));
     Map<String, String> position = source.manifest().position();
     LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loading"));
-    try (PrivateServer server = BackupLoader.open(source, plan.trustsOwners(), newData, staging, context, loaded)) {
+    try (PrivateServer server =
+        BackupLoader.open(source, plan.trustsOwners(), newData, staging, context, loaded)) {
       if (ArchivedBackup.of(source).isPhysical()) {
         position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
       }

@@ -83,7 +83,11 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
           @Nullable String targetDatabase,
       @JsonPropertyDescription(MysqlDumpLoad.TRUST_OWNERS) @FormField(advanced = true)
           @Nullable Boolean trustOwners) {
-    public Parameters(String source, @Nullable String endpoint, @Nullable String region, @Nullable String targetDatabase) {
+    public Parameters(
+        String source,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Nullable String targetDatabase) {
       this(source, endpoint, region, targetDatabase, /* trustOwners= */ null);
     }
   }
@@ -149,10 +153,12 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
         Map.of(DumpScope.DATABASE, target));
   }
 
-  private static void refuseTampering(FoundBackup source, ActionContext context) throws IOException {
+  private static void refuseTampering(FoundBackup source, ActionContext context)
+      throws IOException {
     MysqlLogin login = MysqlLogin.administrator(context.instance(), context.accounts());
     try (StagingFolder staging = StagingFolder.make(context.instance().layout().run(), "load-")) {
-      new MysqlDumpLoad(source, staging.path()).refuseTampering(() -> VerbatimSession.open(login, "mysql"), context);
+      new MysqlDumpLoad(source, staging.path())
+          .refuseTampering(() -> VerbatimSession.open(login, "mysql"), context);
     }
   }
 

@@ -23,8 +23,7 @@ public final class UnlistedOptions {
 
   /** Whether a name in the rendered file is a user's option that only the server can check. */
   public static boolean isUnlisted(String name, EngineVersion version) {
-    return MysqlParameters.of(version).find(name).isEmpty()
-        && !isReserved(name, version);
+    return MysqlParameters.of(version).find(name).isEmpty() && !isReserved(name, version);
   }
 
   /** Whether users can't set this name, unless the catalog lists it. */

@@ -105,19 +105,21 @@ public final class DumpRepair {
   /** An import creates no general tablespaces, so each table gets a file of its own. */
   static String importScript(List<String> refusedDefiners) {
     return refusedDefiners.stream().map(DumpRepair::refusal).collect(Collectors.joining())
-        + "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n" + script(/* onUncheckedLine= */ "");
+        + "s|^) /\\*!50100 TABLESPACE `[^`',]*` \\*/|)|\n"
+        + script(/* onUncheckedLine= */ "");
   }
 
   /** A definer can change between an import's check and the moment when its object is dumped. */
   private static String refusal(String account) {
     String quote = "[`\"]\\?";
-    String pattern = quote + account.replaceAll("[^\\w%@.-]+", ".*").replace("@", quote + "@" + quote) + quote;
+    String pattern =
+        quote + account.replaceAll("[^\\w%@.-]+", ".*").replace("@", quote + "@" + quote) + quote;
     return """
-        /^\\(CREATE DEFINER=%1$s \\|.\\*!50013 DEFINER=%1$s SQL SECURITY DEFINER\\)/{
-          s/.*/dump: An object now has a privileged definer. Give it another one, or add --trust-owners./w /dev/stderr
-          Q1
-        }
-        """
+    /^\\(CREATE DEFINER=%1$s \\|.\\*!50013 DEFINER=%1$s SQL SECURITY DEFINER\\)/{
+      s/.*/dump: An object now has a privileged definer. Give it another one, or add --trust-owners./w /dev/stderr
+      Q1
+    }
+    """
         .formatted(pattern);
   }
 

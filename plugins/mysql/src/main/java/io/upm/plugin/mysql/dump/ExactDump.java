@@ -111,7 +111,9 @@ public final class ExactDump implements AutoCloseable {
     return file("target.cnf");
   }
 
-  /** Makes a load fail before it creates an object for one of these accounts, given as user@host. */
+  /**
+   * Makes a load fail before it creates an object for one of these accounts, given as user@host.
+   */
   public void refuseDefiners(List<String> accounts) {
     refusedDefiners = List.copyOf(accounts);
   }

@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 /**
  * Finds statements that a stored program's text has added to a dump of 0.3.0 or earlier.
  *
- * <p>It reads the output of {@link DumpRepair} as the client will. Each program must pass the checks
- * of {@link StoredProgram}, and all that follows the first one must have a form that a dump has. A
- * text that imitates the end of its program, and adds only such forms, gives the same bytes as an
- * honest dump of another database. No check can find that.
+ * <p>It reads the output of {@link DumpRepair} as the client will. Each program must pass the
+ * checks of {@link StoredProgram}, and all that follows the first one must have a form that a dump
+ * has. A text that imitates the end of its program, and adds only such forms, gives the same bytes
+ * as an honest dump of another database. No check can find that.
  */
 public final class OldDumpCheck {
   /** Drops the lines with rows, so that the rest is small. The name of a file follows. */
@@ -37,7 +37,8 @@ public final class OldDumpCheck {
 
   /** What remains of mysqldump's version comments around a trigger or an event. */
   private static final Pattern WRAPPER =
-      Pattern.compile("(?s)^/\\*!50\\d+ CREATE\\*/ (?:/\\*!50\\d+ (DEFINER=.*?)\\*/ )?(?:/\\*!50\\d+ (.*)\\*/\\s*$)?");
+      Pattern.compile(
+          "(?s)^/\\*!50\\d+ CREATE\\*/ (?:/\\*!50\\d+ (DEFINER=.*?)\\*/ )?(?:/\\*!50\\d+ (.*)\\*/\\s*$)?");
 
   private static final Pattern SQL_MODE = Pattern.compile("SET sql_mode *= '([\\w,]*)'");
   private static final Pattern CHARSET = Pattern.compile(" character_set_client *= '?(@?\\w+)");
@@ -55,7 +56,8 @@ public final class OldDumpCheck {
           |SET @disable_bulk_load = .*|PREPARE s FROM @disable_bulk_load|(EXECUTE|DEALLOCATE PREPARE) s\
           """);
 
-  private static final Pattern SELECTS_DATABASE = Pattern.compile("USE N|CREATE DATABASE IF NOT EXISTS N.*");
+  private static final Pattern SELECTS_DATABASE =
+      Pattern.compile("USE N|CREATE DATABASE IF NOT EXISTS N.*");
 
   private final StoredProgram.StatementSink server;
   private final boolean isPartial;
@@ -81,7 +83,8 @@ public final class OldDumpCheck {
 
   /** Returns a program that saves its input without the rows. */
   public static ProcessSpec saveDefinitions(Path file) {
-    return new ProcessSpec(List.of("sed", "-En", WITHOUT_ROWS + file), Map.of("LC_ALL", "C"), Path.of("/"));
+    return new ProcessSpec(
+        List.of("sed", "-En", WITHOUT_ROWS + file), Map.of("LC_ALL", "C"), Path.of("/"));
   }
 
   /** Returns the start of the program in or after which the dump has an added statement. */
@@ -167,15 +170,24 @@ public final class OldDumpCheck {
   private boolean acceptProgram() throws SQLException {
     String text = WRAPPER.matcher(statement).replaceFirst("CREATE $1 $2");
     // The body may have values that the message must not show.
-    lastProgram = MessageText.truncate(text.split("[(\n]|(?i: (ON|BEFORE|AFTER) )", 2)[0].replaceAll("[^ -~]", "?"));
-    server.run("SET character_set_client = '%s', character_set_connection = '%1$s', sql_mode = '%s'".formatted(charset, sqlMode));
+    lastProgram =
+        MessageText.truncate(
+            text.split("[(\n]|(?i: (ON|BEFORE|AFTER) )", 2)[0].replaceAll("[^ -~]", "?"));
+    server.run(
+        "SET character_set_client = '%s', character_set_connection = '%1$s', sql_mode = '%s'"
+            .formatted(charset, sqlMode));
     return ClientReading.isFaithful(text, sqlMode, charset)
         && StoredProgram.isOneStatement(server, StoredProgram.toHex(text), charset);
   }
 
   private boolean acceptOther() {
     String form =
-        outline.toString().replaceAll("/\\*!\\d*|\\*/", " ").replaceAll("\\bN+\\b", "N").replaceAll("\\s+", " ").strip();
+        outline
+            .toString()
+            .replaceAll("/\\*!\\d*|\\*/", " ")
+            .replaceAll("\\bN+\\b", "N")
+            .replaceAll("\\s+", " ")
+            .strip();
     if (form.startsWith("SET ")) {
       SQL_MODE.matcher(statement).results().forEach(match -> sqlMode = match.group(1));
       CHARSET.matcher(statement).results().forEach(match -> charset = match.group(1));
@@ -185,6 +197,7 @@ public final class OldDumpCheck {
     }
     return lastProgram.isEmpty()
         || (!form.contains(";")
-            && (EXPECTED.matcher(form).matches() || (!isPartial && SELECTS_DATABASE.matcher(form).matches())));
+            && (EXPECTED.matcher(form).matches()
+                || (!isPartial && SELECTS_DATABASE.matcher(form).matches())));
   }
 }

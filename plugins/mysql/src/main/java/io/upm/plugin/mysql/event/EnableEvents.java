@@ -106,7 +106,10 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
     var failed = new ArrayList<String>();
     // An import's cutover checks the definers of its events, and then enables them.
     boolean isImporting =
-        !server.rows("SELECT 1 FROM mysql.slave_master_info WHERE channel_name LIKE 'upm\\_import\\_%'").isEmpty();
+        !server
+            .rows(
+                "SELECT 1 FROM mysql.slave_master_info WHERE channel_name LIKE 'upm\\_import\\_%'")
+            .isEmpty();
     for (ScheduledEvent event :
         ScheduledEvent.all(ScheduledEvent.DISABLED_BY_REPLICATION, server)) {
       String name = event.database() + "." + event.name();

@@ -179,7 +179,9 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
       applyGroupSettings(session, state);
       var communication = new GroupCommunication(session);
       if (communication.usesMysqlStack()
-          || (flag(GroupSteps.FIRST) && commonCaFile().isPresent() && communication.supportsMysqlStack())) {
+          || (flag(GroupSteps.FIRST)
+              && commonCaFile().isPresent()
+              && communication.supportsMysqlStack())) {
         communication.useMysqlStack(caFile(step.node()));
       }
       startGroupReplication(session, login);
@@ -193,7 +195,16 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     String donor = step.argument(GroupSteps.DONOR);
     Credential login = replicationLogin(donor);
     boolean usesMysqlStack =
-        nodes.on(donor, STEP_TIMEOUT, node -> MysqlLogins.query(nodes, node, management, SESSION_TIMEOUT, session -> new GroupCommunication(session).usesMysqlStack()));
+        nodes.on(
+            donor,
+            STEP_TIMEOUT,
+            node ->
+                MysqlLogins.query(
+                    nodes,
+                    node,
+                    management,
+                    SESSION_TIMEOUT,
+                    session -> new GroupCommunication(session).usesMysqlStack()));
     if (usesMysqlStack) {
       // The members log in to the server too, which may have missed a password change.
       Credential accepted = replicationLogin(step.node());
@@ -205,7 +216,8 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     alter((session, state) -> join(session, state, login, usesMysqlStack));
   }
 
-  private void join(MysqlSession session, GroupMemberState state, Credential login, boolean usesMysqlStack)
+  private void join(
+      MysqlSession session, GroupMemberState state, Credential login, boolean usesMysqlStack)
       throws SQLException {
     if (!state.isOutsideGroup()) {
       throw changed("it is %s".formatted(state.memberState()));
@@ -239,8 +251,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     Optional<String> file = commonCaFile();
     if (file.isPresent()) {
       session.run("SET GLOBAL group_replication_recovery_use_ssl = ON");
-      session.run(
-          "SET GLOBAL group_replication_recovery_ssl_ca = ?", file.get());
+      session.run("SET GLOBAL group_replication_recovery_ssl_ca = ?", file.get());
     } else if (session
         .global("group_replication_recovery_ssl_ca")
         .endsWith(PeerVerification.CA_FILE_SUFFIX)) {
@@ -250,7 +261,8 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
 
   /** Returns the file with which the step's server can verify all others. */
   private Optional<String> commonCaFile() {
-    return caFile(step.node()).filter(_ -> nodes.all().stream().allMatch(other -> caFile(other.name()).isPresent()));
+    return caFile(step.node())
+        .filter(_ -> nodes.all().stream().allMatch(other -> caFile(other.name()).isPresent()));
   }
 
   private Optional<String> caFile(String other) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * Configures how a server that is about to start Group Replication connects to the other members.
  *
- * <p>A group that verifies certificates uses the communication stack MYSQL. The default, XCOM, reads
- * its certificates only when a member joins, so it would not survive their renewal. With MYSQL, each
- * connection reads the CA file, gets the server's current certificate, and logs in.
+ * <p>A group that verifies certificates uses the communication stack MYSQL. The default, XCOM,
+ * reads its certificates only when a member joins, so it would not survive their renewal. With
+ * MYSQL, each connection reads the CA file, gets the server's current certificate, and logs in.
  *
  * <p>Members with different stacks can't connect. So only a set's first group chooses one. Joining
  * servers copy it, and persist it for a later bootstrap.
@@ -44,7 +44,9 @@ record GroupCommunication(MysqlSession session) {
     session.run("SET PERSIST %s = 'MYSQL'".formatted(STACK));
     session.run(
         "SET GLOBAL group_replication_local_address = ?",
-        session.global("group_replication_local_address").replaceFirst("\\d+$", session.global("port")));
+        session
+            .global("group_replication_local_address")
+            .replaceFirst("\\d+$", session.global("port")));
     if (caFile.isPresent()) {
       session.run("SET GLOBAL group_replication_recovery_use_ssl = ON");
       session.run("SET GLOBAL group_replication_recovery_ssl_ca = ?", caFile.get());

@@ -59,7 +59,8 @@ final class GroupSteps {
 
   private GroupSteps() {}
 
-  static Step bootstrap(GroupSituation situation, ReachableMember server, boolean withoutOthers, String reason) {
+  static Step bootstrap(
+      GroupSituation situation, ReachableMember server, boolean withoutOthers, String reason) {
     return SERVER.step(
         BOOTSTRAP,
         server,

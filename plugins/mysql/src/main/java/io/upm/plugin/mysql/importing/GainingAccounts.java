@@ -9,7 +9,8 @@ import java.util.TreeSet;
  * The accounts that are privileged on an import's target, and not known to be so on its source.
  * Each is written as user@host.
  */
-record GainingAccounts(List<String> onTarget, List<String> privileged, List<String> sourceAdministrators) {
+record GainingAccounts(
+    List<String> onTarget, List<String> privileged, List<String> sourceAdministrators) {
   private static final String GRANTEES =
       "SELECT REPLACE(SUBSTRING(grantee, 2, CHAR_LENGTH(grantee) - 2), '''@''', '@') FROM information_schema.user_privileges WHERE privilege_type ";
 

@@ -40,7 +40,8 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
           "--");
 
   private static final Pattern EVENT_STATUS =
-      Pattern.compile("^((?:`[^`]*+`|\"[^\"]*+\"|[^`\"])*?ON COMPLETION (?:NOT )?PRESERVE) ENABLE ");
+      Pattern.compile(
+          "^((?:`[^`]*+`|\"[^\"]*+\"|[^`\"])*?ON COMPLETION (?:NOT )?PRESERVE) ENABLE ");
 
   SourcePosition load(SqlSession target, Duration maxPause) throws SQLException {
     try (SqlSession source = servers.openSource();

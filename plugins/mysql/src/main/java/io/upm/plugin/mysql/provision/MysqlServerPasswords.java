@@ -33,10 +33,12 @@ public final class MysqlServerPasswords implements ServerPasswords {
     try (MysqlSession session =
         logins.logIn(
             administrator,
-            password -> MysqlSession.open(MysqlLogin.local(instance, administrator, password), TIMEOUT),
+            password ->
+                MysqlSession.open(MysqlLogin.local(instance, administrator, password), TIMEOUT),
             MysqlFailure::isAccessDenied)) {
       for (UserAtHost user : users) {
-        List<String> hosts = user.host().isEmpty() ? List.of("localhost", "%") : List.of(user.host());
+        List<String> hosts =
+            user.host().isEmpty() ? List.of("localhost", "%") : List.of(user.host());
         for (var row : session.rows(HASH, user.name(), hosts.getFirst(), hosts.getLast())) {
           StoredPassword stored = MysqlUserReconciler.stored(row);
           tests.put(user.name(), password -> stored.isOf(password).orElse(false));

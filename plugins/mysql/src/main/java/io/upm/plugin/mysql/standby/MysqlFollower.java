@@ -26,8 +26,8 @@ import java.util.Optional;
 /**
  * Applies another cluster's transactions to a read-only server: by streaming while that works, and
  * otherwise from the archive. It starts to apply nothing while the server has transactions that the
- * source isn't known to have, so diverged data stays as it is. With a target time, its relay log ends
- * before the first later commit.
+ * source isn't known to have, so diverged data stays as it is. With a target time, its relay log
+ * ends before the first later commit.
  */
 final class MysqlFollower implements AutoCloseable {
   static final String GTIDS = "gtids";
@@ -79,7 +79,8 @@ final class MysqlFollower implements AutoCloseable {
       phase = Phase.AT_TARGET;
     }
     // Only the old source has its events enabled, so it wins a tie.
-    long rank = source.isResuming() ? 2 * executed.count() + (wasReplica ? 0 : 1) : executed.count();
+    long rank =
+        source.isResuming() ? 2 * executed.count() + (wasReplica ? 0 : 1) : executed.count();
     return new StandbyProgress(
         phase,
         executed.toString(),
@@ -181,10 +182,11 @@ final class MysqlFollower implements AutoCloseable {
   private Phase startChannel(Upstream source) throws SQLException {
     GtidSet executed = session.executed();
     Optional<BinlogFeed.Head> head =
-        source.store().flatMap(store -> BinlogFeed.head(source.folder(), store))
+        source
+            .store()
+            .flatMap(store -> BinlogFeed.head(source.folder(), store))
             .filter(end -> isOfCurrentData(end, source));
-    GtidSet known =
-        reported(source).plus(head.map(BinlogFeed.Head::gtids).orElse(GtidSet.EMPTY));
+    GtidSet known = reported(source).plus(head.map(BinlogFeed.Head::gtids).orElse(GtidSet.EMPTY));
     if (extra.areConfirmed()) {
       boolean isForeign = executed.minus(reported(source)).equals(executed);
       problem = isForeign ? source.foreignData() : "";
@@ -230,7 +232,8 @@ final class MysqlFollower implements AutoCloseable {
     advanceTo(link.get().base().until());
     if (ReplayLimit.of(source, now())
         .filter(limit ->
-            limit.kind() == ReplayLimit.Kind.DELAY && link.get().end().until().isAfter(limit.time()))
+            limit.kind() == ReplayLimit.Kind.DELAY
+                && link.get().end().until().isAfter(limit.time()))
         .isPresent()) {
       return false;
     }

@@ -98,7 +98,11 @@ public final class MysqlStandby implements StandbyEngine {
 
   @Override
   public Optional<Seed> findSeed(Upstream source, ObjectStore store) {
-    return BinlogFeed.continuedBackup(source.folder(), store, MysqlFollower.reported(source), ReplayLimit.of(source, agent.clock().instant()))
+    return BinlogFeed.continuedBackup(
+            source.folder(),
+            store,
+            MysqlFollower.reported(source),
+            ReplayLimit.of(source, agent.clock().instant()))
         .map(full -> {
           MysqlRestoreRules.checkVersion(full.manifest().version(), source.instance().version());
           FoundBackup backup =

@@ -307,7 +307,8 @@ class MysqlImportIT {
           bytable | UPDATE ON mysql.user | TRIGGER bytable.g BEFORE INSERT ON bytable.orders FOR EACH ROW DO 1
           dropper | DROP ON *.* | PROCEDURE dropper.p () DO 1
           """)
-  void refusesEachKindOfPrivilegeAndObject(String name, String grant, String object) throws Exception {
+  void refusesEachKindOfPrivilegeAndObject(String name, String grant, String object)
+      throws Exception {
     createWithoutPrograms(name);
     Stream.of(source, target).forEach(server -> server.run("CREATE USER `%s`".formatted(name)));
     target.run("GRANT %s TO `%s`".formatted(grant, name));
@@ -325,7 +326,8 @@ class MysqlImportIT {
 
   @ParameterizedTest
   @CsvSource({"viewed, VIEW viewed.v AS SELECT 1", "called, PROCEDURE called.p () DO 1"})
-  void holdsBackADefinerThatArrivesBetweenTheCheckAndTheCopy(String name, String object) throws Exception {
+  void holdsBackADefinerThatArrivesBetweenTheCheckAndTheCopy(String name, String object)
+      throws Exception {
     createWithoutPrograms(name);
     trustOwners = false;
     source.run("CREATE " + object);
@@ -333,22 +335,29 @@ class MysqlImportIT {
     assertThatThrownBy(new MysqlImporter(parameters(name), context())::start)
         .hasMessageContaining("--trust-owners");
 
-    assertThat(target.rows("SELECT 1 FROM information_schema.routines WHERE routine_schema = '%s'".formatted(name))).isEmpty();
+    assertThat(
+            target.rows(
+                "SELECT 1 FROM information_schema.routines WHERE routine_schema = '%s'"
+                    .formatted(name)))
+        .isEmpty();
   }
 
   @Test
   void holdsBackEventsUntilTheCutover() throws Exception {
     createWithoutPrograms("timed");
-    source.run("CREATE EVENT timed.`ON COMPLETION PRESERVE ENABLE x` ON SCHEDULE EVERY 1 DAY DO DO 1");
+    source.run(
+        "CREATE EVENT timed.`ON COMPLETION PRESERVE ENABLE x` ON SCHEDULE EVERY 1 DAY DO DO 1");
     run("start", "timed");
     source.run("CREATE EVENT timed.later ON SCHEDULE EVERY 1 DAY DO DO 1");
     awaitFollowing("timed");
     // The database's owner can replicate this.
     target.run("ALTER DATABASE timed READ ONLY = 0");
 
-    new EnableEvents(new EventRefresh()).run(new EnableEvents.Parameters(null, null, null), context());
+    new EnableEvents(new EventRefresh())
+        .run(new EnableEvents.Parameters(null, null, null), context());
 
-    String enabled = "SELECT event_name FROM information_schema.events WHERE event_schema = 'timed' AND status = 'ENABLED'";
+    String enabled =
+        "SELECT event_name FROM information_schema.events WHERE event_schema = 'timed' AND status = 'ENABLED'";
     assertThat(target.rows(enabled)).isEmpty();
     run("cutover", "timed");
     assertThat(target.rows(enabled)).hasSize(2);
@@ -363,7 +372,9 @@ class MysqlImportIT {
 
   private void createWithoutPrograms(String database) throws SQLException {
     create(database);
-    Stream.of("TRIGGER %s.audited", "VIEW %s.total", "FUNCTION %s.twice", "EVENT %s.tick", "EVENT %s.idle")
+    Stream.of(
+            "TRIGGER %s.audited",
+            "VIEW %s.total", "FUNCTION %s.twice", "EVENT %s.tick", "EVENT %s.idle")
         .forEach(object -> source.run("DROP " + object.formatted(database)));
   }
 
@@ -424,24 +435,24 @@ class MysqlImportIT {
 
   private MysqlUnitContext context() {
     return new MysqlUnitContext(target) {
-          @Override
-          public Optional<Password> secret(String key) {
-            return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
-          }
-        };
+      @Override
+      public Optional<Password> secret(String key) {
+        return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
+      }
+    };
   }
 
   private ImportParameters parameters(String database) {
     return new ImportParameters(
-            database.replace("_", ""),
-            source.box().address(),
-            source.box().port(),
-            "mover",
-            database,
-            null,
-            null,
-            null,
-            null,
-            trustOwners);
+        database.replace("_", ""),
+        source.box().address(),
+        source.box().port(),
+        "mover",
+        database,
+        null,
+        null,
+        null,
+        null,
+        trustOwners);
   }
 }

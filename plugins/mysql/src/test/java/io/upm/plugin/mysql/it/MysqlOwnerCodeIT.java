@@ -222,20 +222,26 @@ class MysqlOwnerCodeIT {
     runInShop(statements);
     String backup = backUpAsOldRelease("shop");
 
-    assertThatThrownBy(() -> restoreCopy(backup)).hasMessageContainingAll("nothing was restored", "trustOwners");
+    assertThatThrownBy(() -> restoreCopy(backup))
+        .hasMessageContainingAll("nothing was restored", "trustOwners");
 
     assertThat(unit.rows("SHOW DATABASES WHERE `Database` IN ('stray', 'copy')")).isEmpty();
   }
 
   @Test
   void aTamperedOldDumpReplacesNoServerUnlessItsOwnersAreTrusted() throws Exception {
-    runInShop("CREATE TABLE t AS SELECT 7|CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE IF NOT EXISTS stray; SELECT 1 -- '\n, 2");
+    runInShop(
+        "CREATE TABLE t AS SELECT 7|CREATE PROCEDURE p () SELECT 1 -/*!99999 */- '\n; CREATE DATABASE IF NOT EXISTS stray; SELECT 1 -- '\n, 2");
     String whole = backUpAsOldRelease("");
 
-    assertThatThrownBy(() -> restoreServer(whole)).hasMessageContainingAll("PROCEDURE `p`", "trustOwners: true");
+    assertThatThrownBy(() -> restoreServer(whole))
+        .hasMessageContainingAll("PROCEDURE `p`", "trustOwners: true");
     assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
 
-    new RestoreDatabase().run(new RestoreDatabase.Parameters(backUpAsOldRelease("shop"), null, null, "copy", true), context);
+    new RestoreDatabase()
+        .run(
+            new RestoreDatabase.Parameters(backUpAsOldRelease("shop"), null, null, "copy", true),
+            context);
     assertThat(unit.value("TABLE copy.t")).isEqualTo("7");
     assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).hasSize(1);
   }
@@ -248,7 +254,15 @@ class MysqlOwnerCodeIT {
     var position = new HashMap<>(old.position());
     position.remove("checkedPrograms");
     List<String> mysqldump =
-        List.of("mysqldump", "--defaults-file=" + unit.box().root().resolve("awkward.cnf"), "--single-transaction", "--hex-blob", "--set-gtid-purged=OFF", "--routines", "--events", database.isEmpty() ? "--all-databases" : database);
+        List.of(
+            "mysqldump",
+            "--defaults-file=" + unit.box().root().resolve("awkward.cnf"),
+            "--single-transaction",
+            "--hex-blob",
+            "--set-gtid-purged=OFF",
+            "--routines",
+            "--events",
+            database.isEmpty() ? "--all-databases" : database);
     Feed writer = Feed.of(new ProcessSpec(mysqldump, Map.of(), unit.box().root()));
     var data =
         store

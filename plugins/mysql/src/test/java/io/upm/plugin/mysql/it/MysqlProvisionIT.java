@@ -120,13 +120,16 @@ final class MysqlProvisionIT {
         new MysqlServerPasswords()
             .read(
                 unit.instance(),
-                user -> List.of(Password.of("stale"), Password.of(unit.passwords().getOrDefault(user, ""))),
+                user ->
+                    List.of(
+                        Password.of("stale"), Password.of(unit.passwords().getOrDefault(user, ""))),
                 users);
 
     assertThat(stored).doesNotContainKey("missing");
     assertThat(stored.get("app")).accepts(Password.of("second")).rejects(Password.of("first"));
     unit.passwords()
-        .forEach((name, password) -> assertThat(stored.get(name)).as(name).accepts(Password.of(password)));
+        .forEach((name, password) ->
+            assertThat(stored.get(name)).as(name).accepts(Password.of(password)));
   }
 
   @Test

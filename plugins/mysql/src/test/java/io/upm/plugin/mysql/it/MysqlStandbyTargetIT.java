@@ -114,7 +114,9 @@ class MysqlStandbyTargetIT {
     aFollowerOfTheSameFolderIgnoresTheDrill();
   }
 
-  /** After a later handover, the old source reads that folder before the successor has written it. */
+  /**
+   * After a later handover, the old source reads that folder before the successor has written it.
+   */
   private void aFollowerOfTheSameFolderIgnoresTheDrill() {
     standby.makeWritable();
     standby.unit.run("DELETE FROM shop.t");
@@ -123,8 +125,14 @@ class MysqlStandbyTargetIT {
     publishReport();
     var successor =
         new Upstream(
-            source.context(), standby.folder(), Optional.of(source.bucket()), report,
-            Optional.empty(), Duration.ZERO, List.of(source.accounts()), Optional.empty(),
+            source.context(),
+            standby.folder(),
+            Optional.of(source.bucket()),
+            report,
+            Optional.empty(),
+            Duration.ZERO,
+            List.of(source.accounts()),
+            Optional.empty(),
             /* isForced= */ false);
     await().until(() -> source.engine.follow(successor).phase() == Phase.WAITING);
     assertThat(source.rows()).isEqualTo("0,1,2,3,4,5");
@@ -134,8 +142,15 @@ class MysqlStandbyTargetIT {
     source.engine.fence(source.instance);
     var nothing =
         new Upstream(
-            source.context(), standby.folder(), Optional.empty(), Optional.empty(), Optional.empty(),
-            Duration.ZERO, List.of(source.accounts()), Optional.empty(), /* isForced= */ true);
+            source.context(),
+            standby.folder(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Duration.ZERO,
+            List.of(source.accounts()),
+            Optional.empty(),
+            /* isForced= */ true);
     assertThat(source.engine.follow(nothing).phase()).isEqualTo(Phase.WAITING);
     source.engine.release(nothing);
     source.makeWritable();
@@ -144,7 +159,8 @@ class MysqlStandbyTargetIT {
   private StandbyProgress reach(Instant target, Phase phase, String expectedRows) {
     until = Optional.of(target);
     StandbyProgress progress =
-        await().until(() -> standby.engine.follow(upstream()), one -> one.phase() != Phase.APPLYING);
+        await()
+            .until(() -> standby.engine.follow(upstream()), one -> one.phase() != Phase.APPLYING);
     assertThat(progress.problem()).isEmpty();
     assertThat(progress.phase()).isEqualTo(phase);
     assertThat(standby.rows()).isEqualTo(expectedRows);
@@ -157,8 +173,16 @@ class MysqlStandbyTargetIT {
 
   private Upstream upstream() {
     return new Upstream(
-        standby.context(), source.folder(), Optional.of(standby.bucket()), report, Optional.empty(),
-        Duration.ZERO, List.of(standby.accounts()), Optional.empty(), /* isForced= */ false, until,
+        standby.context(),
+        source.folder(),
+        Optional.of(standby.bucket()),
+        report,
+        Optional.empty(),
+        Duration.ZERO,
+        List.of(standby.accounts()),
+        Optional.empty(),
+        /* isForced= */ false,
+        until,
         isDetaching);
   }
 
@@ -174,13 +198,25 @@ class MysqlStandbyTargetIT {
 
   private void publishReport() {
     String now = Instant.now().toString();
-    Map<String, String> values = source.engine.describePrimary(source.instance, source.unit.probe());
+    Map<String, String> values =
+        source.engine.describePrimary(source.instance, source.unit.probe());
     report =
         Optional.of(
             new SourceReport(
                 new BackupManifest(
-                    BackupManifest.FORMAT, "", "", "standby", "", "", "", now, now, values,
-                    Encoding.Compression.NONE, "", List.of())));
+                    BackupManifest.FORMAT,
+                    "",
+                    "",
+                    "standby",
+                    "",
+                    "",
+                    "",
+                    now,
+                    now,
+                    values,
+                    Encoding.Compression.NONE,
+                    "",
+                    List.of())));
   }
 
   /** A set of one unit, with a folder of its own. */
@@ -203,14 +239,24 @@ class MysqlStandbyTargetIT {
       Instance plain = unit.instance();
       Map<String, String> settings =
           Map.of(
-              "BINLOG_ARCHIVE_DESTINATION", destination,
-              "BINLOG_ARCHIVE_ENDPOINT", server.endpoint(unit.box()),
-              "BINLOG_ARCHIVE_ENCRYPTION", "AES256",
-              "BINLOG_ARCHIVE_SECRET_MOUNT", secret.toString());
+              "BINLOG_ARCHIVE_DESTINATION",
+              destination,
+              "BINLOG_ARCHIVE_ENDPOINT",
+              server.endpoint(unit.box()),
+              "BINLOG_ARCHIVE_ENCRYPTION",
+              "AES256",
+              "BINLOG_ARCHIVE_SECRET_MOUNT",
+              secret.toString());
       instance =
           new Instance(
-              plain.identity(), plain.version(), plain.mode(), plain.limits(), plain.layout(),
-              settings, plain.ports(), plain.peers());
+              plain.identity(),
+              plain.version(),
+              plain.mode(),
+              plain.limits(),
+              plain.layout(),
+              settings,
+              plain.ports(),
+              plain.peers());
     }
 
     void makeWritable() {
@@ -219,7 +265,8 @@ class MysqlStandbyTargetIT {
 
     void backUp() {
       new PhysicalBackup(clock())
-          .run(new BackupParameters(destination, server.endpoint(unit.box()), null, null, "AES256"),
+          .run(
+              new BackupParameters(destination, server.endpoint(unit.box()), null, null, "AES256"),
               new BackupContext(unit, BackupContext.KEY));
     }
 

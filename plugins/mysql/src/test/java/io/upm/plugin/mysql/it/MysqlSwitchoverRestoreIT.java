@@ -100,12 +100,16 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
   }
 
   private void recordPromotion() {
-    new PromotionPoint(unit.instance()).write(GtidSet.parse(unit.value("SELECT @@gtid_executed")), /* isDetached= */ false);
+    new PromotionPoint(unit.instance())
+        .write(GtidSet.parse(unit.value("SELECT @@gtid_executed")), /* isDetached= */ false);
   }
 
   private String backUp(String side) {
     var parameters = new LogicalBackup.Parameters(side, null, null, "none", null, null, null, null);
-    return new LogicalBackup(clock()).run(parameters, context()).values().getOrDefault("backup", "");
+    return new LogicalBackup(clock())
+        .run(parameters, context())
+        .values()
+        .getOrDefault("backup", "");
   }
 
   /** Runs an archiver until it has uploaded and audited, and returns its report. */
@@ -118,8 +122,14 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
         Map.of("BINLOG_ARCHIVE_DESTINATION", side, "BINLOG_ARCHIVE_COMPRESSION", "none");
     var archiving =
         new Instance(
-            own.identity(), own.version(), own.mode(), own.limits(), own.layout(), settings,
-            own.ports(), own.peers());
+            own.identity(),
+            own.version(),
+            own.mode(),
+            own.limits(),
+            own.layout(),
+            settings,
+            own.ports(),
+            own.peers());
     try (var archiver = new BinlogArchiver(this)) {
       var _ = archiver.flush(archiving);
       return ArchiveReportCodec.textIn(archiver.onProbe(archiving, Health.down(""))).orElseThrow();
@@ -130,7 +140,9 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
     String history = side.equals(EAST) ? null : folder(side);
     unit.stop();
     new MysqlRestore(clock())
-        .run(new MysqlRestore.Parameters(backup, null, null, "true", until, history, null), context());
+        .run(
+            new MysqlRestore.Parameters(backup, null, null, "true", until, history, null),
+            context());
     unit.start();
     return unit.value("SELECT GROUP_CONCAT(n ORDER BY n) FROM shop.t");
   }
@@ -151,8 +163,19 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
     String now = Instant.now().toString();
     var manifest =
         new BackupManifest(
-            BackupManifest.FORMAT, "mysql", "1", "standby", "shop", "db", "db-0", now, now, values,
-            Encoding.Compression.NONE, /* keyId= */ "", List.of());
+            BackupManifest.FORMAT,
+            "mysql",
+            "1",
+            "standby",
+            "shop",
+            "db",
+            "db-0",
+            now,
+            now,
+            values,
+            Encoding.Compression.NONE,
+            /* keyId= */ "",
+            List.of());
     store.publish(place.prefix(), manifest);
   }
 

@@ -129,11 +129,13 @@ class MysqlVerificationIT {
       loop.settle();
       assertThat(second.value("SELECT @@group_replication_communication_stack")).isEqualTo("XCOM");
 
-      units.forEach(unit -> unit.run("SET PERSIST_ONLY group_replication_communication_stack = 'MYSQL'"));
+      units.forEach(
+          unit -> unit.run("SET PERSIST_ONLY group_replication_communication_stack = 'MYSQL'"));
       units.forEach(MysqlUnit::stop);
       units.forEach(MysqlUnit::start);
       loop.settle();
-      assertThat(units).allMatch(unit -> unit.value("SELECT @@group_replication_ssl_mode").equals("VERIFY_CA"));
+      assertThat(units)
+          .allMatch(unit -> unit.value("SELECT @@group_replication_ssl_mode").equals("VERIFY_CA"));
 
       first.stop();
       first.start();
@@ -150,25 +152,46 @@ class MysqlVerificationIT {
 
     try (MysqlSession session = member.admin()) {
       session.within(MysqlUnit.PATIENCE);
-      assertThatThrownBy(() -> session.run("START GROUP_REPLICATION")).hasMessageContaining("not configured properly");
+      assertThatThrownBy(() -> session.run("START GROUP_REPLICATION"))
+          .hasMessageContaining("not configured properly");
     }
   }
 
   private static void rotateReplicationPassword(List<MysqlUnit> units) {
-    Accounts previous = user -> Optional.ofNullable(Map.of("root", "root secret", "replication", PASSWORD).get(user)).map(Password::of);
-    Accounts desired = user -> user.equals("replication") ? Optional.of(Password.of("rotated")) : previous.password(user);
+    Accounts previous =
+        user ->
+            Optional.ofNullable(Map.of("root", "root secret", "replication", PASSWORD).get(user))
+                .map(Password::of);
+    Accounts desired =
+        user ->
+            user.equals("replication")
+                ? Optional.of(Password.of("rotated"))
+                : previous.password(user);
     Accounts none = _ -> Optional.empty();
-    awaitEach(units, unit -> unit.lifecycle().liveAccounts().orElseThrow().change(unit.instance(), desired, none));
+    awaitEach(
+        units,
+        unit ->
+            unit.lifecycle().liveAccounts().orElseThrow().change(unit.instance(), desired, none));
     units.forEach(unit -> unit.passwords().put("replication", "rotated"));
-    awaitEach(units, unit -> unit.lifecycle().liveAccounts().orElseThrow().settle(unit.instance(), previous));
+    awaitEach(
+        units,
+        unit -> unit.lifecycle().liveAccounts().orElseThrow().settle(unit.instance(), previous));
   }
 
-  private static void awaitEach(List<MysqlUnit> units, Function<MysqlUnit, Optional<String>> blocker) {
-    await().untilAsserted(() -> assertThat(units.stream().map(blocker).flatMap(Optional::stream).toList()).isEmpty());
+  private static void awaitEach(
+      List<MysqlUnit> units, Function<MysqlUnit, Optional<String>> blocker) {
+    await()
+        .untilAsserted(() ->
+            assertThat(units.stream().map(blocker).flatMap(Optional::stream).toList()).isEmpty());
   }
 
   private static void awaitMembers(MysqlUnit unit, int count) {
-    await().untilAsserted(() -> assertThat(unit.rows("SELECT 1 FROM performance_schema.replication_group_members WHERE member_state = 'ONLINE'")).hasSize(count));
+    await()
+        .untilAsserted(() ->
+            assertThat(
+                    unit.rows(
+                        "SELECT 1 FROM performance_schema.replication_group_members WHERE member_state = 'ONLINE'"))
+                .hasSize(count));
   }
 
   private void requestVerification(List<MysqlUnit> units) throws Exception {

@@ -26,7 +26,8 @@ class MysqlStandbyParametersTest {
 
   @Test
   void hasTheUsersParametersButNothingThatIdentifiesTheUnit() throws IOException {
-    var given = Map.of("max_connections", "400", "superuser_networks", "none", "ft_min_word_len", "2");
+    var given =
+        Map.of("max_connections", "400", "superuser_networks", "none", "ft_min_word_len", "2");
     assertThat(read("east", 0, given).values())
         .containsAllEntriesOf(given)
         .isEqualTo(read("west", 1, given).values());

@@ -30,7 +30,8 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
    * @param advice what is wrong and what to do, or an empty string
    * @param earlierGaps see {@link RecordedGaps#read}
    */
-  record Result(String advice, List<Gap> earlierGaps, boolean hasBaseBackup, ArchiveReport.Start start) {}
+  record Result(
+      String advice, List<Gap> earlierGaps, boolean hasBaseBackup, ArchiveReport.Start start) {}
 
   Result run(ReadyWal ready) {
     ReleasedWal released = ReleasedWal.of(ready);
@@ -79,7 +80,8 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
     return backups.stream()
         .findFirst()
         .map(oldest ->
-            ArchiveReport.Start.of(oldest.point().time(), oldest.place().parent().toString(), history))
+            ArchiveReport.Start.of(
+                oldest.point().time(), oldest.place().parent().toString(), history))
         .orElse(ArchiveReport.Start.NONE);
   }
 
@@ -116,7 +118,8 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
         gaps.addAll(recordedGaps(folder, last.generation(), store).read(backups.stream()));
       }
       var archive = new WalArchive(backups.get(index).place().parent(), last.generation(), store);
-      next.ifPresent(point -> gaps.add(new Gap(archive.endTime().orElse(last.time()), point.time())));
+      next.ifPresent(
+          point -> gaps.add(new Gap(archive.endTime().orElse(last.time()), point.time())));
     }
     return List.copyOf(gaps);
   }

@@ -28,7 +28,8 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
   public boolean afterRemoving(BackupManifest backup) {
     String generation = BasePoint.of(backup.position()).generation();
     if (SetHistories.mayContinueOtherSet(set, store)
-        && oldestBackup(generation).orElse(Long.MAX_VALUE) < BasePoint.of(backup.position()).lsn()) {
+        && oldestBackup(generation).orElse(Long.MAX_VALUE)
+            < BasePoint.of(backup.position()).lsn()) {
       return false;
     }
     boolean kept = !prune(generation) && !new WalArchive(set, generation, store).isEmpty();

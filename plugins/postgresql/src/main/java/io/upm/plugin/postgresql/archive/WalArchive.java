@@ -103,8 +103,7 @@ public final class WalArchive {
     long primaryTimeline = highestTimeline(PRIMARY_TIMELINES);
     listedGroup = null;
     WalReplayPath path =
-        WalReplayPath.find(
-            base, historiesAfter(base, primaryTimeline), newest, variants);
+        WalReplayPath.find(base, historiesAfter(base, primaryTimeline), newest, variants);
     long followed = Math.max(primaryTimeline, base.timeline());
     return highest > followed && !newest.isEmpty() && LocalWal.timeline(newest) > followed
         ? new WalReplayPath(
@@ -136,11 +135,7 @@ public final class WalArchive {
       }
       long previous = index == 0 ? 0 : LocalWal.timeline(names.get(index - 1));
       WalReplayPath earlier =
-          WalReplayPath.find(
-              base,
-              historiesAfter(base, previous),
-              /* newest= */ "",
-              variants);
+          WalReplayPath.find(base, historiesAfter(base, previous), /* newest= */ "", variants);
       if (earlier.isAbandonedBy(
           TimelineHistory.of(names.get(index), later.position().getOrDefault(HISTORY, "")))) {
         path = earlier;

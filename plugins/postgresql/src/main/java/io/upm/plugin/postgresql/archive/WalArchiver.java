@@ -202,7 +202,9 @@ public final class WalArchiver implements AutoCloseable {
               .plus(
                   result.advice().isEmpty()
                       ? AUDIT_INTERVAL
-                      : result.hasBaseBackup() && !isFirst ? AUDIT_RETRY_INTERVAL : FIRST_BACKUP_INTERVAL);
+                      : result.hasBaseBackup() && !isFirst
+                          ? AUDIT_RETRY_INTERVAL
+                          : FIRST_BACKUP_INTERVAL);
     } catch (TimeoutException stillRunning) {
       runningAudit = audit;
     } catch (RuntimeException e) {

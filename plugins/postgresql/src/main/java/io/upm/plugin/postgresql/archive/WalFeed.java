@@ -213,8 +213,8 @@ public final class WalFeed {
       throws IOException {
     WalGate open =
         gate.filter(one -> one.due().position() >= position)
-            .orElseGet(
-                () -> new WalGate(folder.resolve("held"), position, segmentBytes, limit.orElseThrow()));
+            .orElseGet(() ->
+                new WalGate(folder.resolve("held"), position, segmentBytes, limit.orElseThrow()));
     gate = Optional.of(open);
     Optional<String> unread = open.readAhead(path, download);
     long whole = open.end() / segmentBytes - position / segmentBytes;

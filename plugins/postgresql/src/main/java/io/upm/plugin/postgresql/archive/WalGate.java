@@ -100,7 +100,11 @@ final class WalGate {
 
   /** Copies the due part of the last segment, which must be held. */
   void copyDuePart(String name, Path target) throws IOException {
-    Files.copy(held.resolve(name), target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+    Files.copy(
+        held.resolve(name),
+        target,
+        StandardCopyOption.REPLACE_EXISTING,
+        StandardCopyOption.COPY_ATTRIBUTES);
     WalRecords.eraseFrom(target, end() % segmentBytes);
   }
 

@@ -59,10 +59,16 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
       @JsonPropertyDescription(
               "Database to restore from a dump of all databases. Its missing roles are created too.")
           @Nullable String database,
-      @JsonPropertyDescription("Omits the database's own settings, privileges and comment. Only its owner may then connect.")
+      @JsonPropertyDescription(
+              "Omits the database's own settings, privileges and comment. Only its owner may then connect.")
           @FormField(advanced = true)
           @Nullable Boolean skipSettings) {
-    public Parameters(String source, @Nullable String endpoint, @Nullable String region, @Nullable String targetDatabase, @Nullable String database) {
+    public Parameters(
+        String source,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Nullable String targetDatabase,
+        @Nullable String database) {
       this(source, endpoint, region, targetDatabase, database, /* skipSettings= */ null);
     }
   }
@@ -106,7 +112,10 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
         PostgresSession.openLocal(
             context.instance(), context.accounts(), PrivateRecovery.UNLIMITED)) {
       check(name, session, context);
-      String properties = Boolean.TRUE.equals(parameters.skipSettings()) ? "" : DumpedGlobals.readProperties(dump, prefix, context);
+      String properties =
+          Boolean.TRUE.equals(parameters.skipSettings())
+              ? ""
+              : DumpedGlobals.readProperties(dump, prefix, context);
       session.prepareForDdl();
       DumpedGlobals.createMissingRoles(dump, session, context);
       load(dump, prefix, properties, name, session, context);
@@ -154,7 +163,12 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
   }
 
   private static void load(
-      FoundBackup dump, String prefix, String properties, String name, PostgresSession session, ActionContext context)
+      FoundBackup dump,
+      String prefix,
+      String properties,
+      String name,
+      PostgresSession session,
+      ActionContext context)
       throws SQLException {
     session.run(DROP);
     session.run(createDatabaseSql(dump.manifest().position(), prefix));
@@ -178,7 +192,11 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
   }
 
   private static void loadContents(
-      FoundBackup dump, String prefix, String properties, PostgresSession session, ActionContext context)
+      FoundBackup dump,
+      String prefix,
+      String properties,
+      PostgresSession session,
+      ActionContext context)
       throws SQLException {
     String owner = Quoted.identifier(dump.manifest().position().getOrDefault(prefix + "owner", ""));
     // A missing owner is reported before the load.

@@ -88,7 +88,10 @@ final class DumpedGlobals {
         _ -> {});
   }
 
-  /** Returns the checked script. A dump of 0.2.0 has none, so its database gets the default privileges. */
+  /**
+   * Returns the checked script. A dump of 0.2.0 has none, so its database gets the default
+   * privileges.
+   */
   static String readProperties(FoundBackup dump, String prefix, ActionContext context) {
     if (!has(dump, prefix + PROPERTIES)) {
       return "GRANT CONNECT, TEMPORARY ON DATABASE :\"DBNAME\" TO PUBLIC;\n";
@@ -105,7 +108,9 @@ final class DumpedGlobals {
         context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
     if (!result.succeeded()) {
       throw PluginException.retryable(
-          "The database's settings can't be restored: " + PostgresPrograms.lastLines(result.output()), null);
+          "The database's settings can't be restored: "
+              + PostgresPrograms.lastLines(result.output()),
+          null);
     }
   }
 
@@ -137,7 +142,9 @@ final class DumpedGlobals {
   static List<MatchResult> roleStatements(String script) {
     String cleaned = script;
     List<String> names =
-        ROLE_STATEMENT.matcher(script).results()
+        ROLE_STATEMENT
+            .matcher(script)
+            .results()
             .map(match -> match.group(2))
             .filter(name -> name.matches("(?s)\".*\\R.*"))
             .sorted(Comparator.comparing(String::length).reversed())

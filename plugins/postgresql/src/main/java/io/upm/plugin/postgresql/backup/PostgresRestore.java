@@ -161,8 +161,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     WalHistory wal = files.wal(parameters.history(), context);
     WalReplayPath path = replayPath(files, wal, target, context.instance());
     UnarchivedWal unarchived = unarchivedWal(path, target, context.instance());
-    long waiting =
-        target.isLatest() && path.files() > 0 ? wal.backlog(path.lastName()) : 0;
+    long waiting = target.isLatest() && path.files() > 0 ? wal.backlog(path.lastName()) : 0;
     long backlog = Math.max(0, waiting - unarchived.files().size());
     return exchange.replace(
         DataExchange.REPLACED,
@@ -170,7 +169,8 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
         clock,
         (newData, staging) -> {
           RestoredData.Outcome outcome =
-              new RestoredData(files, wal, path, unarchived, context).build(target, newData, staging);
+              new RestoredData(files, wal, path, unarchived, context)
+                  .build(target, newData, staging);
           return new ActionResult(
               resultMessage(files, target, outcome, backlog), values(outcome, newData));
         });
@@ -266,8 +266,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           target.text(),
           "none, because %s has no WAL since this backup. To restore the backup alone, give upm restore the option --backup %s"
               .formatted(
-                  wal.place(),
-                  files.backup().place().prefix().replaceFirst(".*/([^/]+)/$", "$1")));
+                  wal.place(), files.backup().place().prefix().replaceFirst(".*/([^/]+)/$", "$1")));
     }
     return path;
   }

@@ -37,7 +37,11 @@ import java.util.stream.Stream;
  * @param unarchived the WAL on this unit's volume that continues the replay path
  */
 record RestoredData(
-    BaseFiles files, WalHistory archive, WalReplayPath replayPath, UnarchivedWal unarchived, ActionContext context) {
+    BaseFiles files,
+    WalHistory archive,
+    WalReplayPath replayPath,
+    UnarchivedWal unarchived,
+    ActionContext context) {
   private static final String INVALID_DATABASES =
       "COPY (SELECT datname FROM pg_catalog.pg_database WHERE datconnlimit = -2 OR dattablespace = 1663"
           + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL ORDER BY 1) TO %s";

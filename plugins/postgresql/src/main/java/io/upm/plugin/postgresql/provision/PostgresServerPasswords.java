@@ -34,7 +34,8 @@ public final class PostgresServerPasswords implements ServerPasswords {
         logins.logIn(
             administrator,
             password ->
-                PostgresSession.open(PostgresLogin.local(instance, administrator, password), TIMEOUT),
+                PostgresSession.open(
+                    PostgresLogin.local(instance, administrator, password), TIMEOUT),
             PostgresFailure::isWrongPassword)) {
       for (UserAtHost user : users) {
         for (var row : session.rows(VERIFIERS, user.name(), GrantRoles.ofLogins(user.name()))) {

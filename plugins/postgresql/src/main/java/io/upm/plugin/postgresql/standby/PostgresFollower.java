@@ -94,10 +94,7 @@ final class PostgresFollower implements AutoCloseable {
     var settings =
         new TreeMap<>(
             Map.of(
-                "restore_command",
-                WalFeed.RESTORE_COMMAND,
-                APPLY_DELAY,
-                delay.toSeconds() + "s"));
+                "restore_command", WalFeed.RESTORE_COMMAND, APPLY_DELAY, delay.toSeconds() + "s"));
     // Each attempt is logged, and the agent wakes the server when it has a file.
     settings.put("wal_retrieve_retry_interval", "10s");
     if (isPromoting(source)) {
@@ -133,10 +130,13 @@ final class PostgresFollower implements AutoCloseable {
     // A detachment ends all open transactions, so it need not stay before their locks.
     Optional<ReplayLimit> target =
         isLimitedBy(Kind.DELAY)
-            ? limit.filter(_ -> source.isDetaching()).map(due -> new ReplayLimit(due.time(), Kind.UNTIL))
+            ? limit
+                .filter(_ -> source.isDetaching())
+                .map(due -> new ReplayLimit(due.time(), Kind.UNTIL))
             : limit;
     FileWork.run(FAILED, () -> feed.limitTo(target.or(() -> limit)));
-    if (target.isEmpty() || Files.notExists(PostgresLayout.of(source.instance()).standbySettings())) {
+    if (target.isEmpty()
+        || Files.notExists(PostgresLayout.of(source.instance()).standbySettings())) {
       guard.forget();
       applySettings(source, needsApplyDelay(source) ? source.delay() : Duration.ZERO);
     }
@@ -427,8 +427,7 @@ final class PostgresFollower implements AutoCloseable {
               systemId,
               highest,
               instance.peers().stream().map(Peer::unit).collect(Collectors.toSet()))
-          : FirstElection.facts(
-              systemId, highest + skipped, Set.of(instance.identity().unit()));
+          : FirstElection.facts(systemId, highest + skipped, Set.of(instance.identity().unit()));
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }

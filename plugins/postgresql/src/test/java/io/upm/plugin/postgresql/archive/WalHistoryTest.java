@@ -39,11 +39,13 @@ class WalHistoryTest extends WalBucketFixture {
     Optional<String> none = Optional.empty();
     var claim = new PrimaryClaim(1, OWN.toString(), none, none, Optional.of(OLD.toString()), none);
     Place place = new Place("backups", StoredClaimCodec.claimsOf(OWN.prefix())).below("1");
-    BackupManifest stored = manifest("standby", StoredClaimCodec.encode(claim, release.build()), "", "x");
+    BackupManifest stored =
+        manifest("standby", StoredClaimCodec.encode(claim, release.build()), "", "x");
     bucket()
         .publish(
             place.prefix(),
-            ManifestAuthentication.sign(place, stored, Place.allKeys(settings.mountedSecret(this))));
+            ManifestAuthentication.sign(
+                place, stored, Place.allKeys(settings.mountedSecret(this))));
     startTimeline(OWN, 12, 5, minute(10));
     archiveSegment(OWN, 12, 6);
   }
@@ -74,7 +76,8 @@ class WalHistoryTest extends WalBucketFixture {
     assertThat(audit().earlierGaps()).map(Gap::until).containsExactly(minute(12));
 
     bucket().remove(OLD.below(minute(1).toString()).prefix() + "data.tar");
-    assertThat(audit().start()).isEqualTo(new ArchiveReport.Start(Optional.of(minute(12)), false, List.of()));
+    assertThat(audit().start())
+        .isEqualTo(new ArchiveReport.Start(Optional.of(minute(12)), false, List.of()));
     assertThat(audit().earlierGaps()).isEmpty();
   }
 

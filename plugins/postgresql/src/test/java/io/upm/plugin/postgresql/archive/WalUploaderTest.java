@@ -72,7 +72,8 @@ class WalUploaderTest implements AgentContext {
     Files.createFile(
         Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
     Files.writeString(ready.file(NAME), "half");
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent, new FolderGuard());
+    shipment =
+        new WalUploader(ArchiveSettings.of(instance), ready, this, recent, new FolderGuard());
   }
 
   @Test
@@ -125,7 +126,8 @@ class WalUploaderTest implements AgentContext {
     assertThat(asked).doesNotContain("withFastChecksums");
 
     ArchiveGeneration.startNew(ready.data());
-    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this, recent, new FolderGuard());
+    shipment =
+        new WalUploader(ArchiveSettings.of(instance), ready, this, recent, new FolderGuard());
 
     assertThat(asked).contains("withFastChecksums");
   }

@@ -86,7 +86,8 @@ final class ObjectStoreFixture implements AutoCloseable {
               }
             };
     return (ObjectStore)
-        Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
   }
 
   private List<String> listFiles(String prefix) throws IOException {

@@ -279,7 +279,11 @@ class PostgresOwnerCodeIT {
           .hasMessageContainingAll("a statement that UPM doesn't write", "skipSettings");
 
       session.run("CREATE TABLE public.kept AS SELECT 7");
-      unit.run("restore-database", new DumpRestore.Parameters(backUp("forged"), bench.endpoint(unit), null, "rescued", null, true), bench.context(unit));
+      unit.run(
+          "restore-database",
+          new DumpRestore.Parameters(
+              backUp("forged"), bench.endpoint(unit), null, "rescued", null, true),
+          bench.context(unit));
       try (PostgresSession rescued = unit.session("rescued")) {
         assertThat(rescued.value("TABLE public.kept")).isEqualTo("7");
       }
@@ -298,10 +302,14 @@ class PostgresOwnerCodeIT {
     String location = backUp("");
     unit.sql("DROP ROLE " + role);
 
-    unit.run("restore-database", new DumpRestore.Parameters(location, bench.endpoint(unit), null, "with_roles", "postgres"), bench.context(unit));
+    unit.run(
+        "restore-database",
+        new DumpRestore.Parameters(location, bench.endpoint(unit), null, "with_roles", "postgres"),
+        bench.context(unit));
 
     assertThat(unit.value("SELECT to_regrole('intruder') IS NULL")).isEqualTo("t");
-    assertThat(unit.value("SELECT rolconfig FROM pg_roles WHERE rolname ~ 'intruder'")).contains("5MB");
+    assertThat(unit.value("SELECT rolconfig FROM pg_roles WHERE rolname ~ 'intruder'"))
+        .contains("5MB");
     unit.sql("DROP DATABASE with_roles WITH (FORCE)");
   }
 
@@ -418,7 +426,9 @@ class PostgresOwnerCodeIT {
     var dump =
         new DatabaseDump.Parameters(
             ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, "AES256", database);
-    return unit.run("logical-backup", dump, bench.context(unit)).values().getOrDefault("backup", "");
+    return unit.run("logical-backup", dump, bench.context(unit))
+        .values()
+        .getOrDefault("backup", "");
   }
 
   private static void copy(String database) {

@@ -171,9 +171,12 @@ class PostgresStandbyTargetIT {
     promote(copy, facts);
 
     copy.primary().sql("INSERT INTO t TABLE customers");
-    await().atMost(PostgresUnit.PATIENCE)
+    await()
+        .atMost(PostgresUnit.PATIENCE)
         .untilAsserted(() -> assertThat(rows(copy.standbys().getFirst())).isEqualTo("0,1,7"));
-    assertThat(copy.primary().value("SELECT subenabled OR subslotname IS NOT NULL FROM pg_subscription"))
+    assertThat(
+            copy.primary()
+                .value("SELECT subenabled OR subslotname IS NOT NULL FROM pg_subscription"))
         .isEqualTo(detaches ? "f" : "t");
     if (detaches) {
       assertThat(copy.primary().box().log()).doesNotContain("apply worker");
@@ -189,14 +192,24 @@ class PostgresStandbyTargetIT {
     source.start();
     var nothing =
         new Upstream(
-            source.context(), folder(), Optional.empty(), Optional.empty(), Optional.empty(),
-            Duration.ZERO, List.of(source.agent().accounts()), Optional.empty(), /* isForced= */ true);
-    await().atMost(PostgresUnit.PATIENCE).until(() -> engine.follow(nothing).phase() == Phase.WAITING);
+            source.context(),
+            folder(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Duration.ZERO,
+            List.of(source.agent().accounts()),
+            Optional.empty(),
+            /* isForced= */ true);
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .until(() -> engine.follow(nothing).phase() == Phase.WAITING);
     promote(production, engine.release(nothing));
   }
 
   private static void promote(PostgresLoop loop, Map<String, String> facts) {
-    loop.startFrom(Memory.EMPTY.withEpoch(loop.memory().epoch() + 1).withSource("pg-0").with(facts));
+    loop.startFrom(
+        Memory.EMPTY.withEpoch(loop.memory().epoch() + 1).withSource("pg-0").with(facts));
     loop.settle();
   }
 
@@ -217,13 +230,25 @@ class PostgresStandbyTargetIT {
 
   private void publishReport() {
     String now = Instant.now().toString();
-    Map<String, String> values = new PostgresStandby(source.agent()).describePrimary(source.instance(), source.probe());
+    Map<String, String> values =
+        new PostgresStandby(source.agent()).describePrimary(source.instance(), source.probe());
     report =
         Optional.of(
             new SourceReport(
                 new BackupManifest(
-                    BackupManifest.FORMAT, "", "", "standby", "", "", "", now, now, values,
-                    Encoding.Compression.NONE, "", List.of())));
+                    BackupManifest.FORMAT,
+                    "",
+                    "",
+                    "standby",
+                    "",
+                    "",
+                    "",
+                    now,
+                    now,
+                    values,
+                    Encoding.Compression.NONE,
+                    "",
+                    List.of())));
   }
 
   /** A seeded unit, whose clock the test sets. */
@@ -247,9 +272,17 @@ class PostgresStandbyTargetIT {
 
     Upstream upstream(Optional<ObjectStore> bucket) {
       return new Upstream(
-          bench.context(unit), folder(), bucket, report, address,
-          dueByDelay.isPresent() ? DELAY : Duration.ZERO, List.of(accounts()), Optional.empty(),
-          /* isForced= */ false, until, isDetaching);
+          bench.context(unit),
+          folder(),
+          bucket,
+          report,
+          address,
+          dueByDelay.isPresent() ? DELAY : Duration.ZERO,
+          List.of(accounts()),
+          Optional.empty(),
+          /* isForced= */ false,
+          until,
+          isDetaching);
     }
 
     StandbyProgress reach(Phase phase, String expectedRows) {

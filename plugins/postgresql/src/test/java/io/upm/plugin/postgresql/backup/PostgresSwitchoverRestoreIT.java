@@ -67,7 +67,6 @@ class PostgresSwitchoverRestoreIT {
     insert(3);
 
     assertThat(restore(inPause, WEST)).isEqualTo("1");
-    
 
     PostgresUnit standby = PostgresPointInTimeIT.replica(bench.unitWithFastCatalog(), primary);
     standby.stop();
@@ -146,7 +145,9 @@ class PostgresSwitchoverRestoreIT {
       archiver.update(primary.instance());
       return Awaitility.await()
           .atMost(PostgresUnit.PATIENCE)
-          .until(() -> ArchiveReportCodec.textIn(archiver.report(Health.down(""))), Optional::isPresent)
+          .until(
+              () -> ArchiveReportCodec.textIn(archiver.report(Health.down(""))),
+              Optional::isPresent)
           .orElseThrow()
           .replaceFirst(" elsewhere=.*", "");
     }
@@ -168,8 +169,19 @@ class PostgresSwitchoverRestoreIT {
     String now = Instant.now().toString();
     var manifest =
         new BackupManifest(
-            BackupManifest.FORMAT, "postgresql", "1", "standby", "shop", "db", "db-0", now, now, values,
-            Encoding.Compression.NONE, /* keyId= */ "", List.of());
+            BackupManifest.FORMAT,
+            "postgresql",
+            "1",
+            "standby",
+            "shop",
+            "db",
+            "db-0",
+            now,
+            now,
+            values,
+            Encoding.Compression.NONE,
+            /* keyId= */ "",
+            List.of());
     ArchiveSettings.of(primary.instance())
         .store(primary.agent())
         .publish(

@@ -76,7 +76,8 @@ public final class PostgresUnit implements AutoCloseable {
   private Instance instance;
   private volatile UnaryOperator<ObjectStore> storeWrapper = UnaryOperator.identity();
 
-  private record Agent(EngineBox processes, Accounts accounts, Clock clock, UnaryOperator<ObjectStore> wrap)
+  private record Agent(
+      EngineBox processes, Accounts accounts, Clock clock, UnaryOperator<ObjectStore> wrap)
       implements AgentContext {
     @Override
     public ObjectStore store(StoreLocation location) {
@@ -111,7 +112,8 @@ public final class PostgresUnit implements AutoCloseable {
             Map.of(),
             Map.of(PostgresEngine.PORT.name(), box.port()),
             List.of());
-    agent = new Agent(box, context().accounts(), Clock.systemUTC(), store -> storeWrapper.apply(store));
+    agent =
+        new Agent(box, context().accounts(), Clock.systemUTC(), store -> storeWrapper.apply(store));
     lifecycle = plugin.lifecycle(agent);
   }
 

@@ -132,7 +132,9 @@ class PostgresProvisionIT {
         new PostgresServerPasswords()
             .read(
                 unit.instance(),
-                user -> List.of(Password.of("stale"), unit.agent().accounts().password(user).orElseThrow()),
+                user ->
+                    List.of(
+                        Password.of("stale"), unit.agent().accounts().password(user).orElseThrow()),
                 Stream.of("Mover", "passwordless", "missing", "postgres")
                     .map(name -> new ServerPasswords.UserAtHost(name, /* host= */ ""))
                     .toList());

@@ -26,7 +26,8 @@ class PostgresStandbyParametersTest {
 
   @Test
   void hasTheUsersParametersButNothingThatIdentifiesTheUnit() throws IOException {
-    Map<String, String> given = Map.of("Work_Mem", "1Gi", "pgaudit.log", "ddl", "init_sql", "SELECT 1");
+    Map<String, String> given =
+        Map.of("Work_Mem", "1Gi", "pgaudit.log", "ddl", "init_sql", "SELECT 1");
     ConfiguredParameters east = read("east", 0, given);
     assertThat(east.values())
         .isEqualTo(read("west", 1, given).values())

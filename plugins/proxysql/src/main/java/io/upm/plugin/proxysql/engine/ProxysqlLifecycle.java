@@ -90,12 +90,13 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
       Health health =
           new BackendCaFile(instance)
               .addFact(local.use(instance, admin -> probe.probe(instance, admin)));
-      Health advised = LastGoodCertificate.advise(
-          instance,
-          renewal
-              .refresh(instance)
-              .map(why -> health.withFact(Health.ADVICE + "certificate", why))
-              .orElse(health));
+      Health advised =
+          LastGoodCertificate.advise(
+              instance,
+              renewal
+                  .refresh(instance)
+                  .map(why -> health.withFact(Health.ADVICE + "certificate", why))
+                  .orElse(health));
       return PeerVerification.addFacts(instance, advised, context.clock().instant());
     } catch (PluginException e) {
       return Health.down(String.valueOf(e.getMessage()));

@@ -66,10 +66,7 @@ record ProxysqlObservation(
                 && (version(roles).isPresent() || ProxyTarget.isStandby(roles))
                 && DEFAULT_VERSIONS.contains(proxy.users().serverVersion()));
     if (!unversioned.isEmpty()) {
-      return ProxySteps.of(
-          SET_VERSION,
-          unversioned,
-          "Clients are told the version of MySQL.");
+      return ProxySteps.of(SET_VERSION, unversioned, "Clients are told the version of MySQL.");
     }
     List<String> outdated = select(this::needsUsers);
     return outdated.isEmpty()
@@ -97,7 +94,9 @@ record ProxysqlObservation(
   }
 
   private boolean needsUsers(Proxy proxy) {
-    return accounts.filter(all -> !new UserPlan(spec, all, proxy.users(), followedPasswords).isCurrent()).isPresent();
+    return accounts
+        .filter(all -> !new UserPlan(spec, all, proxy.users(), followedPasswords).isCurrent())
+        .isPresent();
   }
 
   TopologyReport report() {

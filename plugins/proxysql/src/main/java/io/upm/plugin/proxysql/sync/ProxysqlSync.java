@@ -173,8 +173,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                         admin.runAll(
                             List.of(
                                 AdminSql.setVariable(
-                                    "mysql-server_version",
-                                    readVersion(database, sessions)),
+                                    "mysql-server_version", readVersion(database, sessions)),
                                 AdminSql.LOAD_VARIABLES));
                     default -> route(node, admin, spec, database);
                   }
@@ -213,7 +212,11 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
   }
 
   private static void syncUsers(
-      Node proxy, WireSession admin, ProxysqlSyncSpec spec, FollowedTopology database, SyncSessions sessions)
+      Node proxy,
+      WireSession admin,
+      ProxysqlSyncSpec spec,
+      FollowedTopology database,
+      SyncSessions sessions)
       throws SQLException {
     List<MysqlAccount> accounts =
         sessions.onMysql(
@@ -234,9 +237,16 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
 
   /** After one login over TLS, ProxySQL accepts a hashed password without TLS too. */
   private static void cachePassword(Node proxy, String user, Password password) {
-    var clientPort = new Endpoint(proxy.name(), proxy.endpoint().host(), ProxysqlEngine.CLIENT_PORT.number());
+    var clientPort =
+        new Endpoint(proxy.name(), proxy.endpoint().host(), ProxysqlEngine.CLIENT_PORT.number());
     try {
-      WireSession.open(WireSession.Peer.MYSQL, clientPort, ReportedCas.of(proxy), user, password, STATEMENT_TIMEOUT)
+      WireSession.open(
+              WireSession.Peer.MYSQL,
+              clientPort,
+              ReportedCas.of(proxy),
+              user,
+              password,
+              STATEMENT_TIMEOUT)
           .close();
     } catch (SQLException ignored) {
       // ProxySQL 2 has no second password.

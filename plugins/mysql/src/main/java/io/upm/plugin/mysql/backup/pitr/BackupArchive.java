@@ -93,10 +93,7 @@ public final class BackupArchive {
   }
 
   private Stream<ArchivedBackup> fullAmong(List<Place> places) {
-    return places.stream()
-        .filter(this::hasFullData)
-        .map(this::read)
-        .filter(ArchivedBackup::isFull);
+    return places.stream().filter(this::hasFullData).map(this::read).filter(ArchivedBackup::isFull);
   }
 
   /** The listing shows which manifests are worth reading. */

@@ -330,7 +330,8 @@ public final class BinlogArchiver implements BackgroundWork {
   private Health withReport(Health health, State state) {
     Instant end = head.filter(_ -> auditFinding.isEmpty()).map(ArchivedBackup::until).orElse(null);
     return ArchiveReportCodec.addTo(
-        health, new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of()))
+        health,
+        new ArchiveReport(state, end, head.map(ArchivedBackup::gaps).orElse(List.of()))
             .startingAt(isVerified ? oldestBackup : null));
   }
 

@@ -35,7 +35,8 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
     new FolderGuard().checkDeletion(parameters, context);
     ActionResult result = discard.run(parameters, context);
     Place backup = Place.of("source", parameters.source());
-    new BinlogArchive(backup.parent(), AuthenticatedStore.forHousekeeping(parameters.store(context)))
+    new BinlogArchive(
+            backup.parent(), AuthenticatedStore.forHousekeeping(parameters.store(context)))
         .pruneAfterRemoving(backup, context.instance(), clock.instant());
     return result;
   }

@@ -84,7 +84,11 @@ public final class PointInTimePlan {
    * @throws PluginException of kind USER if the target can't be reached on this unit
    */
   public static PointInTimePlan find(
-      FoundBackup full, SetHistory history, BinlogRecoveryTarget until, String text, ActionContext context) {
+      FoundBackup full,
+      SetHistory history,
+      BinlogRecoveryTarget until,
+      String text,
+      ActionContext context) {
     ArchivedBackup base = ArchivedBackup.of(full);
     var ends = new ArrayList<ArchivedBackup>();
     var refused = new RefusedManifests();
@@ -111,7 +115,9 @@ public final class PointInTimePlan {
     return plan;
   }
 
-  /** Adds the links of these generations until the target is reached, and returns whether it was. */
+  /**
+   * Adds the links of these generations until the target is reached, and returns whether it was.
+   */
   private boolean follow(
       ArchivedBackup full, List<BinlogHistory.Generation> route, RefusedManifests refused) {
     ArchivedBackup head = route.getLast().head();
@@ -225,7 +231,10 @@ public final class PointInTimePlan {
     open(link)
         .manifest()
         .objects()
-        .forEach(object -> files.add(new LogFile(link.place(), object.key(), object.bytes(), beforePartial.isPresent(), fork)));
+        .forEach(object ->
+            files.add(
+                new LogFile(
+                    link.place(), object.key(), object.bytes(), beforePartial.isPresent(), fork)));
   }
 
   private FoundBackup open(ArchivedBackup link) {
