@@ -1,15 +1,14 @@
 package io.upm.records.standby;
 
 import io.upm.spi.instance.Health;
-import io.upm.spi.topology.StandbyProtocol;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
 /** Converts what the runtime and an agent exchange about the ownership of a backup folder. */
 public final class FolderCodec {
-  private static final String CLUSTER = StandbyProtocol.SETTINGS + "cluster";
-  private static final String CREATED = StandbyProtocol.SETTINGS + "created";
+  private static final String CLUSTER = StandbyCodec.settingName("cluster");
+  private static final String CREATED = StandbyCodec.settingName("created");
   private static final String CONFLICT = Health.ADVICE + "backupFolder";
 
   private FolderCodec() {}

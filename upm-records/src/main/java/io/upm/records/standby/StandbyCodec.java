@@ -58,6 +58,11 @@ public final class StandbyCodec {
     return name.startsWith(StandbyProtocol.SETTINGS);
   }
 
+  /** Returns the name of a further setting that changes without a restart. */
+  public static String settingName(String suffix) {
+    return StandbyProtocol.SETTINGS + suffix;
+  }
+
   public static Map<String, String> encodeSettings(StandbySettings settings) {
     var values =
         new HashMap<>(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.view.status.UnitSetRole;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

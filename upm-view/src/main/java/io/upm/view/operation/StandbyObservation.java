@@ -16,6 +16,7 @@ import io.upm.records.standby.StandbySettings;
 import io.upm.view.Fields;
 import io.upm.view.ViewException;
 import io.upm.view.operation.TopologyFinder.Found;
+import io.upm.view.status.UnitSetRole;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

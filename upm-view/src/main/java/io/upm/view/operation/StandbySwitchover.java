@@ -11,6 +11,7 @@ import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.records.standby.FollowedSource;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.view.status.UnitSetRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,7 @@ public record StandbySwitchover(
    * Returns a set's condition {@code Standby}, if it has or had anything to do with another set.
    */
   public static Optional<Condition> conditionOf(UnitSet set) {
-    return Conditions.find(conditions(set), ConditionTypes.STANDBY)
-        .filter(condition -> !StandbyReasons.RECORD_REFUSED.equals(condition.getReason()));
+    return new UnitSetRole(set).condition();
   }
 
   /**
@@ -53,10 +53,7 @@ public record StandbySwitchover(
 
   /** Whether a set is a standby, or is being seeded as one. */
   public static boolean isOrBecomesStandby(UnitSet set) {
-    return isStandby(set)
-        || (set.getSpec().standbyOf() != null
-            && conditionOf(set).isEmpty()
-            && !new UnitSetRole(set).requestsDetachment());
+    return new UnitSetRole(set).isOrBecomesStandby();
   }
 
   /** Whether both specs ask for the switchover. */

@@ -9,8 +9,8 @@ import io.upm.records.standby.StandbySettings;
 import io.upm.view.ViewException;
 import io.upm.view.operation.StandbyObservation;
 import io.upm.view.operation.StandbySwitchover;
-import io.upm.view.operation.UnitSetRole;
 import io.upm.view.plan.GitOpsTools;
+import io.upm.view.status.UnitSetRole;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -14,7 +14,7 @@ import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.UndrainedSet;
-import io.upm.view.operation.UnitSetRole;
+import io.upm.view.status.UnitSetRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

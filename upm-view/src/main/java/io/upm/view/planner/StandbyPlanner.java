@@ -9,9 +9,9 @@ import io.upm.api.UnitSetSpec;
 import io.upm.records.standby.FollowedSource;
 import io.upm.view.ViewException;
 import io.upm.view.operation.StandbySwitchover;
-import io.upm.view.operation.UnitSetRole;
 import io.upm.view.plan.GitOpsTools;
 import io.upm.view.status.ClusterReader;
+import io.upm.view.status.UnitSetRole;
 import java.util.List;
 import java.util.Optional;
 

@@ -27,7 +27,6 @@ import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
 import io.upm.view.advice.WaitingRollout;
-import io.upm.view.operation.UnitSetRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -22,7 +22,7 @@ import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.Snapshot;
-import io.upm.view.operation.UnitSetRole;
+import io.upm.view.status.UnitSetRole;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

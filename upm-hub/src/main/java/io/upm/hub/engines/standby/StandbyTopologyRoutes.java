@@ -13,7 +13,7 @@ import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.StandbySwitchover;
-import io.upm.view.operation.UnitSetRole;
+import io.upm.view.status.UnitSetRole;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

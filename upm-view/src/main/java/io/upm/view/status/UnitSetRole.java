@@ -1,6 +1,8 @@
-package io.upm.view.operation;
+package io.upm.view.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
@@ -18,10 +20,21 @@ public record UnitSetRole(UnitSet set) {
 
   /** Whether the condition {@code Standby} has one of these reasons. */
   public boolean hasReason(String... reasons) {
-    return StandbySwitchover.conditionOf(set)
-        .map(Condition::getReason)
-        .filter(Set.of(reasons)::contains)
-        .isPresent();
+    return condition().map(Condition::getReason).filter(Set.of(reasons)::contains).isPresent();
+  }
+
+  /** Returns the condition {@code Standby} of a set that has or had a peer. */
+  public Optional<Condition> condition() {
+    return Optional.ofNullable(set.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.STANDBY))
+        .filter(condition -> !StandbyReasons.RECORD_REFUSED.equals(condition.getReason()));
+  }
+
+  /** Whether the set is a standby, or is being seeded as one. */
+  public boolean isOrBecomesStandby() {
+    return condition()
+        .map(one -> "True".equals(one.getStatus()))
+        .orElseGet(() -> field().isPresent() && !requestsDetachment());
   }
 
   public boolean requestsDetachment() {
@@ -59,7 +72,7 @@ public record UnitSetRole(UnitSet set) {
   /** Returns the warning for a standby that falls behind until a user resumes it. */
   public Optional<String> holdWarning() {
     return limit()
-        .filter(_ -> StandbySwitchover.isOrBecomesStandby(set) && !isOrBecomesDetached())
+        .filter(_ -> isOrBecomesStandby() && !isOrBecomesDetached())
         .map(limit ->
             "%s is held (%s), and applies no later commits. To follow its source again, run: %s"
                 .formatted(name(), limit, command("standby resume")));
@@ -86,12 +99,12 @@ public record UnitSetRole(UnitSet set) {
       return Optional.of(
           "%s is fenced, and may have commits that the promoted set lacks.".formatted(name()));
     }
-    if (StandbySwitchover.isOrBecomesStandby(set)) {
+    if (isOrBecomesStandby()) {
       return Optional.of(
           "%s is a standby of %s, which loses this standby's protection."
               .formatted(name(), field().map(StandbyOfSpec::sourceFolder).orElse("another set")));
     }
-    return StandbySwitchover.conditionOf(set)
+    return condition()
         .map(condition ->
             "%s has or had a standby, which is neither deleted nor promoted. To keep a writable database, switch over first. %s"
                 .formatted(name(), condition.getMessage()));
