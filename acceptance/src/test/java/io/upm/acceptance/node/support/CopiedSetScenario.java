@@ -7,18 +7,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A set's manifests, with their namespace and BackupStore, are applied in a second cluster too. */
 public abstract class CopiedSetScenario {
   private static final String UNIT = SET + "-0";
 
-  @ParameterizedTest
-  @ValueSource(strings = {"postgresql", "mysql"})
-  public void theCopyStaysOutUntilItHasItsOwnPrefix(String engine, @TempDir Path bucket)
-      throws IOException {
+  private final String engine;
+
+  protected CopiedSetScenario(String engine) {
+    this.engine = engine;
+  }
+
+  @Test
+  public void theCopyStaysOutUntilItHasItsOwnPrefix(@TempDir Path bucket) throws IOException {
     String second = System.getenv().getOrDefault("UPM_SECOND_KUBECONFIG", "");
     Assumptions.assumeFalse(second.isEmpty(), "UPM_SECOND_KUBECONFIG names no second cluster");
     String namespace = "acceptance-copied-" + engine;

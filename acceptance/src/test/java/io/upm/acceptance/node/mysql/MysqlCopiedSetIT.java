@@ -1,10 +1,13 @@
-package io.upm.acceptance.node.common;
+package io.upm.acceptance.node.mysql;
 
 import io.upm.acceptance.node.support.CopiedSetScenario;
 import org.junit.jupiter.api.Tag;
 
 @Tag("hub")
 @Tag("two-clusters")
-@Tag("postgresql")
 @Tag("mysql")
-class CopiedSetIT extends CopiedSetScenario {}
+class MysqlCopiedSetIT extends CopiedSetScenario {
+  MysqlCopiedSetIT() {
+    super("mysql");
+  }
+}
