@@ -1,5 +1,7 @@
 package io.upm.plugin.mysql.importing;
 
+import io.upm.plugin.mysql.client.Sql;
+import java.util.List;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.kit.importing.WritePause;
@@ -8,11 +10,9 @@ import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,13 +21,23 @@ import java.util.stream.Collectors;
  * <p>It uses file positions even if the source has GTIDs, so the target needs none of the source's
  * earlier history in {@code gtid_purged}. The server stores neither its filter nor its password, so
  * after a restart it runs again only through {@link #start}.
+ *
+ * <p>Invariant: unless the user trusts the source's owners, the channel has only the privileges of
+ * {@link ImportApplier}. It has more only while an UNTIL condition ends it after one checked statement.
  */
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
-  /** Matches the failure of DDL for a routine, and captures the routine's database. */
-  private static final Pattern MISSING_DATABASE =
-      Pattern.compile(
-          "(?s)[^;]*; Error '(?:Unknown database '([^']+)'|(?:PROCEDURE|FUNCTION) ([^.]+)\\.\\S+ does not exist)' on query.*");
+  private static final int HAS_GAPS = 1802;
+
+  /** The server truncates a worker's error after about this much of the statement's own. */
+  private static final int COMPARED_LENGTH = 700;
+
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final Comparator<FailedStatement> LOG_ORDER =
+      Comparator.comparing(
+          failed -> failed.end().orElse(new SourcePosition("", 0)),
+          Comparator.comparing(SourcePosition::file).thenComparing(SourcePosition::offset));
 
   void create(SourcePosition position, String gtidMode) throws SQLException {
     ImportSource source = servers.source();
@@ -56,6 +66,9 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
             .collect(Collectors.joining(", "));
     target.run(
         "CHANGE REPLICATION FILTER REPLICATE_WILD_DO_TABLE = (" + patterns + ")" + forChannel());
+    if (!servers.trustsOwners() && !restrictTo(databases)) {
+      return;
+    }
     try {
       target.run(
           "START REPLICA USER = ? PASSWORD = ?" + forChannel(),
@@ -68,29 +81,131 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     }
   }
 
+  /** Whether {@link #start} is needed. A channel of 0.3.0 runs without privilege checks. */
+  boolean needsStart() throws SQLException {
+    return !isRunning(status().orElseThrow()) || (!servers.trustsOwners() && isUnrestricted());
+  }
+
+  private boolean isUnrestricted() throws SQLException {
+    return !target.rows("SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND COALESCE(privilege_checks_username, '') = ''", servers.name()).isEmpty();
+  }
+
+  /** Returns false if a channel of 0.3.0 must first finish the transactions that it has begun. */
+  private boolean restrictTo(ImportedDatabases databases) throws SQLException {
+    applier().restrictTo(databases);
+    try {
+      if (isUnrestricted()) {
+        target.run("CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = " + applier().account() + forChannel());
+      }
+      return true;
+    } catch (SQLException e) {
+      if (e.getErrorCode() != HAS_GAPS) {
+        throw e;
+      }
+      target.run("START REPLICA SQL_THREAD UNTIL SQL_AFTER_MTS_GAPS" + forChannel());
+      return false;
+    }
+  }
+
   /**
-   * Skips a failed statement about a database that isn't imported. The filter is for tables, so it
-   * lets the DDL of routines and events through. A filter for databases would drop DDL with
-   * qualified names.
+   * Admits or skips the statement that has stopped the channel, and starts it again. The filter is
+   * for tables, so it lets the DDL of routines and events through. A filter for databases would drop
+   * DDL with qualified names.
    *
-   * @return whether it skipped one; the channel must then be started
+   * @return whether the channel was started
    */
-  boolean skipForeignStatement(ImportedDatabases databases) throws SQLException {
-    for (Map<String, String> worker :
-        target.rows(
-            "SELECT last_error_message AS error, applying_transaction AS gtid FROM performance_schema.replication_applier_status_by_worker WHERE channel_name = ?",
-            servers.name())) {
-      Matcher error = MISSING_DATABASE.matcher(worker.getOrDefault("error", ""));
-      if (error.matches()
-          && !databases
-              .names()
-              .contains(Objects.requireNonNullElse(error.group(1), error.group(2)))) {
-        stop();
-        skip(worker.getOrDefault("gtid", ""));
-        return true;
+  boolean passFailedStatement(SqlSession source, ImportedDatabases databases) throws SQLException {
+    if (firstFailure().isEmpty()) {
+      return false;
+    }
+    // Another worker may still fail on an earlier statement.
+    target.run("STOP REPLICA SQL_THREAD" + forChannel());
+    FailedStatement failed = firstFailure().orElseThrow();
+    FailedStatement.Remedy remedy = failed.remedy(databases);
+    if (remedy == FailedStatement.Remedy.NONE || refusedDefiner(source, databases).isPresent()) {
+      return false;
+    }
+    if (remedy == FailedStatement.Remedy.ADMIT) {
+      Optional<FailedStatement> again = admit(failed, databases);
+      if (again.isPresent()) {
+        remedy = again.get().isDenied() ? FailedStatement.Remedy.SKIP : again.get().remedy(databases);
       }
     }
-    return false;
+    if (remedy == FailedStatement.Remedy.NONE) {
+      return false;
+    }
+    if (remedy == FailedStatement.Remedy.SKIP) {
+      stop();
+      skip(failed.gtid());
+    }
+    start(databases);
+    return true;
+  }
+
+  /** Returns the definer because of which the channel doesn't continue. */
+  Optional<String> refusedDefiner(SqlSession source, ImportedDatabases databases) throws SQLException {
+    return firstFailure()
+        .filter(failed -> failed.remedy(databases) == FailedStatement.Remedy.ADMIT)
+        .flatMap(FailedStatement::definer)
+        .filter(GainingAccounts.read(source, target)::contains);
+  }
+
+  private Optional<FailedStatement> firstFailure() throws SQLException {
+    return target
+        .rows(
+            "SELECT last_error_number AS number, last_error_message AS error, applying_transaction AS gtid FROM performance_schema.replication_applier_status_by_worker WHERE channel_name = ? AND last_error_number <> 0",
+            servers.name())
+        .stream()
+        .map(row -> new FailedStatement(Integer.parseInt(row.getOrDefault("number", "0")), row.getOrDefault("error", ""), row.getOrDefault("gtid", "")))
+        .min(LOG_ORDER);
+  }
+
+  /** Returns the statement's error, if it fails with more privileges too. */
+  private Optional<FailedStatement> admit(FailedStatement failed, ImportedDatabases databases) throws SQLException {
+    Map<String, String> status = status().orElseThrow();
+    SourcePosition end =
+        failed.end().orElse(new SourcePosition(status.getOrDefault("relay_source_log_file", ""), Long.parseLong(status.getOrDefault("exec_source_log_pos", "")) + 1));
+    // Parallel workers may have left earlier transactions, which must not get the privileges.
+    Optional<String> next = applyUntil(end).map(FailedStatement::message);
+    if (next.isEmpty() || !failed.message().contains(next.get().substring(0, Math.min(next.get().length(), COMPARED_LENGTH)))) {
+      throw PluginException.retryable("The import is still applying the changes before a definition. Try again.", null);
+    }
+    if (failed.needsSuper()) {
+      applier().allowDefiners();
+    }
+    Optional<FailedStatement> again = applyUntil(end);
+    if (again.filter(denial -> denial.isDeniedIn(databases)).isPresent()) {
+      List<Map<String, String>> before = eventsOutside(databases);
+      applier().allowProgramsInDefaultDatabase();
+      again = applyUntil(end);
+      // ALTER EVENT can move one to a database that the cutover doesn't check.
+      for (Map<String, String> event : eventsOutside(databases)) {
+        if (!before.contains(event)) {
+          target.run("DROP EVENT %s.%s".formatted(Sql.quoted(event.getOrDefault("db", "")), Sql.quoted(event.getOrDefault("name", ""))));
+        }
+      }
+    }
+    applier().revokeAllowances();
+    return again;
+  }
+
+  /** Returns the replicated events of the databases that are not imported. */
+  private List<Map<String, String>> eventsOutside(ImportedDatabases databases) throws SQLException {
+    return target.rows("SELECT event_schema AS db, event_name AS name FROM information_schema.events WHERE status LIKE '%SIDE_DISABLED' AND NOT " + databases.contain("event_schema"));
+  }
+
+  /** Runs the applier up to a position, and stops it. Returns the error, if there is one. */
+  private Optional<FailedStatement> applyUntil(SourcePosition end) throws SQLException {
+    target.run("START REPLICA SQL_THREAD UNTIL SOURCE_LOG_FILE = ?, SOURCE_LOG_POS = ?" + forChannel(), end.file(), end.offset());
+    awaitApplied(end, STATEMENT_TIMEOUT);
+    target.run("STOP REPLICA SQL_THREAD" + forChannel());
+    Map<String, String> row = status().orElseThrow();
+    var last = new FailedStatement(Integer.parseInt(row.getOrDefault("last_sql_errno", "0")), row.getOrDefault("last_sql_error", ""), /* gtid= */ "");
+    if (last.error() == 0) {
+      return Optional.empty();
+    }
+    // A coordinator only refers to its workers' errors.
+    return last.message().startsWith("Coordinator") ? firstFailure() : Optional.of(last);
   }
 
   private void skip(String gtid) throws SQLException {
@@ -144,13 +259,14 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   }
 
   /** Keeps a step from holding up writers while the target works off a backlog. */
-  void awaitSmallLag(SqlSession source) throws SQLException {
+  void awaitSmallLag(SqlSession source, ImportedDatabases databases) throws SQLException {
     long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
     while (!awaitApplied(SourcePosition.current(source), Duration.ofSeconds(1))) {
       if (System.nanoTime() - deadline >= 0) {
         throw PluginException.user(
             "The target has been more than a second behind the source for a minute. Try again when the lag is smaller.");
       }
+      passFailedStatement(source, databases);
       target.pause(Duration.ofMillis(100));
     }
   }
@@ -168,6 +284,11 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
       stop();
       target.run("RESET REPLICA ALL" + forChannel());
     }
+    applier().drop();
+  }
+
+  private ImportApplier applier() {
+    return new ImportApplier(target, servers.name());
   }
 
   private String forChannel() {

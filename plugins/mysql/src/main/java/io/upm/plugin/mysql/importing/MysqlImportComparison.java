@@ -30,7 +30,7 @@ record MysqlImportComparison(
     try (SqlSession target = servers.openTarget();
         SqlSession source = servers.openSource()) {
       var channel = new ImportChannel(servers, target);
-      channel.awaitSmallLag(source);
+      channel.awaitSmallLag(source, databases);
       try (SqlSession locker = servers.openSource()) {
         channel.catchUp(source, databases.lockTables(locker, maxPause));
         source.run(SNAPSHOT);

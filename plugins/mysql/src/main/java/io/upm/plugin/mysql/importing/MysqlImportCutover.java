@@ -26,7 +26,7 @@ record MysqlImportCutover(MysqlImportServers servers, ImportedDatabases database
             "The source now replicates from another server, whose writes the cutover can't stop.");
       }
       var channel = new ImportChannel(servers, target);
-      channel.awaitSmallLag(source);
+      channel.awaitSmallLag(source, databases);
       // The comparison of the rows may have taken hours.
       MysqlSchemaComparison.requireEqual(source, target, databases);
       checkDefiners(source, target, parameters);

@@ -112,9 +112,9 @@ public final class MysqlImporter implements Importer {
     }
   }
 
-  private static ImportStatus resume(
+  private ImportStatus resume(
       ImportChannel channel, ImportedDatabases databases, SqlSession source) throws SQLException {
-    if (!ImportChannel.isRunning(channel.status().orElseThrow())) {
+    if (channel.needsStart()) {
       channel.start(databases);
     }
     while (true) {
@@ -123,12 +123,23 @@ public final class MysqlImporter implements Importer {
         return ImportStatus.following(
             Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
       }
-      if (!channel.skipForeignStatement(databases)) {
-        break;
+      Map<String, String> row = channel.status().orElseThrow();
+      if (!channel.passFailedStatement(source, databases)) {
+        return channel.refusedDefiner(source, databases).map(this::describeRefusal).orElseGet(() -> describeChannel(row));
       }
-      channel.start(databases);
     }
-    Map<String, String> row = channel.status().orElseThrow();
+  }
+
+  private ImportStatus describeRefusal(String definer) {
+    return ImportStatus.of(
+        State.STALLED,
+        ("Replication has stopped before a view or stored program that would get the server-wide privileges of %s in the UnitSet."
+                + " If that account has SUPER on the source, grant SELECT ON mysql.* to user %s there."
+                + " Otherwise give the object another definer, abort the import and start it again.")
+            .formatted(definer, parameters.user()));
+  }
+
+  private static ImportStatus describeChannel(Map<String, String> row) {
     if (ImportChannel.isRunning(row)) {
       return ImportStatus.following(row.get("seconds_behind_source") + " s");
     }

@@ -83,6 +83,7 @@ class MysqlImportIT {
   @Test
   void losesNoRowUnderWritesAndARestart() throws Exception {
     create("shop");
+    vouchForRoot();
     source.run("CREATE DATABASE other");
     target.run("CREATE DATABASE shop CHARACTER SET latin1");
     assertThat(run("check", "shop").get("omissions")).contains("Accounts", "shop.tick");
@@ -144,6 +145,7 @@ class MysqlImportIT {
     String omissions = run("check", "awkward").get("omissions");
     source.run("GRANT CREATE TEMPORARY TABLES ON awkward.* TO mover");
 
+    vouchForRoot();
     run("start", "awkward");
     MysqlAwkwardDatabase.run("change", source);
     List<String> original = MysqlAwkwardDatabase.fingerprintOfDatabase(source);
@@ -202,10 +204,15 @@ class MysqlImportIT {
   @Test
   void importsFromASourceWithoutGtids() throws Exception {
     create("plain_db");
+    vouchForRoot();
     setGtidModes("ON_PERMISSIVE", "OFF_PERMISSIVE", "OFF");
     try {
       run("start", "plain_db");
       changeRoutinesOfAnotherDatabase("plain_db");
+      source.run("DROP TRIGGER plain_db.audited");
+      source.run("ALTER VIEW plain_db.total AS SELECT plain_db.twice(1)");
+      source.run("ALTER EVENT plain_db.idle DO DO 1");
+      source.run("FLUSH PRIVILEGES");
       source.run("INSERT INTO plain_db.orders VALUES (9001, 'late')");
       run("cutover", "plain_db");
     } finally {
@@ -276,25 +283,35 @@ class MysqlImportIT {
   }
 
   @Test
-  void refusesTheCutoverAfterAPrivilegedDefinerHasArrived() throws Exception {
+  void holdsBackAPrivilegedDefinerUntilTheSourceVouchesForIt() throws Exception {
     createWithoutPrograms("late");
+    Stream.of(source, target).forEach(server -> server.run("CREATE DATABASE neighbour"));
+    target.run("CREATE USER clerk");
     trustOwners = false;
-    try {
-      run("start", "late");
-      source.run("CREATE PROCEDURE late.p () DO 1");
-      awaitFollowing("late");
-
-      assertThatThrownBy(() -> run("cutover", "late"))
-          .hasMessageContainingAll("late.p (root@%)", "SELECT ON mysql.*");
-
-      source.run("DELETE FROM late.orders WHERE id = 1");
-      source.run("GRANT SELECT ON mysql.* TO mover");
-      run("cutover", "late");
-      source.run("REVOKE SELECT ON mysql.* FROM mover");
-      target.run("DELETE FROM late.orders");
-    } finally {
-      trustOwners = true;
+    run("start", "late");
+    source.run("CREATE PROCEDURE neighbour.p () DO 1");
+    source.run("CREATE EVENT neighbour.e ON SCHEDULE EVERY 1 DAY DO DO 1");
+    try (MysqlSession client = source.admin()) {
+      // An applier ignores the grants on a default database.
+      for (String sql : List.of("USE neighbour", "CREATE DEFINER = clerk PROCEDURE q () DO 1", "USE late", "CREATE INDEX again ON orders (id)",
+          "CREATE DEFINER = clerk PROCEDURE honest () DO 1", "CREATE DEFINER = clerk PROCEDURE gone () DO 1", "DROP PROCEDURE gone",
+          "CREATE EVENT moved ON SCHEDULE EVERY 1 DAY DO DO 1", "ALTER EVENT moved RENAME TO neighbour.moved")) {
+        client.run(sql);
+      }
     }
+    source.run("CREATE PROCEDURE late.p () DO 1");
+
+    Map<String, String> status = run("status", "late");
+
+    assertThat(programsIn("late", "neighbour")).isEqualTo("honest");
+    assertThat(status).containsEntry("state", "stalled");
+    assertThatThrownBy(() -> run("cutover", "late"))
+        .hasMessageContainingAll("root@%", "SELECT ON mysql.*");
+    source.run("DELETE FROM late.orders WHERE id = 1");
+    vouchForRoot();
+    run("cutover", "late");
+    assertThat(programsIn("late", "neighbour")).isEqualTo("honest,p");
+    target.run("DELETE FROM late.orders");
   }
 
   @ParameterizedTest
@@ -307,8 +324,7 @@ class MysqlImportIT {
           bytable | UPDATE ON mysql.user | TRIGGER bytable.g BEFORE INSERT ON bytable.orders FOR EACH ROW DO 1
           dropper | DROP ON *.* | PROCEDURE dropper.p () DO 1
           """)
-  void refusesEachKindOfPrivilegeAndObject(String name, String grant, String object)
-      throws Exception {
+  void holdsBackEachKindOfPrivilegeAndObject(String name, String grant, String object) throws Exception {
     createWithoutPrograms(name);
     Stream.of(source, target).forEach(server -> server.run("CREATE USER `%s`".formatted(name)));
     target.run("GRANT %s TO `%s`".formatted(grant, name));
@@ -318,6 +334,7 @@ class MysqlImportIT {
 
     run("status", name);
 
+    assertThat(programsIn(name)).isEmpty();
     assertThatThrownBy(() -> run("cutover", name)).hasMessageContaining(name + "@%");
     run("abort", name);
     assertThat(run("check", name).get("blockers")).contains("(" + name + "@%)");
@@ -370,6 +387,12 @@ class MysqlImportIT {
     run("abort", lastCreated);
   }
 
+  /** Lets root's objects pass without --trust-owners, so that the applier is restricted. */
+  private void vouchForRoot() {
+    trustOwners = false;
+    source.run("GRANT SELECT ON mysql.* TO mover");
+  }
+
   private void createWithoutPrograms(String database) throws SQLException {
     create(database);
     Stream.of(
@@ -378,11 +401,24 @@ class MysqlImportIT {
         .forEach(object -> source.run("DROP " + object.formatted(database)));
   }
 
+  private String programsIn(String... databases) {
+    return target.value(
+        """
+        SELECT COALESCE(GROUP_CONCAT(name ORDER BY name), '') FROM (
+          SELECT routine_schema, routine_name FROM information_schema.routines
+          UNION SELECT table_schema, table_name FROM information_schema.views
+          UNION SELECT event_schema, event_name FROM information_schema.events
+          UNION SELECT trigger_schema, trigger_name FROM information_schema.triggers) o (db, name) WHERE db IN ('%s')
+        """
+            .formatted(String.join("', '", databases)));
+  }
+
   private void setGtidModes(String... modes) {
     Stream.of(modes).forEach(mode -> source.run("SET GLOBAL gtid_mode = " + mode));
   }
 
   private void assertNoTrace(String database) {
+    assertThat(target.rows("SELECT user FROM mysql.user WHERE user LIKE 'upm.import%'")).isEmpty();
     assertThat(target.rows("SHOW REPLICA STATUS")).isEmpty();
     assertThat(
             target.rows(
