@@ -61,7 +61,7 @@ record MysqlDumpLoad(FoundBackup source, Path staging) {
       if (program.isPresent()) {
         throw PluginException.user(
             ("Backup %s is refused, and nothing was restored. The text of \"%s\" is not one valid statement, so its author may have added others,"
-                    + " which would run as the administrator. To get the data anyway, restore it into a UnitSet that serves nobody, with the parameter trustOwners: true.")
+                    + " which would run as the administrator. To get the data anyway, restore it into a UnitSet that has no clients, with the parameter trustOwners: true.")
                 .formatted(source.place(), program.get()));
       }
     } catch (SQLException e) {

@@ -48,7 +48,7 @@ record FailedStatement(int error, String message, String gtid) {
           "(?:CREATE|(?:CREATE|CREATE OR REPLACE|ALTER) ALGORITHM=\\w+) DEFINER=(?<user>%1$s)@(?<host>%1$s) (?<rest>SQL SECURITY INVOKER |EVENT )?"
               .formatted("(?:`[^`]*+`)++|(?:\"[^\"]*+\")++|[^`\"@ ]*+"));
 
-  private static final Pattern ALTER_EVENT = Pattern.compile("(?i)ALTER\\s+DEFINER\\b");
+  private static final Pattern DEFINER_DENIED = Pattern.compile("(?:Worker [^;]*; )?Error '[^']*SET_(?:ANY_DEFINER|USER_ID)");
 
   /** Returns the end of the statement in the source's log. Only parallel workers report it. */
   Optional<SourcePosition> end() {
@@ -77,9 +77,11 @@ record FailedStatement(int error, String message, String gtid) {
 
   boolean needsSuper() {
     String text = text();
-    return DEFINITION.matcher(text).lookingAt()
-            || ALTER_EVENT.matcher(text).lookingAt()
-            || (error == NEEDS_SUPER && !text.startsWith("CREATE"));
+    if (text.startsWith("CREATE") || text.startsWith("ALTER ALGORITHM")) {
+      return DEFINITION.matcher(text).lookingAt();
+    }
+    // That leaves ALTER EVENT and DROP TRIGGER, which the source logs as they were typed.
+    return error == NEEDS_SUPER || DEFINER_DENIED.matcher(message).lookingAt();
   }
 
   /** Whether the server itself says that the statement is about one of these databases. */

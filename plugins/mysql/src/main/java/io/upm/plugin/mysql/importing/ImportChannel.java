@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   private static final int HAS_GAPS = 1802;
+ private static final int RELAY_LOG_READ_FAILURE = 13121;
 
   /** The server truncates a worker's error after about this much of the statement's own. */
   private static final int COMPARED_LENGTH = 700;
@@ -204,8 +205,8 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     if (last.error() == 0) {
       return Optional.empty();
     }
-    // A coordinator only refers to its workers' errors.
-    return last.message().startsWith("Coordinator") ? firstFailure() : Optional.of(last);
+    // A coordinator only refers to its workers' errors, or reports the read that they interrupted.
+    return last.message().startsWith("Coordinator") || last.error() == RELAY_LOG_READ_FAILURE ? firstFailure() : Optional.of(last);
   }
 
   private void skip(String gtid) throws SQLException {
