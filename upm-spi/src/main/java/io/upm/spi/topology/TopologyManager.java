@@ -101,7 +101,7 @@ public interface TopologyManager<S extends Record, O> {
   }
 
   /**
-   * Reads every node in parallel, each with a timeout. This is the only method that observes nodes.
+   * Reads every node in parallel, each with a timeout. Decisions and reports use no other readings.
    */
   O observe(S spec, Nodes nodes);
 
@@ -153,6 +153,22 @@ public interface TopologyManager<S extends Record, O> {
    * @param node the name of a node
    */
   default Optional<String> successor(S spec, String node) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns why a node's volumes must not be deleted now, and what the user can do, in complete
+   * sentences. Returns empty if the other nodes have all that it has, and can refill it.
+   *
+   * <p>The runtime asks right before it replaces a replica's volumes, with a fresh observation
+   * whose report is ready. It deletes nothing if this fails or times out, and asks again later. The
+   * call runs beside the object's reconciliation and delays no failover, so it may read what is too
+   * expensive for {@link #observe}. It must change nothing.
+   *
+   * <p>The default relies on {@link io.upm.spi.EnginePlugin#refillsEmptyUnits} alone.
+   */
+  default Optional<String> replacementObstacle(
+      S spec, O observed, Memory memory, String node, Nodes nodes) {
     return Optional.empty();
   }
 
