@@ -20,6 +20,12 @@ public final class ConditionTypes {
   /** A warning that a UnitSet's release series is no longer maintained. */
   public static final String END_OF_LIFE = "EndOfLife";
 
+  /**
+   * A UnitSet lacks defaults that a new one would get. The reason has their names, separated by
+   * commas, and the message describes them.
+   */
+  public static final String OUTDATED_DEFAULTS = "OutdatedDefaults";
+
   /** A Unit's database process is running. */
   public static final String ENGINE_RUNNING = "EngineRunning";
 

@@ -240,6 +240,12 @@ public final class Names {
    */
   public static final String ANNOTATION_DEFAULTS = "upm.io/defaults";
 
+  /** On a UnitSet: the names of the newer defaults that it adopts, separated by commas. */
+  public static final String ANNOTATION_ADOPT_DEFAULTS = "upm.io/adopt-defaults";
+
+  /** On a Unit: the parameter defaults that its set was created with or has adopted, as JSON. */
+  public static final String ANNOTATION_DEFAULT_PARAMETERS = "upm.io/defaults-parameters";
+
   /** On a Pod: the progress of a node that builds its image, as the local node does. */
   public static final String ANNOTATION_IMAGE_PROGRESS = "upm.syntropycloud.io/image-progress";
 

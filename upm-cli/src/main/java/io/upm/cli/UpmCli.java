@@ -6,6 +6,7 @@ import io.upm.cli.author.AssembleCommand;
 import io.upm.cli.backup.BackupCommand;
 import io.upm.cli.backup.BackupsCommand;
 import io.upm.cli.backup.RestoreCommand;
+import io.upm.cli.change.AdoptDefaultsCommand;
 import io.upm.cli.change.CreateCommand;
 import io.upm.cli.change.DeleteCommand;
 import io.upm.cli.change.PauseCommand;
@@ -70,6 +71,7 @@ import picocli.CommandLine.Command;
       ScaleCommand.class,
       SetCommand.class,
       UpgradeCommand.class,
+      AdoptDefaultsCommand.class,
       RunCommand.class,
       DeleteCommand.class,
       RestartCommand.class,

@@ -11,6 +11,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
@@ -272,5 +273,13 @@ public interface EnginePlugin {
   /** Whether sets in this mode implement the {@link io.upm.spi.topology.StandbyProtocol}. Pure. */
   default boolean supportsStandby(String mode) {
     return false;
+  }
+
+  /**
+   * Runtime side: returns the parameter defaults that were introduced after the plugin's first
+   * release, oldest first. A later entry overrides an earlier one.
+   */
+  default List<RevisedDefault> revisedDefaults() {
+    return List.of();
   }
 }

@@ -92,12 +92,17 @@ final class SetChange {
   int apply(String name, Consumer<SetEdit> change, String summary) throws InterruptedException {
     String edited = patch(name, change);
     print(summary);
+    return awaitUnlessHeld(edited, _ -> true);
+  }
+
+  /** Waits until a change is in effect, unless the set holds it back or the user doesn't wait. */
+  int awaitUnlessHeld(String edited, Predicate<Snapshot> also) throws InterruptedException {
     Snapshot now = new ClusterReader(client).read(namespace, edited);
     Optional<String> held =
         now.set().flatMap(set -> SetChangeProgress.holdsChanges(set, now.units()));
 
     if (held.isEmpty() && waiting.waits()) {
-      awaitWithProxy(edited, _ -> true).forEach(this::printResult);
+      awaitWithProxy(edited, also).forEach(this::printResult);
     }
     return ExitCodes.OK;
   }

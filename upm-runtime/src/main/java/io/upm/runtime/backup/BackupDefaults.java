@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Gives a set the plugin's backup profile for new sets, if it was created with it. Its Units
+ * Gives a set the plugin's backup profile for new sets. Its Units
  * remember that in an annotation, because release 0.2.0 can't read a new field in the status. Has
  * no side effects.
  */
@@ -26,14 +26,14 @@ public final class BackupDefaults {
   private BackupDefaults() {}
 
   /** Returns the set with that profile's choices in the fields that {@code spec.backup} omits. */
-  public static UnitSet applyTo(UnitSet set, Optional<Engine> engine, List<Unit> units) {
+  public static UnitSet applyTo(UnitSet set, Optional<Engine> engine) {
     UnitSetSpec spec = set.getSpec();
     SetBackupSpec backup = spec.backup();
     if (backup == null) {
       return set;
     }
     return engine
-        .flatMap(one -> profile(spec, one, units))
+        .flatMap(one -> profile(spec, one))
         .map(profile ->
             new SetBackupSpec(
                 backup.store(),
@@ -53,23 +53,18 @@ public final class BackupDefaults {
   }
 
   /** Annotates the desired Units of such a set. */
-  public static void mark(
-      List<Unit> desired, UnitSetSpec spec, Engine engine, List<Unit> existing) {
-    if (profile(spec, engine, existing).isPresent()) {
+  public static void mark(List<Unit> desired, UnitSetSpec spec, Engine engine) {
+    if (profile(spec, engine).isPresent()) {
       desired.forEach(unit ->
           unit.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_DEFAULTS, VERSION));
     }
   }
 
-  private static Optional<BackupProfile> profile(
-      UnitSetSpec spec, Engine engine, List<Unit> units) {
-    return units.isEmpty()
-            || units.stream()
-                .anyMatch(unit ->
-                    unit.getMetadata()
-                        .getAnnotations()
-                        .containsKey(Names.ANNOTATION_BACKUP_DEFAULTS))
-        ? engine.backupProfileOfNewSets(spec.topology() == null ? "" : spec.topology().mode())
-        : Optional.empty();
+  public static boolean isMarked(Unit unit) {
+    return unit.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_BACKUP_DEFAULTS);
+  }
+
+  public static Optional<BackupProfile> profile(UnitSetSpec spec, Engine engine) {
+    return engine.backupProfileOfNewSets(spec.topology() == null ? "" : spec.topology().mode());
   }
 }

@@ -49,13 +49,14 @@ public final class ServerCertificates {
   /**
    * Creates the Secrets, and issues a certificate if it is due or has other names than the spec.
    *
-   * @param isNew whether the set has no Units yet
+   * @param verify whether to turn verification on. It is never turned off
    * @param problems gets the message for an invalid request to rotate the CA
+   * @return whether the certificate is verified
    */
-  public void ensure(UnitSet set, boolean isNew, Consumer<String> problems) {
-    ensure(
+  public boolean ensure(UnitSet set, boolean verify, Consumer<String> problems) {
+    return ensure(
         set,
-        ensureCa(set, isNew),
+        ensureCa(set, verify),
         root -> CaRotation.advance(client, root, clock.instant(), problems),
         issued -> ServerCa.hasNames(issued, names(set)));
   }
@@ -64,11 +65,11 @@ public final class ServerCertificates {
    * Like {@link #ensure}, but a change of the spec is no reason for a new certificate. A rotation
    * of the CA waits, because the connection Secret of a halted set is not updated.
    */
-  public void renew(UnitSet set) {
-    ensure(set, ensureCa(set, /* isNew= */ false), root -> root, _ -> true);
+  public boolean renew(UnitSet set) {
+    return ensure(set, ensureCa(set, /* verify= */ false), root -> root, _ -> true);
   }
 
-  private void ensure(
+  private boolean ensure(
       UnitSet set,
       Secret root,
       UnaryOperator<Secret> rotate,
@@ -99,18 +100,21 @@ public final class ServerCertificates {
         GeneratedSecrets.build(
             set, published, CONTENT, Map.of(Names.KEY_CA_CERTIFICATE, ca.certificate())),
         secrets.findGenerated(set, published));
+    return values.containsKey(VERIFY_PEERS);
   }
 
-  private Secret ensureCa(UnitSet set, boolean isNew) {
+  private Secret ensureCa(UnitSet set, boolean verify) {
     String name = Names.caSecret(set.getMetadata().getName());
     Secret live =
         secrets
             .findGenerated(set, name)
             .orElseGet(() ->
                 secrets.create(
-                    GeneratedSecrets.build(set, name, CONTENT, newRoot(isNew || isVerified(set)))));
-    secrets.extend(live, Map.of(), List.of(Owners.reference(set)));
-    return live;
+                    GeneratedSecrets.build(set, name, CONTENT, newRoot(verify || isVerified(set)))));
+    Map<String, String> added =
+        verify && !live.getData().containsKey(VERIFY_PEERS) ? Map.of(VERIFY_PEERS, "true") : Map.of();
+    secrets.extend(live, added, List.of(Owners.reference(set)));
+    return added.isEmpty() ? live : client.resource(live).require();
   }
 
   /** The replacement of a deleted CA must not turn verification off. */

@@ -16,6 +16,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
@@ -246,6 +247,11 @@ public interface Engine {
    */
   default String legacyImage(EngineVersion version) {
     return image(version);
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#revisedDefaults}. */
+  default List<RevisedDefault> revisedDefaults() {
+    return List.of();
   }
 
   /** See {@link io.upm.spi.EnginePlugin#backupProfileOfNewSets}. */

@@ -23,6 +23,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
@@ -187,6 +188,11 @@ public final class PluginEngine implements Engine {
   public Optional<BackupProfile> backupProfile(String mode) {
     return callPlugin(
         "backupProfile", plugin -> Objects.requireNonNull(plugin.backupProfile(mode)));
+  }
+
+  @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return callPlugin("revisedDefaults", plugin -> List.copyOf(plugin.revisedDefaults()));
   }
 
   @Override

@@ -15,7 +15,6 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
@@ -24,6 +23,7 @@ import io.upm.runtime.engine.PluginEngine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitView;
 import io.upm.runtime.unitset.AddOnDecision;
+import io.upm.runtime.unitset.DefaultsTable;
 import io.upm.runtime.unitset.ObservedSet;
 import io.upm.runtime.unitset.SetDefaulting;
 import io.upm.runtime.unitset.SetReferences;
@@ -116,7 +116,7 @@ public final class PlanReader {
             () -> references.defaultsOfRetainedVolume(desired, engine));
     defaults = references.withStoreIdentity(desired, defaults, units);
     UnitSet effective =
-        BackupDefaults.applyTo(SetDefaulting.apply(desired, defaults), engine, units);
+        new DefaultsTable(SetDefaulting.apply(desired, defaults), engine, units).effectiveSet();
     ObservedSet.References referenced = references.read(effective, defaults, engine);
     var view =
         new ObservedSet(

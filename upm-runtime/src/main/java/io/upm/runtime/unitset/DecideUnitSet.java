@@ -8,7 +8,6 @@ import io.upm.api.SetTopologySpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
-import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.ImageName;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
@@ -99,7 +98,7 @@ public final class DecideUnitSet {
                       .withDefaults(view.defaults())
                       .withPodOptions(
                           new SetPlan.PodOptions(
-                              view.sharedTemplates(), Placement.spreadsOverZones(view.units()))));
+                              view.sharedTemplates(), DefaultsTable.of(view).has(DefaultsTable.RuntimeDefault.ZONE_SPREAD))));
     };
   }
 
@@ -120,7 +119,7 @@ public final class DecideUnitSet {
     VolumeReplacement replacement = VolumeReplacement.decide(view, plan, planRollout(plan, count));
     RollingOrder.Rollout rollout = replacement.rollout();
     List<Unit> units = desiredUnits(plan, scaleIn, rollout);
-    BackupDefaults.mark(units, plan.spec(), plan.engine(), view.units());
+    DefaultsTable.of(view).recordOn(units);
     List<String> names =
         IntStream.range(0, count).mapToObj(at -> Names.unit(plan.name(), at)).toList();
     var outside = new ExternalAddresses(view.services(), view.units(), plan.needsRelays());

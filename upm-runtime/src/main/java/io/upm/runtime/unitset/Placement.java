@@ -104,16 +104,12 @@ final class Placement {
     return terms;
   }
 
-  /** A new set prefers different zones. An existing one does only if it always has. */
-  static boolean spreadsOverZones(List<Unit> units) {
-    return units.isEmpty()
-        || units.stream()
-            .flatMap(unit ->
-                Optional.ofNullable(unit.getSpec().template().spec().getAffinity())
-                    .map(Affinity::getPodAntiAffinity)
-                    .stream())
-            .flatMap(rules -> rules.getPreferredDuringSchedulingIgnoredDuringExecution().stream())
-            .anyMatch(Placement::isAboutZones);
+  static boolean spreadsOverZones(Unit unit) {
+    return Optional.ofNullable(unit.getSpec().template().spec().getAffinity())
+        .map(Affinity::getPodAntiAffinity)
+        .stream()
+        .flatMap(rules -> rules.getPreferredDuringSchedulingIgnoredDuringExecution().stream())
+        .anyMatch(Placement::isAboutZones);
   }
 
   private static boolean isAboutZones(WeightedPodAffinityTerm term) {

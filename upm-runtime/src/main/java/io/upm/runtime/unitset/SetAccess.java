@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.BindingStatus;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.NetworkPolicySpec;
@@ -27,6 +28,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Maintains what gives access to a UnitSet: generated passwords, the server certificate, the
@@ -52,8 +54,9 @@ final class SetAccess {
    *
    * @param failures a message for each failure that a user can fix
    * @param binding the connection Secret, if there is one
+   * @param unverified whether the set has a certificate from UPM that nobody verifies
    */
-  record Outcome(List<String> failures, Optional<BindingStatus> binding) {}
+  record Outcome(List<String> failures, Optional<BindingStatus> binding, boolean unverified) {}
 
   SetAccess(KubernetesClient client, InstantSource clock, String runtimeNamespace) {
     this.client = client;
@@ -77,7 +80,7 @@ final class SetAccess {
         .orElseGet(() -> {
           Outcome outcome =
               halted
-                  ? new Outcome(renewCertificate(view), last)
+                  ? renewCertificate(view, last)
                   : check(view, view.engines().engine().orElseThrow());
           if (outcome.failures().isEmpty()) {
             recent.put(set, inputs, outcome);
@@ -99,6 +102,7 @@ final class SetAccess {
         set.getMetadata().getGeneration(),
         halted,
         GeneratedPasswords.rotationOf(set),
+        DefaultsAdoption.requested(set),
         view.defaults(),
         view.references().ports(),
         passwordVersion,
@@ -127,13 +131,14 @@ final class SetAccess {
   }
 
   /** The units of a paused or invalid set keep running, so their certificate must not expire. */
-  private List<String> renewCertificate(ObservedSet view) {
+  private Outcome renewCertificate(ObservedSet view, Optional<BindingStatus> binding) {
+    var unverified = new AtomicBoolean();
     var writes = new RefusableWrites();
     if (!view.units().isEmpty()
         && view.set().recordedDefaults().map(DefaultsStatus::certificateSecret).isPresent()) {
-      writes.run("the server certificate", () -> certificates.renew(view.set()));
+      writes.run("the server certificate", () -> unverified.set(!certificates.renew(view.set())));
     }
-    return writes.failures();
+    return new Outcome(writes.failures(), binding, unverified.get());
   }
 
   private Outcome check(ObservedSet view, Engine engine) {
@@ -144,13 +149,15 @@ final class SetAccess {
       writes.run(
           "the Secret with the passwords", () -> passwords.ensureForSet(set, engine.descriptor()));
     }
+    var unverified = new AtomicBoolean();
     if (view.defaults().certificateSecret() != null) {
+      boolean verify = DefaultsTable.of(view).has(DefaultsTable.RuntimeDefault.VERIFY_PEERS);
       writes.run(
           "the server certificate",
-          () -> certificates.ensure(set, view.units().isEmpty(), writes::refuse));
+          () -> unverified.set(!certificates.ensure(set, verify, writes::refuse)));
     }
     writes.run("the NetworkPolicy", () -> reconcileNetworkPolicy(view, engine));
-    return new Outcome(writes.failures(), publishConnection(view, engine));
+    return new Outcome(writes.failures(), publishConnection(view, engine), unverified.get());
   }
 
   /** The database works without it, so a refusal or a user's Secret of that name is no failure. */

@@ -268,6 +268,7 @@ final class SetConditions {
     }
     decision.budgets().unusableBudgetNote().ifPresent(notes::add);
     notes.addAll(IgnoredSettings.of(view.set()));
+    DefaultsTable.of(view).unknownNamesNote().ifPresent(notes::add);
     view.engines()
         .engine()
         .flatMap(engine -> ExposureWarning.of(view.set(), engine))

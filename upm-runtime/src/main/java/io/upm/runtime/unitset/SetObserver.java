@@ -8,7 +8,6 @@ import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.addon.AddOns;
-import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
@@ -74,7 +73,7 @@ final class SetObserver {
             topology,
             () -> references.defaultsOfRetainedVolume(stored, engine));
     defaults = references.withStoreIdentity(stored, defaults, units);
-    UnitSet set = BackupDefaults.applyTo(SetDefaulting.apply(stored, defaults), engine, units);
+    UnitSet set = new DefaultsTable(SetDefaulting.apply(stored, defaults), engine, units).effectiveSet();
     ObservedSet.References referenced = references.read(set, defaults, engine);
     return new ObservedSet(
         referenced.backup().applyTo(set, engine),

@@ -370,10 +370,13 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     lastPrimary.record(view);
     Duration next =
         recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
+    UnitSetStatus status = sharedTemplates.report(view, SetReport.status(view, decision, failures));
     return statusWriter.write(
         view.set(),
-        sharedTemplates
-            .report(view, SetReport.status(view, decision, failures))
+        DefaultsTable.of(view)
+            .condition(accessOutcome.unverified())
+            .map(outdated -> SetReport.withCondition(view, status, outdated))
+            .orElse(status)
             .withBinding(accessOutcome.binding().orElse(null)),
         Optional.of(next));
   }

@@ -12,6 +12,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.testing.AcmeEngine;
+import io.upm.runtime.unitset.DefaultsTable;
 import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupProfile;
@@ -213,11 +214,11 @@ class SetBackupPlanTest {
     engine.backupProfileOfNewSets(new BackupProfile("copy", "polish", Map.of("destination", "TO")));
     UnitSet set = set("backup: {store: s3}");
     List<Unit> units = List.of(new Unit());
-    BackupDefaults.mark(units, set.getSpec(), engine, units);
-    assertThat(BackupDefaults.applyTo(set, Optional.of(engine), units)).isSameAs(set);
+    new DefaultsTable(set, Optional.of(engine), units).recordOn(units);
+    assertThat(new DefaultsTable(set, Optional.of(engine), units).effectiveSet()).isSameAs(set);
 
-    BackupDefaults.mark(units, set.getSpec(), engine, List.of());
-    assertThat(BackupDefaults.applyTo(set, Optional.of(engine), units).getSpec().backup())
+    new DefaultsTable(set, Optional.of(engine), List.of()).recordOn(units);
+    assertThat(new DefaultsTable(set, Optional.of(engine), units).effectiveSet().getSpec().backup())
         .hasFieldOrPropertyWithValue("logSchedule", "continuous");
   }
 
@@ -228,7 +229,7 @@ class SetBackupPlanTest {
     Function<List<Unit>, List<String>> variables =
         units -> {
           UnitSet set =
-              BackupDefaults.applyTo(set("backup: {store: s3}"), Optional.of(engine), units);
+              new DefaultsTable(set("backup: {store: s3}"), Optional.of(engine), units).effectiveSet();
           return resolve(set, Optional.of(STORE), Optional.of(KEYS))
               .applyTo(set, Optional.of(engine))
               .getSpec()

@@ -28,6 +28,7 @@ import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.Port;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.engine.Volume;
@@ -62,6 +63,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean hasTwin;
   private volatile Optional<LocalDate> endOfLife = Optional.empty();
   private volatile Optional<SetDefaults> defaults = Optional.empty();
+  private volatile List<RevisedDefault> revisedDefaults = List.of();
   private volatile String clientPort = "acme";
   private volatile Optional<Port> internalPort = Optional.empty();
 
@@ -377,6 +379,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return revisedDefaults;
+  }
+
+  @Override
   public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
     return profileOfNewSets;
   }
@@ -447,5 +454,9 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public void onChange(Consumer<String> listener) {
     listeners.add(listener);
+  }
+
+  public void revise(RevisedDefault... all) {
+    revisedDefaults = List.of(all);
   }
 }

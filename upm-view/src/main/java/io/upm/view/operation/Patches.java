@@ -9,6 +9,7 @@ import io.upm.api.Names;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Set;
 
 /** The merge patches of the planners. Each sets one field without reading the object first. */
 public final class Patches {
@@ -18,6 +19,10 @@ public final class Patches {
 
   public static ObjectNode setRestart(Instant now) {
     return annotation(Names.ANNOTATION_RESTART, now.truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  public static ObjectNode defaultsAdoption(Set<String> names) {
+    return annotation(Names.ANNOTATION_ADOPT_DEFAULTS, String.join(",", names));
   }
 
   public static ObjectNode unitRestart(Instant now) {

@@ -7,6 +7,7 @@ import io.upm.api.BackupStoreStatus;
 import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.RunningVersion;
@@ -237,10 +238,19 @@ public final class StatusAssembly {
             storeRules(),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),
+            snapshot.set().flatMap(StatusAssembly::outdatedDefaults),
             snapshot.set().flatMap(WaitingRollout::ofDeletion),
             snapshot.set().flatMap(WaitingRollout::message))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private static Optional<String> outdatedDefaults(UnitSet set) {
+    return Optional.of(DefaultsAdoption.outdated(set))
+        .filter(names -> !names.isEmpty())
+        .map(names ->
+            "The set lacks these newer defaults: %s. To review and adopt them, run: upm adopt-defaults %s -n %s"
+                .formatted(String.join(", ", names), set.getMetadata().getName(), set.getMetadata().getNamespace()));
   }
 
   private Optional<String> storeRules() {

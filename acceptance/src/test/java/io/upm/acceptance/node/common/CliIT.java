@@ -220,10 +220,7 @@ class CliIT {
   void showsSlowStatements() throws SQLException {
     DatabaseClient.ofUnit(cluster, "tool-0")
         .execute(
-            "SET GLOBAL slow_query_log = ON",
-            "SET long_query_time = 0",
-            "SELECT 'to be found'",
-            "SET GLOBAL slow_query_log = OFF");
+            "SET long_query_time = 0", "SELECT 'to be found'");
 
     cluster.await(
         "the slow log is shown",

@@ -26,6 +26,7 @@ import io.upm.plugin.mysql.backup.pitr.MysqlDiscardBackup;
 import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
+import io.upm.plugin.mysql.config.MysqlRevisedDefaults;
 import io.upm.plugin.mysql.config.UnsupportedOptions;
 import io.upm.plugin.mysql.engine.BinlogTruncation;
 import io.upm.plugin.mysql.engine.DataReplacement;
@@ -54,6 +55,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
@@ -122,6 +124,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(LogicalBackup.NAME, BinlogBackup.NAME, Map.of()));
+  }
+
+  @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return MysqlRevisedDefaults.ALL;
   }
 
   @Override

@@ -47,7 +47,7 @@ record LookupRole(String name, Password password, Password saltSeed) {
    * logged.
    */
   private static final String OPTIONS =
-      "-c search_path=pg_catalog -c default_transaction_read_only=off -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic -c statement_timeout=5000";
+      "-c search_path=pg_catalog -c default_transaction_read_only=off -c log_statement=none -c log_min_duration_statement=-1 -c pg_stat_statements.track_utility=off -c log_min_error_statement=panic -c statement_timeout=5000";
 
   /** Superusers other than the first get a suffix, so that two syncs don't compete for one role. */
   private static final String IDENTITY =

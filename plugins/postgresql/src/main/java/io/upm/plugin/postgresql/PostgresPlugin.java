@@ -20,6 +20,7 @@ import io.upm.plugin.postgresql.backup.PostgresRestore;
 import io.upm.plugin.postgresql.backup.VerifyBase;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
+import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.engine.PostgresLifecycle;
 import io.upm.plugin.postgresql.importing.PostgresImporter;
 import io.upm.plugin.postgresql.live.PostgresSetVariable;
@@ -48,6 +49,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
@@ -105,6 +107,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(BaseBackups.METHOD, "", ArchiveSettings.NAMES));
+  }
+
+  @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return PostgresRevisedDefaults.ALL;
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.upm.runtime.kube.Indexes;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ReducedItemStore;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class FailoverRecordWriter implements AutoCloseable {
   /** Returns the latest unfinished record of a topology object. */
   Optional<FailoverRecord> findUnfinished(HasMetadata owner) {
     return recordsOf(owner).stream()
+        .filter(one -> Owners.controls(owner, one))
         .filter(one -> one.getMetadata().getLabels().containsKey(LABEL_UNDER_WAY))
         .max(Comparator.comparingLong(FailoverRecordWriter::epoch))
         .map(one -> client.resource(one).get());
@@ -78,10 +80,7 @@ public final class FailoverRecordWriter implements AutoCloseable {
 
   /** Deletes an object's oldest records, so that one more stays within the limit. */
   void pruneOldest(HasMetadata owner) {
-    List<FailoverRecord> all =
-        recordsOf(owner).stream()
-            .sorted(Comparator.comparingLong(FailoverRecordWriter::epoch))
-            .toList();
+    List<FailoverRecord> all = recordsOf(owner);
     int surplus = all.size() - HISTORY_LIMIT + 1;
     if (surplus > 0) {
       Thread.ofVirtual()
@@ -137,9 +136,25 @@ public final class FailoverRecordWriter implements AutoCloseable {
   }
 
   private List<FailoverRecord> recordsOf(HasMetadata owner) {
-    return Indexes.in(informer, owner.getMetadata().getNamespace()).stream()
-        .filter(record -> Owners.controls(owner, record))
+    return historyOf(owner, Indexes.in(informer, owner.getMetadata().getNamespace()));
+  }
+
+  /** Returns an object's records, oldest first. Epochs may start again after a restore. */
+  static List<FailoverRecord> historyOf(HasMetadata owner, Collection<FailoverRecord> all) {
+    return all.stream()
+        .filter(record -> Owners.controls(owner, record) || isRestoredFor(owner, record))
+        .sorted(
+            Comparator.comparing((FailoverRecord record) -> Owners.controls(owner, record))
+                .thenComparingLong(FailoverRecordWriter::epoch))
         .toList();
+  }
+
+  /** A tool such as Velero restores objects without their owner references. */
+  private static boolean isRestoredFor(HasMetadata owner, FailoverRecord record) {
+    Map<String, String> labels = record.getMetadata().getLabels();
+    return Owners.controllerOf(record).isEmpty()
+        && owner.getKind().equals(labels.get(Names.LABEL_TOPOLOGY_KIND))
+        && owner.getMetadata().getName().equals(labels.get(Names.LABEL_TOPOLOGY));
   }
 
   private void writePending() {

@@ -21,6 +21,8 @@ public final class InheritedMetadata {
           Names.ANNOTATION_STANDBY_OF,
           Names.ANNOTATION_ALLOW_STANDBYS,
           Names.ANNOTATION_DEFAULTS,
+          Names.ANNOTATION_DEFAULT_PARAMETERS,
+          Names.ANNOTATION_ADOPT_DEFAULTS,
           Names.ANNOTATION_SHARED_TEMPLATES,
           Names.ANNOTATION_INPUTS,
           Names.ANNOTATION_PARAMETERS,

@@ -62,9 +62,9 @@ public record SourceWish(Memory memory) {
     return memory.fact(ABANDONED).isPresent();
   }
 
-  /** Returns the memory without the abandoned attempt. */
+  /** Returns the memory without the abandoned attempt, and without a {@link LongWriteWait}. */
   public Memory withoutAttempt() {
-    return memory.without(ABANDONED, ABANDONED_AT, ABANDONED_WHY);
+    return memory.without(ABANDONED, ABANDONED_AT, ABANDONED_WHY, LongWriteWait.SINCE);
   }
 
   /** Abandons a switchover and records the reason. The recorded source doesn't change. */

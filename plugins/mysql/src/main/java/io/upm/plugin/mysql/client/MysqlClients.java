@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /** Disconnects a server's clients. Replicas don't count as clients. */
 public final class MysqlClients {
@@ -23,6 +24,15 @@ public final class MysqlClients {
    */
   public static Set<String> disconnectAll(MysqlSession session, String exemptUser)
       throws SQLException {
+    return disconnectIf(session, (_, user) -> !user.equals(exemptUser));
+  }
+
+  /** Like {@link #disconnectAll}, but only for the connections with these ids. */
+  public static void disconnect(MysqlSession session, Set<String> ids) throws SQLException {
+    disconnectIf(session, (id, _) -> ids.contains(id));
+  }
+
+  private static Set<String> disconnectIf(MysqlSession session, BiPredicate<String, String> byIdAndUser) throws SQLException {
     String ownId = session.value("SELECT CONNECTION_ID()");
     var disconnected = new TreeSet<String>();
     for (Map<String, String> row : session.rows("SHOW PROCESSLIST")) {
@@ -30,7 +40,7 @@ public final class MysqlClients {
       String id = row.getOrDefault("id", "0");
       boolean client =
           !id.equals(ownId)
-              && !user.equals(exemptUser)
+              && byIdAndUser.test(id, user)
               && !SYSTEM_USERS.contains(user)
               && !row.getOrDefault("command", "").startsWith("Binlog Dump");
       if (client && kill(session, Long.parseLong(id))) {

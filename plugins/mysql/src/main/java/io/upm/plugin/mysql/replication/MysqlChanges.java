@@ -44,6 +44,10 @@ final class MysqlChanges {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
 
       session.run("SET SESSION lock_wait_timeout = ?", SwitchoverObstacles.WRITE_SECONDS);
+      if (step.arguments().containsKey(MysqlSteps.END_WRITES)) {
+        // KILL QUERY would acknowledge a commit that waits for a replica.
+        MysqlClients.disconnect(session, SwitchoverObstacles.writers(session, /* minimumSeconds= */ 0).keySet());
+      }
     }
     // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");

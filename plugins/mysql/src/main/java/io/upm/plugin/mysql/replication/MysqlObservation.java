@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Reading;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public record MysqlObservation(
     Map<String, String> heldAtStart,
     Map<String, CommitWait> commitWaits,
     ReplicationTrust trust,
-    Optional<WaitFor> switchoverObstacle,
+    Optional<Obstacle> switchoverObstacle,
     List<StepFailure> switchoverFailures) {
   /**
    * Describes the commits that wait for replicas on one server.
@@ -41,6 +42,13 @@ public record MysqlObservation(
   public record CommitWait(GtidSet pending, boolean isLong) {
     static final CommitWait NONE = new CommitWait(GtidSet.EMPTY, /* isLong= */ false);
   }
+
+  /**
+   * What delays a switchover.
+   *
+   * @param writeAge the age of a write, which is awaited only for a limited time; empty for any other obstacle
+   */
+  public record Obstacle(WaitFor end, Optional<Duration> writeAge) {}
 
   /** The last failure of a step. */
   public record StepFailure(Instant at, String message) {}

@@ -13,7 +13,6 @@ import io.upm.plugin.mysql.replication.MysqlLogins.UnreadableException;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
-import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
@@ -110,7 +109,7 @@ final class MysqlObserve {
   }
 
   /** It queries nothing unless the preferred source is a replica that could take over. */
-  private Optional<WaitFor> findSwitchoverObstacle(
+  private Optional<MysqlObservation.Obstacle> findSwitchoverObstacle(
       Map<String, Reading<MysqlServerState>> readings) {
     Optional<String> writable =
         readings.keySet().stream()
@@ -129,7 +128,10 @@ final class MysqlObserve {
           .or(() ->
               query(
                   preferred,
-                  session -> SwitchoverObstacles.onCandidate(session, preferred, committed)));
+                  session -> SwitchoverObstacles.onCandidate(session, preferred, committed)))
+          .map(end -> new MysqlObservation.Obstacle(end, Optional.empty()))
+          // This is last, because a write whose time is up must not hide another obstacle.
+          .or(() -> query(source, session -> SwitchoverObstacles.oldestWrite(session, source)));
     } catch (PluginException e) {
       // The steps have their own timeouts.
       return Optional.empty();

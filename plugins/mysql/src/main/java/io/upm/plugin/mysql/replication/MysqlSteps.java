@@ -85,6 +85,10 @@ final class MysqlSteps {
   /** The switchover candidate, on the step that makes the old source read-only. */
   static final String SUCCESSOR = "relievedBy";
 
+  /** The argument and intent note of a switchover that has waited long enough for writers. */
+  static final String END_WRITES = "endWrites";
+
+
   private MysqlSteps() {}
 
   static Step makeReadOnly(ReachableServer server, String reason) {
@@ -101,8 +105,12 @@ final class MysqlSteps {
       ReachableServer source,
       ReachableServer successor,
       List<ReachableServer> replicas,
-      boolean semiSync) {
+      boolean semiSync,
+      boolean endWrites) {
     Map<String, String> arguments = sourceArguments(successor);
+    if (endWrites) {
+      arguments.put(END_WRITES, "true");
+    }
     arguments.put(SUCCESSOR, successor.name());
     arguments.put(OLD_SOURCE, source.name());
     arguments.put(OLD_SOURCE_UUID, source.uuid());

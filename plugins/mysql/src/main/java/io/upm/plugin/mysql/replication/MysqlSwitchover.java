@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.replication;
 
+import io.upm.plugin.kit.topology.LongWriteWait;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -11,6 +12,7 @@ import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Intent;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -68,8 +70,15 @@ final class MysqlSwitchover {
     return new SourceWish(situation.memory())
         .pause(target, situation.at())
         .or(() -> findBlocker(situation, source, target))
-        .or(() -> situation.observation().switchoverObstacle())
+        .or(() -> situation.observation().switchoverObstacle().flatMap(obstacle -> awaitEnd(situation, obstacle)))
         .orElseGet(() -> start(situation, source, target));
+  }
+
+  private static Optional<Decision> awaitEnd(MysqlSituation situation, MysqlObservation.Obstacle obstacle) {
+    return obstacle
+        .writeAge()
+        .map(age -> LongWriteWait.decide(situation.memory(), situation.at(), age, obstacle.end()))
+        .orElse(Optional.of(obstacle.end()));
   }
 
   /** Continues or abandons a switchover in progress. */
@@ -86,7 +95,7 @@ final class MysqlSwitchover {
     String preferred = situation.preferredSource();
     boolean fulfilled =
         preferred.equals(source.name())
-            && (preference.hasAttempt() || !preference.isUnchanged(preferred));
+            && !preference.settled(preferred).equals(situation.memory());
     return preference.noted().isEmpty() || fulfilled
         ? Optional.of(
             new Remember(
@@ -145,9 +154,11 @@ final class MysqlSwitchover {
   }
 
   private static Decision start(MysqlSituation situation, ReachableServer source, String target) {
-    Intent intent =
-        situation.intent(
-            KIND, target, TIMEOUT, Map.of(FROM, source.name(), FROM_UUID, source.uuid()));
+    var notes = new HashMap<>(Map.of(FROM, source.name(), FROM_UUID, source.uuid()));
+    if (situation.observation().switchoverObstacle().isPresent()) {
+      notes.put(MysqlSteps.END_WRITES, "true");
+    }
+    Intent intent = situation.intent(KIND, target, TIMEOUT, notes);
     return new Remember(
         new SourceWish(situation.memory()).withoutAttempt().withIntent(intent),
         "a switchover to %s from %s starts".formatted(target, source.name()));
@@ -242,7 +253,8 @@ final class MysqlSwitchover {
               oldSource,
               candidate,
               InitialReplicas.forSwitchover(situation, oldSource, candidate),
-              situation.semiSync()));
+              situation.semiSync(),
+              intent.notes().containsKey(MysqlSteps.END_WRITES)));
     }
     GtidSet missing = oldSource.executed().minus(candidate.executed());
     if (!missing.isEmpty()) {

@@ -133,6 +133,33 @@ final class DataLossPreventionIT {
   }
 
   @Test
+  void overlappingWritersDelayASwitchoverOnlyUntilItsDeadline() throws SQLException {
+    trio.a().run("CREATE TABLE shop.batch (id INT PRIMARY KEY)");
+    trio.a().run("CREATE USER batch IDENTIFIED BY 'for batches'");
+    trio.a().run("GRANT INSERT ON shop.* TO batch");
+    // Each writer's second statement outlasts the test, and starts while the other one writes.
+    for (int seconds : List.of(12, 18)) {
+      Thread.startVirtualThread(
+          new FutureTask<>(() -> {
+            try (MysqlSession session = trio.a().session("batch", "for batches")) {
+              session.within(Duration.ofMinutes(10));
+              session.run("INSERT INTO shop.batch SELECT ? + SLEEP(?)", seconds, seconds);
+              session.run("INSERT INTO shop.batch SELECT ? + SLEEP(600)", seconds + 100);
+            }
+            return true;
+          }));
+    }
+    await().until(() -> trio.a().value("SELECT COUNT(*) FROM information_schema.processlist WHERE user = 'batch' AND time > 2").equals("2"));
+    prefer(trio.b(), trio.a(), trio.c());
+
+    loop.settleWaiting("has ended its long write or table lock");
+    loop.settle();
+
+    assertThat(loop.memory().source()).contains("db-1");
+    assertThat(trio.b().value("SELECT COUNT(*) FROM shop.batch WHERE id < 100")).isEqualTo("2");
+  }
+
+  @Test
   void anOpenXaTransactionCannotCommitOnTheOldSource() throws SQLException {
     trio.a().run("CREATE USER coordinator IDENTIFIED BY 'for XA'");
     trio.a().run("GRANT INSERT ON shop.* TO coordinator");

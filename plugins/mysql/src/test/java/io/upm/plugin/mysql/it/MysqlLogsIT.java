@@ -1,11 +1,16 @@
 package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.config.MysqlRevisedDefaults;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,19 +34,15 @@ final class MysqlLogsIT {
   }
 
   static Stream<MysqlUnit> units() {
+    var parameters = new HashMap<String, String>();
+    MysqlRevisedDefaults.ALL.forEach(one -> parameters.putAll(one.parameters()));
+    parameters.putAll(Map.of("long_query_time", "0", "general_log", "ON"));
     return new LocalImages("mysql")
         .newestUnlessLong().stream()
             .map(image ->
                 MysqlUnit.running(
                     MysqlUnit.Plan.of(image, "standalone", 0)
-                        .withParameters(
-                            Map.of(
-                                "slow_query_log",
-                                "ON",
-                                "long_query_time",
-                                "0",
-                                "general_log",
-                                "ON"))));
+                        .withParameters(parameters)));
   }
 
   @Test
@@ -59,6 +60,14 @@ final class MysqlLogsIT {
     unit.run("SET PASSWORD FOR marked = 'marked-three'");
     unit.run("CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = 'marked-four'");
     unit.run("RESET REPLICA ALL");
+    for (String failing :
+        List.of(
+            "CLONE INSTANCE FROM marked@localhost:3306 IDENTIFIED BY 'marked-five'",
+            "START REPLICA USER = 'marked' PASSWORD = 'marked-six'",
+            "START GROUP_REPLICATION USER = 'marked', PASSWORD = 'marked-seven'")) {
+      assertThatThrownBy(() -> unit.run(failing)).hasStackTraceContaining("SQL");
+    }
+    assertThat(slow).content().contains("CLONE INSTANCE").doesNotContain("SET @statement");
     unit.run("DROP USER marked");
 
     for (Path log : List.of(slow, general)) {
@@ -81,5 +90,16 @@ final class MysqlLogsIT {
     assertThat(slow).content().contains("'after'").doesNotContain("'between'");
     assertThat(formerGeneral).content().contains("'between'").doesNotContain("'after'");
     assertThat(general).content().contains("'after'").doesNotContain("'between'");
+  }
+
+  @Test
+  void revisedDefaultsLetAnOwnerCreateAFunction() throws SQLException {
+    unit.run("CREATE DATABASE app");
+    unit.run("CREATE USER app IDENTIFIED BY 'of the owner'");
+    unit.run("GRANT ALL ON app.* TO app");
+    try (MysqlSession session = unit.session("app", "of the owner")) {
+      session.run("CREATE FUNCTION app.answer() RETURNS INT RETURN 42");
+      assertThat(session.value("SELECT app.answer()")).isEqualTo("42");
+    }
   }
 }

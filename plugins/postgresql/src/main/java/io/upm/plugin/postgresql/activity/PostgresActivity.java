@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads pg_stat_activity, pg_stat_statements and pg_settings. */
 public record PostgresActivity(Accounts accounts) implements EngineActivity {
@@ -69,14 +70,14 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
     List<Map<String, String>> rows = List.of();
     String note = "";
     try {
-      String schema =
-          session.value(
-              "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'");
-      if (schema.isEmpty()) {
-        note =
-            "Add pg_stat_statements to the parameter shared_preload_libraries, restart, and run CREATE EXTENSION pg_stat_statements in the database postgres.";
+      boolean isLoaded = StatementStatistics.isLoaded(session);
+      Optional<String> schema = isLoaded ? StatementStatistics.findOrInstall(session) : Optional.empty();
+      if (schema.isPresent()) {
+        rows = session.rows(STATEMENTS.formatted(schema.get()));
+      } else if (isLoaded) {
+        note = "View the primary's activity once. That creates the extension pg_stat_statements.";
       } else {
-        rows = session.rows(STATEMENTS.formatted(schema));
+        note = "Run upm adopt-defaults, or add pg_stat_statements to the parameter shared_preload_libraries. Then restart the set.";
       }
     } catch (SQLException e) {
       note = "The statements can't be read: " + PostgresFailure.message(e);

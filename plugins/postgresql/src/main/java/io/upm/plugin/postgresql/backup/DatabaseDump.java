@@ -37,6 +37,9 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
 
+  /** While pg_dump waits for one table, it blocks DDL on those that it has locked, and switchovers. */
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
+
   /**
    * Selects the options that the database was created with. The column with a provider's locale was
    * renamed in PostgreSQL 17.
@@ -110,6 +113,7 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
                             // A name may be a keyword in the version that restores it.
                             "--quote-all-identifiers",
                             "--compress=0",
+                            "--lock-wait-timeout=" + LOCK_TIMEOUT.toMillis(),
                             "--no-subscriptions")));
         backup.put(
             prefix + DATA,

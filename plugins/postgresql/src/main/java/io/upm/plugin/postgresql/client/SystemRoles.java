@@ -69,6 +69,7 @@ public final class SystemRoles {
   public static String transaction(Instance instance, Accounts accounts) {
     return "BEGIN; SET LOCAL synchronous_commit = local; SET LOCAL log_statement = none;"
         + " SET LOCAL log_min_duration_statement = -1; SET LOCAL log_min_error_statement = panic; "
+        + "SET LOCAL pg_stat_statements.track_utility = off; "
         + String.join("; ", statements(instance, accounts))
         + "; COMMIT";
   }

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.activity.StatementStatistics;
 import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.SystemRoles;
@@ -56,7 +57,7 @@ public final class Initdb {
             "--huge_pages=off",
             "--log_min_error_statement=panic",
             "postgres"),
-        roles,
+        roles + StatementStatistics.initialScript(settings),
         TIMEOUT);
     FastChecksums.choose(directory);
   }

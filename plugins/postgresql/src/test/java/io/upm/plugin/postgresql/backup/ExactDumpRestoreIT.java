@@ -1,7 +1,10 @@
 package io.upm.plugin.postgresql.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import java.nio.file.Path;
@@ -49,6 +52,23 @@ class ExactDumpRestoreIT {
       assertThat(target.value(properties)).isEqualTo(source.value(properties));
       bench.on("discard-backup", source, dump);
       assertThat(bench.files(dump.getOrDefault("backup", ""), ".*")).isEmpty();
+    }
+  }
+
+  @Test
+  void revisedDefaultsAreDumpedAndALockedTableFailsTheDump(@TempDir Path directory) throws Exception {
+    try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.all().getLast(), directory)) {
+      PostgresUnit unit = bench.unit();
+      PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters()));
+      unit.start().sql("CREATE TABLE public.busy (id int)");
+      var all = new DatabaseDump.Parameters(ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, null, "");
+      String dump = unit.run("logical-backup", all, bench.context(unit)).values().getOrDefault("backup", "");
+      unit.run("restore-database", new DumpRestore.Parameters(dump, bench.endpoint(unit), null, "copy", "postgres"), bench.context(unit));
+
+      try (PostgresSession holder = unit.session("postgres")) {
+        holder.run("BEGIN; LOCK TABLE public.busy");
+        assertThatThrownBy(() -> unit.run("logical-backup", all, bench.context(unit))).hasMessageContainingAll("LOCK TABLE", "busy");
+      }
     }
   }
 }

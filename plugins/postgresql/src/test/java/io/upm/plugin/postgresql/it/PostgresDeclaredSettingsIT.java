@@ -6,11 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Unlogged;
+import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.spi.PluginException;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +25,42 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests extension settings, pg_hba rules and the initialization script on a real server. */
 class PostgresDeclaredSettingsIT {
   private final String image = PostgresUnit.IMAGES.all().getLast();
+
+  @Test
+  void revisedDefaultsShowASlowQueryButNoPassword() throws SQLException {
+    try (var unit = new PostgresUnit(image)) {
+      PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters()));
+      unit.start().sql("CREATE ROLE app PASSWORD 'hidden-1'");
+      try (PostgresSession session = unit.session("postgres")) {
+        session.rows("SELECT pg_sleep(1.1), ?::text AS slow", "hidden-2");
+        session.run(Unlogged.statements("DO $$BEGIN PERFORM pg_sleep(1.1); ALTER ROLE app PASSWORD 'hidden-3'; END$$"));
+      }
+
+      assertThat(unit.value("SELECT string_agg(query, ' ') FROM public.pg_stat_statements")).contains("AS slow").doesNotContain("hidden-");
+      assertThat(unit.log()).containsPattern("duration: .* AS slow").doesNotContain("hidden-");
+    }
+  }
+
+  @Test
+  void revisedDefaultsCanBeAdoptedByARunningServer() {
+    try (var unit = new PostgresUnit(image)) {
+      assertThat(topStatements(unit.start())).contains("upm adopt-defaults");
+      PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters()));
+
+      assertThat(unit.applyParameters()).contains("shared_preload_libraries");
+      awaitValue(unit, "SHOW log_min_duration_statement", "1s");
+      unit.stop();
+      unit.start().value("SELECT pg_sleep(0.5) AS slow");
+
+      assertThat(topStatements(unit)).contains("AS slow");
+      unit.parameters().put("shared_preload_libraries", "");
+      assertThat(unit.applyParameters()).containsExactly("shared_preload_libraries");
+    }
+  }
+
+  private static String topStatements(PostgresUnit unit) {
+    return unit.lifecycle().activity().orElseThrow().tables(unit.instance(), EngineActivity.Literals.HIDDEN, PostgresUnit.PATIENCE).getLast().toString();
+  }
 
   @Test
   void appliesAndRevertsTheSettingsOfExtensions() {

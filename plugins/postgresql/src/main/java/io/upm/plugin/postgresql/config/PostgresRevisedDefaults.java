@@ -1,0 +1,22 @@
+package io.upm.plugin.postgresql.config;
+
+import io.upm.spi.engine.RevisedDefault;
+import java.util.List;
+import java.util.Map;
+
+/** The parameters that new sets get, and that older ones may adopt. */
+public final class PostgresRevisedDefaults {
+  public static final List<RevisedDefault> ALL =
+      List.of(
+          new RevisedDefault(
+              "TopStatements",
+              "The server collects the statistics for upm top.",
+              // Utility statements are stored with their literals, which may be passwords.
+              Map.of("shared_preload_libraries", "pg_stat_statements", "pg_stat_statements.track_utility", "off")),
+          new RevisedDefault(
+              "SlowQueryLog",
+              "Slow statements are logged, without their bind parameters.",
+              Map.of("log_min_duration_statement", "1s", "log_parameter_max_length", "0")));
+
+  private PostgresRevisedDefaults() {}
+}
