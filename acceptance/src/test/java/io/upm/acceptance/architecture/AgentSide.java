@@ -28,6 +28,7 @@ final class AgentSide {
       Set.of(
           "EnginePlugin.topologies",
           "EnginePlugin.copies",
+          "EnginePlugin.revisedDefaults",
           "EnginePlugin.announcesOnePort",
           "AgentAction.provision");
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView.ServiceRow;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,7 +66,27 @@ public final class ServiceRows {
         address(service, "None".equals(ip) ? dnsName : ip),
         address(service, dnsName + ".svc"),
         labels == null ? "" : labels.getOrDefault(Names.LABEL_UNIT, ""),
-        endpoints(snapshot.slices(), name));
+        endpoints(snapshot.slices(), name, one -> isReady(one) || (isRouted(one) && mayBeServing(one))));
+  }
+
+  /** On a slow node, a primary fails its probe or its agent is silent, while clients still commit. */
+  private boolean mayBeServing(Endpoint endpoint) {
+    List<String> names = names(endpoint).toList();
+    return snapshot.units().stream()
+        .filter(unit -> names.contains(unit.getMetadata().getName()))
+        .flatMap(unit -> Stream.ofNullable(unit.getStatus()))
+        .anyMatch(status ->
+            "running".equals(status.processState())
+                || ("unknown".equals(status.processState())
+                    && Conditions.TRUE.equals(status.nodeReady())
+                    && !hasStoppedContainer(names)));
+  }
+
+  private boolean hasStoppedContainer(List<String> pods) {
+    return snapshot.pods().stream()
+        .filter(pod -> pods.contains(pod.getMetadata().getName()) && pod.getStatus() != null)
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .anyMatch(one -> one.getState() == null || one.getState().getRunning() == null);
   }
 
   private static String address(Service service, String clusterAddress) {
@@ -94,12 +116,16 @@ public final class ServiceRows {
 
   /** Returns the ready endpoints of a Service, as Pod names if available, or else as addresses. */
   public static List<String> endpoints(List<EndpointSlice> slices, String service) {
+    return endpoints(slices, service, ServiceRows::isReady);
+  }
+
+  private static List<String> endpoints(List<EndpointSlice> slices, String service, Predicate<Endpoint> shown) {
     return slices.stream()
         .filter(slice -> service.equals(label(slice)))
         // Without endpoints, the list is null rather than empty.
         .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))
         .flatMap(List::stream)
-        .filter(ServiceRows::isReady)
+        .filter(shown)
         .flatMap(ServiceRows::names)
         .distinct()
         .sorted()
@@ -111,7 +137,11 @@ public final class ServiceRows {
     return labels == null ? "" : labels.getOrDefault(SERVICE_NAME, "");
   }
 
-  /** A Service may publish Pods that aren't ready. They are not shown. */
+  /** A Service may publish Pods that aren't ready. */
+  private static boolean isRouted(Endpoint endpoint) {
+    return endpoint.getConditions() == null || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
+  }
+
   private static boolean isReady(Endpoint endpoint) {
     return endpoint.getConditions() == null
         || !Boolean.FALSE.equals(endpoint.getConditions().getReady())

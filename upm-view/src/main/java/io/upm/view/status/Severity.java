@@ -7,7 +7,7 @@ public enum Severity {
   SERVING,
   /** Clients are served, but a unit or the replication isn't ready. */
   DEGRADED,
-  /** No unit is ready, or clients have none to write to. */
+  /** Clients have no unit to write to. */
   DOWN;
 
   public static Severity of(StatusView view) {
@@ -16,7 +16,7 @@ public enum Severity {
         view.services().stream()
             .anyMatch(
                 service -> service.name().endsWith("-readwrite") && service.endpoints().isEmpty());
-    if (subject.readyUnits() == 0 || (hasNoWriter && !subject.ready())) {
+    if ((subject.readyUnits() == 0 && !hasWriter(view)) || (hasNoWriter && !subject.ready())) {
       return DOWN;
     }
     return subject.ready()
@@ -24,5 +24,11 @@ public enum Severity {
             && view.topologies().stream().allMatch(StatusView.TopologyRow::ready)
         ? SERVING
         : DEGRADED;
+  }
+
+  /** Whether a read-write Service has an endpoint, which need not be ready. */
+  public static boolean hasWriter(StatusView view) {
+    return view.services().stream()
+        .anyMatch(service -> service.name().endsWith("-readwrite") && !service.endpoints().isEmpty());
   }
 }

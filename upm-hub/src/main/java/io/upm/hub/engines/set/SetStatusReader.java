@@ -14,6 +14,7 @@ import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.CrashLog;
 import io.upm.view.status.LogLine;
+import io.upm.view.status.Severity;
 import io.upm.view.status.StatusAssembly;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -120,9 +121,11 @@ public final class SetStatusReader {
   public static String writable(Snapshot snapshot, StatusView status) {
     StatusView.Subject set = status.subject();
     if (set.wasStopped()
-        || snapshot.set().filter(StandbySwitchover::isStandby).isPresent()
-        || status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
+        || snapshot.set().filter(StandbySwitchover::isStandby).isPresent()) {
       return "no";
+    }
+    if (status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
+      return Severity.hasWriter(status) ? "unknown" : "no";
     }
     // The set's condition follows that of its topology with a delay.
     if (set.ready() && status.topologies().stream().allMatch(StatusView.TopologyRow::ready)) {

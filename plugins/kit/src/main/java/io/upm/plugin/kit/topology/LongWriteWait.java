@@ -17,7 +17,7 @@ public final class LongWriteWait {
   /** The fact with the start of the wait. {@link SourceWish#withoutAttempt} removes it. */
   static final String SINCE = "longWriteSince";
 
-  private static final Duration MAXIMUM = Duration.ofMinutes(10);
+  private static final Duration MAXIMUM = Duration.ofHours(1);
 
   /** A node drain evicts the primary after a minute. */
   private static final Duration FOR_LATER_WRITES = Duration.ofSeconds(30);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LongWriteWaitTest {
   @ParameterizedTest
-  @CsvSource({"29, 5, WaitFor", "30, 5, start", "599, 602, WaitFor", "600, 603, start", "3600, 5, Remember"})
+  @CsvSource({"29, 5, WaitFor", "30, 5, start", "3599, 3602, WaitFor", "3600, 3603, start", "7200, 5, Remember"})
   void onlyAWriteFromBeforeTheRequestGetsTheLongWait(int waited, int age, String expected) {
     Memory memory = Memory.EMPTY.with(LongWriteWait.SINCE, Instant.EPOCH.toString());
 

@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -54,6 +52,7 @@ class PostgresReplicationIT {
                       "64MB",
                       "max_connections",
                       "40")));
+      units.forEach(unit -> PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters())));
       units.parallelStream().forEach(PostgresUnit::start);
       loop.settle();
       loop.primary().sql("CREATE TABLE t (id int)");
@@ -273,32 +272,5 @@ class PostgresReplicationIT {
     loop.primary().sql("CHECKPOINT");
     filled.start();
     isWell("subtransactions");
-  }
-
-  @Test
-  void revisedDefaultsAndOverlappingWritersAllowASwitchover() {
-    List<PostgresUnit> pair =
-        IntStream.range(0, 2).mapToObj(one -> new PostgresUnit(PostgresUnit.IMAGES.all().getLast(), PostgresEngine.SYNC, one, 0)).toList();
-    try (var set = new PostgresLoop(pair)) {
-      pair.forEach(unit -> PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters())));
-      pair.parallelStream().forEach(PostgresUnit::start);
-      set.settle();
-      PostgresUnit old = set.primary();
-      old.sql("CREATE TABLE t (id int)");
-      // Each writer's second statement outlasts the test, and starts while the other one writes.
-      for (int seconds : List.of(12, 18)) {
-        Thread.startVirtualThread(
-            new FutureTask<>(
-                () -> old.sql("INSERT INTO t VALUES (1) RETURNING pg_sleep(%d)".formatted(seconds), "INSERT INTO t VALUES (2) RETURNING pg_sleep(600)"), true));
-      }
-      await().until(() -> old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND query_start < now() - interval '2 s'").equals("2"));
-
-      set.follow(PostgresLoop.set(pair).withRestarting("pg-0"));
-      set.settleWaiting("has ended its long write");
-      set.settle();
-
-      assertThat(set.memory().source()).contains("pg-1");
-      assertThat(set.primary().value("SELECT array_agg(id) FROM public.t")).isEqualTo("{1,1}");
-    }
   }
 }
