@@ -1,5 +1,7 @@
 package io.upm.acceptance.node.support;
 
+import static org.awaitility.Awaitility.await;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,7 +21,10 @@ record SwitchoverRestoreChecks(StandbySite oldPrimary, StandbySite newPrimary) {
     assertRestores(newPrimary, time, before, after);
     // That restore has made the new primary archive its logs.
     assertRestores(oldPrimary, "latest", after, Set.of());
-    assertWindow(newPrimary, oldPrimary);
+    // The bucket has no logs for the time between an idle server's last commit and its backup.
+newPrimary.writeRows();
+newPrimary.tool.runInProcess("run", newPrimary.primary(), "flush-log-archive").expect(0);
+assertWindow(newPrimary, oldPrimary);
     assertWindow(oldPrimary, newPrimary);
   }
 
@@ -35,8 +40,7 @@ record SwitchoverRestoreChecks(StandbySite oldPrimary, StandbySite newPrimary) {
   }
 
   private static void assertWindow(StandbySite site, StandbySite other) {
-    site.cluster.await(
-        "a recovery window without a gap", () -> site.status(StandbySite.SET).contains("to now."));
+     await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(site.status(StandbySite.SET)).contains("to now."));
     assertThat(
             site.tool.runInProcess("backups", site.cluster.namespace + "/" + StandbySite.SET).out())
         .contains(other.folder())
