@@ -2,6 +2,7 @@ package io.upm.records.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.standby.SetHistory.Term;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ class SetHistoryTest {
     "a>b b/a, b, ab",
     "a>b b/a, a, aa",
     "a>b b/a a-b, a, ab",
+    "a/b b-a a>b, b, ab",
+    "a/b b!c, b, bb",
     "a>b b>c c/b, a, abc",
     "a>b b!c c/b, a, ab",
     "a=b, a, ab",
@@ -61,6 +64,33 @@ class SetHistoryTest {
     assertThat(play("a>b b!c c/b", 'a').includes(folder('b'), start(4))).isFalse();
   }
 
+  /** The folder of x is in another bucket, so no history leads there. */
+  @ParameterizedTest
+  @CsvSource({
+    "a/b b-a, b",
+    "a/b b-a a>b, b",
+    "a/b b-a a/b, b",
+    "x/b b-x x>b, b",
+    "x/b b-x x>b b>c, c"
+  })
+  void anEndedDrillLeadsNowhere(String steps, char set) {
+    SetHistory history = play(steps, set);
+    Instant backup = start(1).plusSeconds(5);
+
+    assertThat(history.includes(folder('b'), backup)).isFalse();
+    assertThat(history.leadsTo(backup.plusSeconds(1), folder('b'), backup)).isFalse();
+    assertThat(history.leadsTo(Instant.MAX, folder('b'), backup)).isFalse();
+  }
+
+  @Test
+  void aPrimaryReportsItsEndedDrills() {
+    SetHistory history = play("x/b b-x x/b b-x x>b", 'b');
+
+    assertThat(ArchiveReport.Start.of(start(6), folder('b'), history).elsewhere())
+        .containsExactly(new ArchiveReport.Gap(start(1), start(5)));
+    assertThat(history.includes(folder('b'), start(5))).isTrue();
+  }
+
   /**
    * The signs are {@code >} for a switchover, {@code =} for one of 0.3.0, {@code !} for a forced
    * promotion, {@code ~} for resuming, {@code /} for detaching and {@code -} for attaching.
@@ -74,7 +104,15 @@ class SetHistoryTest {
       String sign = step.substring(1, 2);
       String to = folder(step.charAt(2));
       if (!sign.equals("/")) {
-        put(from, new PrimaryClaim(epoch, to, Optional.of("end").filter(_ -> ">=".contains(sign))));
+        put(
+            from,
+            new PrimaryClaim(
+                epoch,
+                to,
+                Optional.of("end").filter(_ -> ">=".contains(sign)),
+                Optional.of("id").filter(_ -> !"-=".contains(sign)),
+                Optional.empty(),
+                Optional.empty()));
       }
       if (!sign.equals("-")) {
         put(
@@ -103,6 +141,6 @@ class SetHistoryTest {
   }
 
   private static String folder(int set) {
-    return "s3://backups/%c/shop/orders/".formatted(set);
+    return "s3://%s/%c/shop/orders/".formatted(set == 'x' ? "other" : "backups", set);
   }
 }

@@ -133,6 +133,61 @@ class FolderOwnershipTest {
   }
 
   @Test
+  void aSetThatReplacesASilentOwnerDeletesNothingUntilTheUserConfirms() throws IOException {
+    run(5, original);
+    run(150, copy);
+    assertThat(mayDelete(copy)).isFalse();
+
+    bucket.remove(SETS);
+    run(3600, copy);
+    assertThat(warning(copy)).contains("Nothing is deleted", "db-0 take-over-backup-folder");
+    SimulatedUnit recreated = create("west", "recreated", "shop");
+    run(5, recreated);
+    assertThat(mayArchive(recreated)).isTrue();
+    assertThat(mayDelete(recreated)).isFalse();
+
+    recreated.ownership().takeOver(recreated.unit(), 0);
+    assertThat(mayDelete(recreated)).isTrue();
+    assertThat(warning(recreated)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1500, -9"})
+  void aCopyWithAnotherKeyStaysOut(int silentSeconds, int skewHours) throws IOException {
+    copy.addKey("encryptionKey", 2);
+    copy.now = copy.now.plus(Duration.ofHours(skewHours));
+    run(5, original);
+    assertOwner(original, copy);
+    run(silentSeconds, copy);
+    assertThat(mayDelete(copy)).isFalse();
+
+    run(300, original, copy);
+
+    assertOwner(original, copy);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(original);
+    assertThat(warning(copy)).contains("belongs to a set without this set's encryption key");
+    assertThat(warning(original)).contains("without this set's encryption key");
+
+    copy.ownership().takeOver(copy.unit(), 0);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
+  }
+
+  @Test
+  void aSetThatLearnsItsClusterIsNotItsOwnCopy() throws IOException {
+    SimulatedUnit sibling = create("east", "sibling", "shop");
+    sibling.settings.putAll(StandbyCodec.encodeSetId("original"));
+    sibling.settings.keySet().removeAll(FolderCodec.encodeClusterId("").keySet());
+    run(5, sibling);
+
+    run(60, original, sibling);
+    sibling.settings.putAll(FolderCodec.encodeClusterId("east"));
+    run(60, original, sibling);
+
+    assertThat(List.of(original, sibling))
+        .allMatch(one -> mayDelete(one) && warning(one).isEmpty());
+  }
+
+  @Test
   void oldManifestsInTheLostClusterAreACopy() throws IOException {
     run(5, original);
     run(150, copy);
@@ -289,6 +344,17 @@ class FolderOwnershipTest {
       return true;
     } catch (PluginException e) {
       assertThat(e).hasMessageContaining("doesn't own");
+      return false;
+    }
+  }
+
+  private boolean mayDelete(SimulatedUnit one) {
+    try {
+      var backup = new SourceParameters("s3://bucket/shop/db/first", null, null);
+      new FolderGuard().checkDeletion(backup, actionOn(one));
+      return true;
+    } catch (PluginException e) {
+      assertThat(e).hasMessageContaining("Nothing is deleted");
       return false;
     }
   }
