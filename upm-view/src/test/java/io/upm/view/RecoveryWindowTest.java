@@ -1,12 +1,14 @@
 package io.upm.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Unit;
 import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.standby.SetHistory;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.ArchiveConditions;
 import io.upm.view.catalog.CatalogCodec;
@@ -143,6 +145,31 @@ class RecoveryWindowTest {
     StoredSet set = CatalogCodec.fromObjects("shop", "db", List.of(FULL), units);
 
     assertThat(RestoreChoice.needsInheritedBackup(set, "", "latest")).isTrue();
+  }
+
+  @Test
+  void aDrillsBackupInTheBucketIsRestoredOnlyByName() {
+    Instant now = Instant.parse(hour(9));
+    StoredSet set = withDrillUntilHour3(FULL, backup("db-backup", 4, "Succeeded", ""));
+    StoredSet onlyDrill = withDrillUntilHour3(FULL);
+
+    assertThat(RecoveryWindow.of(set).orElseThrow().from()).isEqualTo(hour(4));
+    assertThatThrownBy(() -> RestoreChoice.of(set, "", hour(2), now))
+        .hasMessageContaining("is the earliest");
+    assertThatThrownBy(() -> RestoreChoice.of(onlyDrill, "", "", now))
+        .hasMessageContaining("only backups of a drill");
+    assertThat(RestoreChoice.of(onlyDrill, "s3://b/shop/db/one/", "", now).warnings(onlyDrill))
+        .anyMatch(warning -> warning.contains("the data of a drill"));
+  }
+
+  private static StoredSet withDrillUntilHour3(Backup... backups) {
+    String folder = "s3://b/shop/db/";
+    var drill = new SetHistory.Term(folder, Instant.parse(hour(0)), Instant.parse(hour(3)));
+    var history =
+        new SetHistory(folder, SetHistory.alone(folder).terms(), Optional.empty(), List.of(drill));
+    StoredSet set = CatalogCodec.fromObjects("shop", "db", List.of(backups), primary("now"));
+    return new StoredSet(
+        "shop", "db", set.backups(), true, set.archive(), List.of(), Optional.of(history));
   }
 
   @Test

@@ -44,17 +44,26 @@ public record ArchiveReport(
         }
         previousEnd = term.until();
       }
+      for (Term drill : history.drills()) {
+        if (drill.folder().equals(history.set())
+            && elsewhere.stream().noneMatch(one -> one.covers(drill.since()))) {
+          elsewhere.add(new Gap(drill.since(), drill.until()));
+        }
+      }
       return new Start(Optional.of(time), !folder.equals(history.set()), elsewhere);
     }
 
     public boolean wasElsewhereAt(Instant when) {
-      return elsewhere.stream()
-          .anyMatch(one -> when.isAfter(one.from()) && when.isBefore(one.until()));
+      return elsewhere.stream().anyMatch(one -> one.covers(when));
     }
   }
 
   /** A period that the set's logs don't cover. */
-  public record Gap(Instant from, Instant until) {}
+  public record Gap(Instant from, Instant until) {
+    private boolean covers(Instant time) {
+      return time.isAfter(from) && time.isBefore(until);
+    }
+  }
 
   /** The states of an archive, from the worst to the best. */
   public enum State {

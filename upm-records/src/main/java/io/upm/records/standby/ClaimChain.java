@@ -25,10 +25,11 @@ final class ClaimChain {
   }
 
   SetHistory follow() {
-    StoredClaim last = walk(lastOwnTerm(), this::successorOf).getLast();
+    StoredClaim last = walk(keptTermBefore(set, Long.MAX_VALUE), this::successorOf).getLast();
     var terms = new ArrayList<Term>();
     Instant until = nextOwnTerm(last.claim()).map(StoredClaim::since).orElse(Instant.MAX);
-    for (StoredClaim term : walk(last, this::predecessorOf)) {
+    List<StoredClaim> chain = walk(last, this::predecessorOf);
+    for (StoredClaim term : chain) {
       terms.addFirst(new Term(term.claim().primary(), term.since(), until));
       Instant fork = term.claim().predecessor().isPresent() ? term.forkedAt() : term.since();
       until = fork.isBefore(until) ? fork : until;
@@ -36,21 +37,40 @@ final class ClaimChain {
     return new SetHistory(
         set,
         List.copyOf(terms),
-        endOf(last.claim()).filter(end -> !end.isHandover()).map(PrimaryClaim::primary));
+        endOf(last.claim()).filter(end -> !end.isHandover()).map(PrimaryClaim::primary),
+        Stream.concat(Stream.of(set), terms.stream().map(Term::folder))
+            .distinct()
+            .flatMap(folder -> drillsIn(folder, chain).stream())
+            .toList());
+  }
+
+  /** A standby writes nothing, so a drill's period lasts until the set's next real term. */
+  private List<Term> drillsIn(String folder, List<StoredClaim> chain) {
+    var drills = new ArrayList<Term>();
+    Instant until = Instant.MAX;
+    for (StoredClaim term : termsOf(folder).toList().reversed()) {
+      if (hasRejoined(term.claim()) && !chain.contains(term)) {
+        drills.addFirst(new Term(folder, term.since(), until));
+      } else {
+        until = term.since();
+      }
+    }
+    return drills;
   }
 
   /** A drill no longer counts once the set is a standby again. */
-  private StoredClaim lastOwnTerm() {
-    StoredClaim term = termBefore(set, Long.MAX_VALUE);
+  private StoredClaim keptTermBefore(String folder, long epoch) {
+    StoredClaim term = termBefore(folder, epoch);
     while (hasRejoined(term.claim())) {
-      term = termBefore(set, term.claim().epoch());
+      term = termBefore(folder, term.claim().epoch());
     }
     return term;
   }
 
+  /** Unlike the claim of a forced promotion, that of an attachment has no set id. */
   private boolean hasRejoined(PrimaryClaim term) {
     return term.detachedFrom().isPresent()
-        && endOf(term).filter(end -> !end.isHandover()).isPresent();
+        && endOf(term).filter(end -> !end.isHandover() && end.setId().isEmpty()).isPresent();
   }
 
   private static List<StoredClaim> walk(
@@ -72,12 +92,12 @@ final class ClaimChain {
   }
 
   private Optional<StoredClaim> predecessorOf(PrimaryClaim term) {
-    String folder =
-        term.predecessor()
-            .or(() -> handedOverBy(term))
-            .filter(other -> read(other).isPresent())
-            .orElse(term.primary());
-    return term.epoch() == 0 ? Optional.empty() : Optional.of(termBefore(folder, term.epoch()));
+    return term.predecessor()
+        .or(() -> handedOverBy(term))
+        .filter(other -> read(other).isPresent())
+        .map(other -> termBefore(other, term.epoch()))
+        .or(() -> Optional.of(keptTermBefore(term.primary(), term.epoch())))
+        .filter(_ -> term.epoch() > 0);
   }
 
   /** A claim of 0.3.0 names no predecessor, but a known folder may have the handover. */

@@ -15,8 +15,9 @@ import java.util.function.Function;
  * @param set the folder of the set, as {@code s3://bucket/folder/}
  * @param terms oldest first, and never empty
  * @param fencedBy the set whose forced promotion has ended the last term
+ * @param drills the periods in which these folders got data that an attachment has discarded
  */
-public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy) {
+public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy, List<Term> drills) {
   /** The parameter of a restore action that names {@link #set}. */
   public static final String PARAMETER = "history";
 
@@ -36,7 +37,7 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
 
   /** Returns the history of a set that has always been the primary. */
   public static SetHistory alone(String set) {
-    return new SetHistory(set, List.of(new Term(set, Instant.MIN, Instant.MAX)), Optional.empty());
+    return new SetHistory(set, List.of(new Term(set, Instant.MIN, Instant.MAX)), Optional.empty(), List.of());
   }
 
   /**
@@ -58,9 +59,21 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
     return terms.stream().anyMatch(term -> !term.folder().equals(set));
   }
 
+  /** Whether the history differs from what the set's own folder contains. */
+  public boolean differsFromFolder() {
+    return crossesFolders() || !drills.isEmpty();
+  }
+
+  /** Whether what a folder got at a time is left over from a drill that has ended. */
+  public boolean isFromDrill(String folder, Instant time) {
+    return drills.stream()
+        .anyMatch(one -> one.folder().equals(folder) && one.includes(time) && time.isBefore(one.until()));
+  }
+
   /** Whether what a folder got at a time belongs to the history. */
   public boolean includes(String folder, Instant time) {
-    return terms.stream().anyMatch(term -> term.folder().equals(folder) && term.includes(time));
+    return !isFromDrill(folder, time)
+        && terms.stream().anyMatch(term -> term.folder().equals(folder) && term.includes(time));
   }
 
   /**
@@ -81,6 +94,6 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
   public boolean leadsTo(Instant target, String folder, Instant backup) {
     Term term = termAt(target);
     return includes(folder, backup)
-        || (term.folder().equals(folder) && term.equals(termAt(backup)));
+        || (term.folder().equals(folder) && term.equals(termAt(backup)) && !isFromDrill(folder, backup));
   }
 }

@@ -47,6 +47,9 @@ public record RestoreChoice(StoredBackup base, String until) {
    * @throws ViewException if the target can't be restored
    */
   public static RestoreChoice of(StoredSet set, String id, String until, Instant now) {
+    if (set.drills().bases().stream().anyMatch(backup -> isNamed(backup, id.strip()))) {
+      return of(set.drills(), id, until, now);
+    }
     List<StoredBackup> bases = bases(set, id.strip());
     String target = until.strip();
     if (target.isEmpty() && !id.isBlank()) {
@@ -94,17 +97,26 @@ public record RestoreChoice(StoredBackup base, String until) {
             .orElse(start.get().isInherited());
   }
 
+  private static boolean isNamed(StoredBackup backup, String id) {
+    return !id.isEmpty() && (id.equals(backup.id()) || id.equals(backup.location()));
+  }
+
   private static List<StoredBackup> bases(StoredSet set, String id) {
     List<StoredBackup> bases =
         set.bases().stream()
-            .filter(
-                backup -> id.isEmpty() || id.equals(backup.id()) || id.equals(backup.location()))
+            .filter(backup -> id.isEmpty() || isNamed(backup, id))
             .toList();
     if (bases.isEmpty()) {
       for (StoredSet.Skipped skipped : set.skipped()) {
         if (id.isEmpty() || id.equals(skipped.id()) || id.equals(skipped.location())) {
           throw new ViewException(ViewException.Kind.NOT_FOUND, skipped.message());
         }
+      }
+      if (id.isEmpty() && !set.drills().bases().isEmpty()) {
+        throw new ViewException(
+            ViewException.Kind.NOT_FOUND,
+            "%s has only backups of a drill that has ended. Restore its source instead. To get the drill's data, add: --backup %s"
+                .formatted(set.path(), set.drills().bases().getLast().id()));
       }
       throw new ViewException(
           ViewException.Kind.NOT_FOUND,
@@ -203,6 +215,10 @@ public record RestoreChoice(StoredBackup base, String until) {
    */
   public List<String> warnings(StoredSet set) {
     var warnings = new ArrayList<>(set.skipped().stream().map(StoredSet.Skipped::message).toList());
+    if (set.isFromDrill(base)) {
+      warnings.add("%s: backup %s has the data of a drill.".formatted(set.path(), base.id()));
+      return warnings;
+    }
     RecoveryWindow window = RecoveryWindow.of(set).orElse(null);
     if (until.isEmpty() || window == null) {
       return warnings;

@@ -86,7 +86,9 @@ public final class BackupCatalog {
             ? SetHistory.of(bucket.location(folder + "/"), new ClaimListing(bucket, skipped)::read)
             : SetHistory.alone(bucket.location(folder + "/"));
     boolean hasArchive = siblings.contains(name + CatalogKeys.ARCHIVE_SUFFIX);
-    var set = new StoredSet(namespace, name, backups(history, skipped), hasArchive);
+    var set =
+        new StoredSet(
+            namespace, name, backups(history, skipped), hasArchive, Optional.empty(), List.of(), Optional.of(history));
     Optional<ArchiveReport> archive =
         set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of()));
     if (hasArchive) {
@@ -113,13 +115,13 @@ public final class BackupCatalog {
         hasArchive,
         archive,
         List.copyOf(skipped),
-        Optional.of(history).filter(one -> one.crossesFolders() || one.fencedBy().isPresent()));
+        Optional.of(history).filter(one -> one.differsFromFolder() || one.fencedBy().isPresent()));
   }
 
   /** The backups of a past drill say nothing about the logs of the history around it. */
   private static List<StoredBackup> basesIn(SetHistory history, StoredSet set) {
     return set.bases().stream()
-        .filter(base -> !history.crossesFolders() || history.includes(base.folder(), base.time()))
+        .filter(base -> !history.differsFromFolder() || history.includes(base.folder(), base.time()))
         .toList();
   }
 

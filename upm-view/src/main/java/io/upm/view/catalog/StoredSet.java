@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param logArchive whether there is an archive of logs that the agents wrote continuously
  * @param archive what is known about the logs, beyond the log backups
  * @param skipped the manifests that can't be used
- * @param history present if other sets' backups and logs are included, or another set has fenced it
+ * @param history present if other sets' backups and logs are included, a drill's are left over,
+ *     or another set has fenced it
  */
 public record StoredSet(
     String namespace,
@@ -52,9 +53,20 @@ public record StoredSet(
             .toList();
   }
 
-  /** Returns the backups that a new set can start from, oldest first. */
+  /** Returns the backups that a new set can start from, oldest first, without a drill's. */
   public List<StoredBackup> bases() {
-    return backups.stream().filter(StoredBackup::startsSet).toList();
+    return backups.stream().filter(one -> one.startsSet() && !isFromDrill(one)).toList();
+  }
+
+  /** Whether the set took a backup while it was detached, and has been attached since. */
+  public boolean isFromDrill(StoredBackup backup) {
+    return history.filter(one -> one.isFromDrill(backup.folder(), backup.time())).isPresent();
+  }
+
+  /** Returns what ended drills have left, as a set of its own. */
+  public StoredSet drills() {
+    return new StoredSet(
+        namespace, name, backups.stream().filter(this::isFromDrill).toList(), logArchive);
   }
 
   /** Returns a copy for a set that is known to archive continuously. */
@@ -79,7 +91,7 @@ public record StoredSet(
   /** Returns the time up to which log backups reach, if there are any. */
   public Optional<Instant> logsUntil() {
     return backups.reversed().stream()
-        .filter(backup -> backup.content() == StoredBackup.Content.LOGS)
+        .filter(backup -> backup.content() == StoredBackup.Content.LOGS && !isFromDrill(backup))
         .map(StoredBackup::time)
         .findFirst();
   }

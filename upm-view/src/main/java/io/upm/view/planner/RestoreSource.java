@@ -89,7 +89,7 @@ public record RestoreSource(
    * retention keeps one backup before its window.
    */
   Optional<String> evidentRetention() {
-    List<StoredBackup> backups = set.bases();
+    List<StoredBackup> backups = (set.isFromDrill(choice.base()) ? set.drills() : set).bases();
     Instant newest = backups.getLast().time();
     return backups.stream()
         .skip(1)

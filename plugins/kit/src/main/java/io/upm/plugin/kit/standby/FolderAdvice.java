@@ -6,14 +6,29 @@ import io.upm.spi.instance.Instance;
 /** The messages about a backup folder that two sets use. */
 record FolderAdvice(Place folder, Instance.Identity identity) {
   String forNonOwner(RegisteredSets sets) {
-    String owner = sets.owner().map(FolderAdvice::describe).orElse("a set in another cluster");
-    String command =
-        "upm run %s %s -n %s".formatted(identity.unit(), TakeOverFolder.NAME, identity.namespace());
+    String owner =
+        sets.owner()
+            .map(one ->
+                sets.unauthenticated().contains(one)
+                    ? "a set without this set's encryption key"
+                    : describe(one))
+            .orElse("a set in another cluster");
+    String command = takeoverCommand();
     return sets.is(SetRegistration.State.COPY)
         ? "The backup folder %s belongs to %s. This set takes no backups, and its unarchived logs fill its volumes. Give its BackupStore a spec.prefix of its own. If this set replaces the other one, run: %s"
             .formatted(folder, owner, command)
         : "The backup folder %s was used by %s. This set keeps its logs, and takes the folder over unless that set answers within %d minutes. If that set is gone for good, you can run: %s"
-            .formatted(folder, owner, DecideOwnership.ANSWER_TIMEOUT.toMinutes(), command);
+            .formatted(folder, owner, DecideOwnership.answerTimeout(sets).toMinutes(), command);
+  }
+
+  String forPausedRetention() {
+    return "Nothing is deleted in %s, because another set has used that folder, and may still need its backups. If that set still exists, give this set's BackupStore a spec.prefix of its own. If it is gone for good, run: %s"
+        .formatted(folder, takeoverCommand());
+  }
+
+  private String takeoverCommand() {
+    return "upm run %s %s -n %s"
+        .formatted(identity.unit(), TakeOverFolder.NAME, identity.namespace());
   }
 
   String forOwner(SetRegistration copy) {
@@ -23,7 +38,7 @@ record FolderAdvice(Place folder, Instance.Identity identity) {
 
   /** It quotes nothing from the record, which anyone may have written. */
   String forUnauthenticated() {
-    return "A set without this set's encryption key has registered in the backup folder %s, and may damage its archive. Give that set's BackupStore a spec.prefix of its own. If there is no such set, replace the bucket's access key."
+    return "A set without this set's encryption key has registered in the backup folder %s. Give that set's BackupStore a spec.prefix of its own. If there is no such set, replace the bucket's access key."
         .formatted(folder);
   }
 

@@ -53,16 +53,13 @@ public final class FolderGuard {
   }
 
   /**
-   * Waits while it is undecided whether the set takes its folder over. A set that archives no logs
-   * there doesn't register, so it could never take over, and is let through.
+   * Waits while it is undecided whether the set takes its folder over. The unit must be one
+   * that {@link #isRegisteredByAgent}.
    *
    * @throws PluginException of kind USER if the folder belongs to another set
    */
   void awaitBackup(
       Place folder, Supplier<ObjectStore> bucket, ActionContext context, InstantSource clock) {
-    if (remembered(folder, context).isEmpty()) {
-      return;
-    }
     ObjectStore store = bucket.get();
     Instant deadline = clock.instant().plus(DecideOwnership.ANSWER_TIMEOUT.multipliedBy(2));
     for (RegisteredSets sets = read(folder, store, context);
@@ -83,7 +80,7 @@ public final class FolderGuard {
   /**
    * Checks a deletion, which any unit of the owner's cluster may run.
    *
-   * @throws PluginException of kind USER if the folder belongs to a set in another cluster
+   * @throws PluginException of kind USER if the folder may belong to a set in another cluster
    */
   public void checkDeletion(SourceParameters backup, ActionContext context) {
     if (RegistrationReader.siteOf(context.instance()).isEmpty()) {
@@ -99,7 +96,12 @@ public final class FolderGuard {
   }
 
   private void checkDeletionIn(Place folder, ObjectStore store, ActionContext context) {
-    if (!read(folder, store, context).mayWrite()) {
+    RegisteredSets sets = read(folder, store, context);
+    if (!sets.mayDelete()) {
+      var unit = context.instance().identity();
+      if (sets.mayWrite() && ("/" + folder.prefix()).endsWith("/%s/%s/".formatted(unit.namespace(), unit.set()))) {
+        throw PluginException.user(new FolderAdvice(folder, unit).forPausedRetention());
+      }
       throw PluginException.user(
           "Nothing is deleted in %s, because it belongs to a set in another cluster. Delete only the Backup object. If no set uses that folder any more, you can instead delete %s in the bucket."
               .formatted(folder, new StandbyRecords(folder, store).registrationsFolder()));
@@ -111,6 +113,11 @@ public final class FolderGuard {
     return reader
         .read(records, records.listRegistrations(), secret)
         .withRemembered(remembered(folder, secret).flatMap(RegistrationFile::own));
+  }
+
+  /** Whether the unit's {@link OwnershipRounds} keep it registered in a folder. */
+  static boolean isRegisteredByAgent(Place folder, ActionContext context) {
+    return remembered(folder, context).isPresent();
   }
 
   private static Optional<RegistrationFile> remembered(Place folder, ActionContext context) {

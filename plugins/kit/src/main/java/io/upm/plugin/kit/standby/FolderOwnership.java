@@ -26,6 +26,9 @@ final class FolderOwnership {
   /** After a longer pause, the owner may not have reached the bucket either. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(90);
 
+  /** A restored set is healthy at first, but its paused retention must not go unnoticed. */
+  private static final Duration CONFIRMATION_GRACE_PERIOD = Duration.ofHours(1);
+
   private static final Duration CLAIM_RETRY_INTERVAL = Duration.ofMinutes(1);
 
   /** A younger Unit that already has a role was seeded, or restored from a snapshot. */
@@ -114,10 +117,22 @@ final class FolderOwnership {
     if (next(unit).isPresent()) {
       // Another unit of this set may have written since the last listing.
       list(unit);
-      next(unit).ifPresent(record -> publish(unit, record));
+      next(unit)
+          .map(record -> followsUnregisteredSet(unit) ? record.unconfirmed() : record)
+          .ifPresent(record -> publish(unit, record));
     }
     abandoned.ifPresent(folder -> withdraw(unit, folder));
     abandoned = Optional.empty();
+  }
+
+  /** An owner has no record if it is hibernated since 0.3.0, or the bucket has expired that. */
+  private boolean followsUnregisteredSet(StandbyUnit unit) {
+    return sets().own().isEmpty()
+        && sets().owner().isEmpty()
+        && file.usedSince().isEmpty()
+        && FolderCodec.decodeUnitCreation(unit.instance().settings())
+            .filter(unit.ownRecords()::hasBackupBefore)
+            .isPresent();
   }
 
   void takeOver(StandbyUnit unit, long epoch) {
@@ -136,12 +151,20 @@ final class FolderOwnership {
     }
     return findLive(unit, sets().others())
         .map(advice::forOwner)
-        .or(() -> findLive(unit, sets().unauthenticated()).map(_ -> advice.forUnauthenticated()));
+        .or(() -> findLive(unit, sets().unauthenticated()).map(_ -> advice.forUnauthenticated()))
+        .or(() -> Optional.of(advice.forPausedRetention()).filter(_ -> needsConfirmation(unit)));
+  }
+
+  private boolean needsConfirmation(StandbyUnit unit) {
+    return !sets().mayDelete()
+        && sets().own().flatMap(SetRegistration::unconfirmedSince).stream()
+            .allMatch(since -> unit.hasElapsed(CONFIRMATION_GRACE_PERIOD, since));
   }
 
   private Optional<SetRegistration> findLive(StandbyUnit unit, List<SetRegistration> records) {
     return records.stream()
         .filter(one -> sets().own().stream().noneMatch(own -> own.replaces(one)))
+        .filter(one -> !unit.setId().equals(Optional.of(one.setId())))
         .filter(one -> !unit.hasElapsed(MAX_SILENCE, firstSeen.getOrDefault(one, one.time())))
         .findFirst();
   }
@@ -187,24 +210,28 @@ final class FolderOwnership {
     }
   }
 
-  /** The previous record stays, because a reader may just have listed it. */
   private void publish(StandbyUnit unit, SetRegistration record) {
     StandbyRecords records = unit.ownRecords();
-    List<Place> earlier = ofOwnSite(listed);
-    records.publish(record, unit);
+    records.publish(record, unit.engine().engine(), unit.context());
     remember(unit, Optional.of(record));
     if (sets().foreign().findAny().isPresent()) {
       attempt(() -> records.announce(unit));
     }
-    attempt(() -> earlier.stream().limit(Math.max(0, earlier.size() - 1)).forEach(records::remove));
+    removeOutdated(records, file.site(), listed);
     list(unit);
+  }
+
+  /** The site's last listed record stays, because a reader may just have listed it too. */
+  static void removeOutdated(StandbyRecords records, String site, List<Place> listed) {
+    List<Place> earlier = ofSite(site, listed);
+    attempt(() -> earlier.stream().limit(Math.max(0, earlier.size() - 1)).forEach(records::remove));
   }
 
   /** Ends the owner's warning as soon as a copy has got its own folder. */
   private void withdraw(StandbyUnit unit, Place folder) {
     attempt(() -> {
       StandbyRecords records = unit.records(folder);
-      ofOwnSite(records.listRegistrations()).forEach(records::remove);
+      ofSite(file.site(), records.listRegistrations()).forEach(records::remove);
       records.announce(unit);
     });
   }
@@ -217,9 +244,9 @@ final class FolderOwnership {
     }
   }
 
-  private List<Place> ofOwnSite(List<Place> records) {
+  private static List<Place> ofSite(String site, List<Place> records) {
     return records.stream()
-        .filter(place -> RegistrationReader.siteInName(place).equals(file.site()))
+        .filter(place -> RegistrationReader.siteInName(place).equals(site))
         .toList();
   }
 
@@ -235,6 +262,6 @@ final class FolderOwnership {
   }
 
   private DecideOwnership decide(StandbyUnit unit) {
-    return new DecideOwnership(sets(), file.site(), unit.setId().orElse(""), unit.now());
+    return new DecideOwnership(sets(), file.site(), unit.setId().orElse(""), /* isScheduled= */ false, unit.now());
   }
 }

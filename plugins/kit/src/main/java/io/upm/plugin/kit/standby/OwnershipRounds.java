@@ -76,11 +76,14 @@ final class OwnershipRounds {
 
   void takeOver(StandbyUnit unit, long epoch) {
     begin(unit);
-    current
-        .orElseThrow(() ->
-            PluginException.user(
-                "This unit isn't registered in a backup folder. That needs continuous archiving in spec.backup, and a runtime later than 0.3.0."))
-        .takeOver(unit, epoch);
+    String site =
+        RegistrationReader.siteOf(unit.instance())
+            .orElseThrow(() ->
+                PluginException.user(
+                    "This unit can't register in a backup folder. That needs a runtime later than 0.3.0."));
+    current.ifPresentOrElse(
+        ownership -> ownership.takeOver(unit, epoch),
+        () -> ScheduledRegistration.requestTakeover(unit.instance(), site, unit.now()));
     report(unit);
   }
 

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.standby.SetRegistration.State;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,8 +9,8 @@ import java.util.stream.Stream;
 /**
  * The newest registration of each site in a folder, as one site sees them. Has no side effects.
  *
- * @param unauthenticated those of other sites that no key verifies. They are reported and answered,
- *     but never own the folder
+ * @param unauthenticated those of other sites that no key verifies. They keep a newcomer out,
+ *     which may be a copy with another key, but never displace a confirmed owner
  */
 record RegisteredSets(
     Optional<SetRegistration> own,
@@ -33,12 +34,32 @@ record RegisteredSets(
     return Stream.concat(others.stream(), unauthenticated.stream());
   }
 
-  /** Returns the first of the active sets that no other one has replaced. */
+  /**
+   * Returns the first of the active sets that no other one has replaced. Sets with different keys
+   * have no common ranks, so among those, one that has answered this set comes first.
+   */
   Optional<SetRegistration> owner() {
-    List<SetRegistration> active = all().filter(one -> one.state() == State.ACTIVE).toList();
-    return active.stream()
-        .filter(one -> active.stream().noneMatch(other -> other.replaces(one)))
-        .min(SetRegistration.PRECEDENCE);
+    return Stream.concat(
+            unauthenticatedOwners()
+                .filter(_ -> own.filter(SetRegistration::isConfirmedOwner).isEmpty()),
+            all().filter(this::claimsFolder).sorted(SetRegistration.PRECEDENCE).limit(1))
+        .min(Comparator.comparing(one -> own.filter(self -> self.replaces(one)).isPresent()));
+  }
+
+  private Stream<SetRegistration> unauthenticatedOwners() {
+    return unauthenticated.stream().filter(this::claimsFolder);
+  }
+
+  private boolean claimsFolder(SetRegistration one) {
+    return one.state() == State.ACTIVE
+        && all().noneMatch(other -> other.state() == State.ACTIVE && other.replaces(one));
+  }
+
+  /** Silence doesn't prove that an owner is gone, so any doubt keeps the data. */
+  boolean mayDelete() {
+    return mayWrite()
+        && own.stream().allMatch(SetRegistration::isConfirmedOwner)
+        && unauthenticatedOwners().findAny().isEmpty();
   }
 
   boolean is(State state) {

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -45,6 +46,15 @@ record RegistrationFile(
                 Optional.of(StandbyCodec.withPrefix(values, OWN))
                     .filter(own -> !own.isEmpty())
                     .map(SetRegistration::decode)));
+  }
+
+  /** Without this file, the unit's backups keep the registration current. */
+  static void delete(Instance instance) {
+    try {
+      Files.deleteIfExists(path(instance));
+    } catch (IOException e) {
+      LOG.debug("The next probe tries again.", e);
+    }
   }
 
   RegistrationFile withOwn(Optional<SetRegistration> record) {

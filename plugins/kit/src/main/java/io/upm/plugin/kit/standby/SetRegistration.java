@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The record with which a set registers in its backup folder.
@@ -15,6 +16,9 @@ import java.util.Map;
  * @param rank the lowest one has precedence
  * @param epoch promotions up to this epoch give no further precedence
  * @param predecessors the serials of the sites that it replaces, unless they write a later record
+ * @param isScheduled whether the set reads its folder only when it takes a backup
+ * @param unconfirmedSince when it found another owner, unless the user or a promotion has since
+ *     given it the folder
  */
 record SetRegistration(
     String site,
@@ -24,7 +28,9 @@ record SetRegistration(
     State state,
     long rank,
     long epoch,
-    Map<String, Long> predecessors) {
+    Map<String, Long> predecessors,
+    boolean isScheduled,
+    Optional<Instant> unconfirmedSince) {
   static final Comparator<SetRegistration> PRECEDENCE =
       Comparator.comparingLong(SetRegistration::rank).thenComparing(SetRegistration::site);
 
@@ -45,7 +51,16 @@ record SetRegistration(
   }
 
   boolean awaitsAnswerTo(SetRegistration other) {
-    return state == State.WAITING && predecessors.getOrDefault(other.site, -1L) == other.serial;
+    return state != State.COPY && predecessors.getOrDefault(other.site, -1L) == other.serial;
+  }
+
+  SetRegistration unconfirmed() {
+    return new SetRegistration(
+        site, setId, serial, time, state, rank, epoch, predecessors, isScheduled, Optional.of(time));
+  }
+
+  boolean isConfirmedOwner() {
+    return state == State.ACTIVE && unconfirmedSince.isEmpty();
   }
 
   Map<String, String> encode() {
@@ -57,6 +72,8 @@ record SetRegistration(
     values.put("state", state.name());
     values.put("rank", Long.toString(rank));
     values.put("epoch", Long.toString(epoch));
+    values.put("scheduled", Boolean.toString(isScheduled));
+    unconfirmedSince.ifPresent(since -> values.put("unconfirmedSince", since.toString()));
     predecessors.forEach((other, last) -> values.put(PREDECESSOR + other, last.toString()));
     return values;
   }
@@ -74,6 +91,8 @@ record SetRegistration(
         State.valueOf(values.getOrDefault("state", "")),
         Long.parseLong(values.get("rank")),
         Long.parseLong(values.get("epoch")),
-        predecessors);
+        predecessors,
+        Boolean.parseBoolean(values.get("scheduled")),
+        Optional.ofNullable(values.get("unconfirmedSince")).map(Instant::parse));
   }
 }

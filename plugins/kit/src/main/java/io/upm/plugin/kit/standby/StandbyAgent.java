@@ -112,6 +112,9 @@ public final class StandbyAgent implements AutoCloseable {
 
   /** Records a probe's result, and adds the protocol's facts to it. */
   public synchronized Health onProbe(Instance instance, Health health) {
+    if (!engine.archive(instance).isEnabled()) {
+      RegistrationFile.delete(instance);
+    }
     if (closed
         || !(engine.archive(instance).isEnabled()
             || file.read(instance).filter(state -> !state.isSource()).isPresent())) {

@@ -6,10 +6,12 @@ import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyReply;
 import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -149,15 +151,24 @@ public record StandbyRecords(Place set, ObjectStore store) {
     write(reportFolder(), report.manifest(), author);
   }
 
-  void publish(SetRegistration record, StandbyUnit author) {
+  void publish(SetRegistration record, String engine, ActionContext author) {
     write(
         registrationsFolder().below(RegistrationReader.nameOf(record, author.instance())),
-        author.manifest(record.encode()),
+        StandbyUnit.manifest(
+            engine, author.instance(), record.time(), record.encode(), /* keyId= */ "", List.of()),
         author);
   }
 
   List<Place> listRegistrations() {
     return published(bounded(() -> store.list(registrationsFolder().prefix())), SETS);
+  }
+
+  /** The name of a backup's folder starts with its time, such as 20270102T150405Z. */
+  boolean hasBackupBefore(Instant time) {
+    String limit = time.truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
+    return bounded(() -> store.list(set.prefix())).stream()
+        .map(key -> key.substring(set.prefix().length()))
+        .anyMatch(name -> name.matches("\\d{8}T.*") && name.compareTo(limit) < 0);
   }
 
   Place registrationsFolder() {
@@ -189,8 +200,12 @@ public record StandbyRecords(Place set, ObjectStore store) {
   }
 
   private void write(Place folder, BackupManifest manifest, StandbyUnit author) {
+    write(folder, manifest, author.context());
+  }
+
+  private void write(Place folder, BackupManifest manifest, ActionContext secret) {
     bounded(() -> {
-      store.publish(folder.prefix(), StandbyManifests.seal(folder, manifest, author.context()));
+      store.publish(folder.prefix(), StandbyManifests.seal(folder, manifest, secret));
       return true;
     });
   }

@@ -121,10 +121,20 @@ record StandbyUnit(
 
   BackupManifest manifest(
       Instant time, Map<String, String> values, String keyId, List<StoredObject> objects) {
+    return manifest(engine.engine(), instance, time, values, keyId, objects);
+  }
+
+  static BackupManifest manifest(
+      String engine,
+      Instance instance,
+      Instant time,
+      Map<String, String> values,
+      String keyId,
+      List<StoredObject> objects) {
     Instance.Identity identity = instance.identity();
     return new BackupManifest(
         BackupManifest.FORMAT,
-        engine.engine(),
+        engine,
         instance.version().toString(),
         "standby",
         identity.namespace(),

@@ -30,8 +30,12 @@ public record TakeOverFolder(Supplier<StandbyAgent> standby)
     standby.get().takeOverFolder(context.instance());
     var identity = context.instance().identity();
     return new ActionResult(
-        "This set owns its backup folder now. Take a backup: upm backup %s -n %s"
-            .formatted(identity.set(), identity.namespace()),
+        "This set owns its backup folder %s. Take a backup: upm backup %s -n %s"
+            .formatted(
+                RegistrationFile.exists(context.instance())
+                    ? "now"
+                    : "from the next backup that runs on " + identity.unit(),
+                identity.set(), identity.namespace()),
         Map.of());
   }
 }

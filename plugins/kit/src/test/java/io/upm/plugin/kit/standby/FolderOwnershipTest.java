@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.MemoryBucket;
+import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.FolderCodec;
@@ -172,6 +173,18 @@ class FolderOwnershipTest {
     assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
   }
 
+  @ParameterizedTest
+  @CsvSource({"20261231T235959Z, false", "20270101T000000Z, true"})
+  void theBackupsOfAnUnregisteredOwnerAreKept(String backup, boolean isOwn) {
+    bucket.publish("shop/db/" + backup + "-db-0/", original.unit().manifest(original.description));
+    copy.settings.putAll(FolderCodec.encodeUnitCreation(copy.now));
+
+    run(5, copy);
+
+    assertThat(mayArchive(copy)).isTrue();
+    assertThat(mayDelete(copy)).isEqualTo(isOwn);
+  }
+
   @Test
   void aSetThatLearnsItsClusterIsNotItsOwnCopy() throws IOException {
     SimulatedUnit sibling = create("east", "sibling", "shop");
@@ -185,6 +198,58 @@ class FolderOwnershipTest {
 
     assertThat(List.of(original, sibling))
         .allMatch(one -> mayDelete(one) && warning(one).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void scheduledLogBackupsKeepACopyOut(int key, boolean writeOnce) throws IOException {
+    isWriteOnce = writeOnce;
+    copy.addKey("encryptionKey", key);
+    units.forEach(one -> one.settings.remove("destination"));
+    backUp(original, /* isLogBackup= */ false);
+    assertThat(bucket.list(SETS)).isEmpty();
+
+    for (int hour = 0; hour < 4; hour++) {
+      backUp(original, /* isLogBackup= */ true);
+      assertThatThrownBy(() -> backUp(copy, /* isLogBackup= */ false))
+          .hasMessageContaining("db-0 take-over-backup-folder");
+      assertThat(units).filteredOn(this::mayDelete).containsExactly(original);
+      run(3600);
+    }
+
+    copy.ownership().takeOver(copy.unit(), 0);
+    backUp(copy, /* isLogBackup= */ false);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
+  }
+
+  @Test
+  void aRestoredSetWithScheduledLogBackupsTakesOverLater() {
+    backUp(original, /* isLogBackup= */ true);
+    for (int hour = 0; hour < 2; hour++) {
+      assertThatThrownBy(() -> backUp(copy, /* isLogBackup= */ true))
+          .hasMessageContaining("120 minutes");
+      run(3600);
+    }
+
+    backUp(copy, /* isLogBackup= */ true);
+    assertThat(mayDelete(copy)).isFalse();
+    backUp(original, /* isLogBackup= */ true);
+    assertOwner(original, copy);
+  }
+
+  @Test
+  void aSetThatChangesToScheduledLogBackupsKeepsItsFolder() {
+    run(5, original);
+    original.settings.remove("destination");
+    try (var agent = new StandbyAgent(original, original)) {
+      var _ = agent.onProbe(original.unit().instance(), original.health);
+    }
+    assertThat(FolderGuard.isRegisteredByAgent(copy.unit().folder(), actionOn(original))).isFalse();
+
+    backUp(original, /* isLogBackup= */ true);
+    run(600, copy);
+
+    assertThat(mayArchive(copy)).isFalse();
   }
 
   @Test
@@ -230,7 +295,7 @@ class FolderOwnershipTest {
   }
 
   @Test
-  void aWriterWithoutTheKeyIsOnlyReported() throws IOException {
+  void aWriterWithoutTheKeyDoesNotStopTheOwner() throws IOException {
     run(5, original);
     copy.addKey("encryptionKey", 2);
     copy.ownership().takeOver(copy.unit(), 9);
@@ -346,6 +411,12 @@ class FolderOwnershipTest {
       assertThat(e).hasMessageContaining("doesn't own");
       return false;
     }
+  }
+
+  private void backUp(SimulatedUnit one, boolean isLogBackup) {
+    var records = new StandbyRecords(new Place("bucket", "shop/db/"), store);
+    new ScheduledRegistration(records, one.engine, actionOn(one), one.now)
+        .requireOwnership(isLogBackup);
   }
 
   private boolean mayDelete(SimulatedUnit one) {

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.standby.ConfiguredParameters;
 import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.ServerPasswords;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
@@ -99,7 +100,7 @@ public final class MysqlStandby implements StandbyEngine {
   @Override
   public Optional<Seed> findSeed(Upstream source, ObjectStore store) {
     return BinlogFeed.continuedBackup(
-            source.folder(),
+            new SetHistories(store, source.context()).read(source.folder()),
             store,
             MysqlFollower.reported(source),
             ReplayLimit.of(source, agent.clock().instant()))

@@ -220,7 +220,7 @@ public final class BinlogArchiver implements BackgroundWork {
         new SetHistories(archive.store(), settings.mountedSecret(agent)).read(archive.set());
     var allLogs = new BinlogHistory(history, archive.store());
     List<ArchivedBackup> fulls =
-        history.crossesFolders()
+        history.differsFromFolder()
             ? allLogs.fullBackups()
             : BackupArchive.open(archive.set(), archive.store()).oldestAndNewestFull();
     if (fulls.isEmpty()) {

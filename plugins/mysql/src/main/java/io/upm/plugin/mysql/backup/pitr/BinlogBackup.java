@@ -59,6 +59,11 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
   }
 
   @Override
+  protected boolean isLogBackup() {
+    return true;
+  }
+
+  @Override
   public String description() {
     return "Stores the binary logs since the last backup at the same destination, for"
         + " point-in-time recovery.";

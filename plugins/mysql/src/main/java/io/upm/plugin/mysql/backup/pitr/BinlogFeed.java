@@ -3,7 +3,9 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.standby.ReplayLimit;
+import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.ObjectStore;
@@ -87,14 +89,18 @@ public final class BinlogFeed {
    * source with these transactions.
    */
   public static Optional<ArchivedBackup> continuedBackup(
-      Place set, ObjectStore store, GtidSet source, Optional<ReplayLimit> limit) {
+      SetHistory history, ObjectStore store, GtidSet source, Optional<ReplayLimit> limit) {
+    Place set = SetHistories.placeOf(history.set());
     var archive = new BinlogArchive(set, store);
     return archive
         .head()
         .flatMap(head ->
             ReplayLimit.chooseSeed(
                 limit,
-                BackupArchive.open(set, store)::fullNewestFirst,
+                () ->
+                    BackupArchive.open(set, store)
+                        .fullNewestFirst()
+                        .filter(full -> !history.isFromDrill(history.set(), full.until())),
                 ArchivedBackup::until,
                 full -> source.contains(full.maxGtids()) && archive.isComplete(full, head)));
   }

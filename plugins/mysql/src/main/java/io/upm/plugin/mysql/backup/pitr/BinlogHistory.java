@@ -56,7 +56,9 @@ record BinlogHistory(SetHistory history, ObjectStore store) {
     if (!history.crossesFolders()) {
       BinlogArchive own = archiveOf(history.set());
       return own.headsFor(target, refused).stream()
-          .map(head -> List.of(new Generation(own, head)))
+          .map(head -> new Generation(own, head))
+          .filter(this::isKept)
+          .map(List::of)
           .toList();
     }
     List<Generation> all = generations(Instant.MAX, refused);
@@ -71,8 +73,13 @@ record BinlogHistory(SetHistory history, ObjectStore store) {
         .map(this::archiveOf)
         .flatMap(archive ->
             archive.headsAsOf(asOf, refused).stream().map(head -> new Generation(archive, head)))
+        .filter(this::isKept)
         .sorted(Comparator.comparing(Generation::name))
         .toList();
+  }
+
+  private boolean isKept(Generation one) {
+    return !history.isFromDrill(one.archive().set().toString(), one.head().until());
   }
 
   /** Returns those of the generations that may contain a target, the likeliest first. */

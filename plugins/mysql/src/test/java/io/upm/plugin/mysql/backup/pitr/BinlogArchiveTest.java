@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.standby.SetHistory;
 import io.upm.spi.store.BackupManifest;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +91,38 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
     store.remove(first.prefix());
     archive.pruneAfterRemoving(first, unit(Map.of()), MUCH_LATER);
     assertThat(store.list(bridge.prefix())).isEmpty();
+  }
+
+  @Test
+  void aDrillsBackupSeedsNoStandby() {
+    full(1);
+    var source = archive.read(link(2)).gtids();
+    SetHistory withoutDrill = SetHistory.alone(SET.toString());
+
+    assertThat(BinlogFeed.continuedBackup(withoutDrill, store, source, Optional.empty())).isPresent();
+    assertThat(BinlogFeed.continuedBackup(afterDrill(SET), store, source, Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void aDrillsLogsAreNotReplayed() {
+    var target = new BinlogRecoveryTarget.Transaction(archive.read(link(1)).gtids());
+
+    for (Place previous : List.of(SET, new Place("backups", "east/orders/"))) {
+      var logs = new BinlogHistory(afterDrill(previous), store);
+      assertThat(logs.routesTo(target, new RefusedManifests())).isEmpty();
+    }
+  }
+
+  /** The set was detached on day 1, and is the primary from day 2. */
+  private static SetHistory afterDrill(Place previous) {
+    Instant switchover = START.plus(Duration.ofDays(2));
+    return new SetHistory(
+        SET.toString(),
+        List.of(
+            new SetHistory.Term(previous.toString(), Instant.MIN, switchover),
+            new SetHistory.Term(SET.toString(), switchover, Instant.MAX)),
+        Optional.empty(),
+        List.of(new SetHistory.Term(SET.toString(), START, switchover)));
   }
 
   @Test
