@@ -56,7 +56,7 @@
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.set_namespace }}/{{ $labels.set }} has the same backup folder as a set in another cluster"
-        description: "Only one of them is backed up, and the other's logs fill its volumes. Give the copy's BackupStore its own prefix. To see which is the copy, run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
+        description: "A copy gets no backups, and its logs fill its volumes. A replacement applies no retention until it takes the folder over. To see what to do, run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmStandbyRecordRefused
       expr: 'max by (set_namespace, set) (upm_standby_record_refused) > 0'
       for: 5m
