@@ -87,6 +87,8 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
     full(3);
 
     archive.pruneAfterRemoving(SET.below("20261104"), unit(Map.of()), MUCH_LATER);
+ Place ofDrill = SET.below("20261001");
+ archive.pruneAfterRemoving(ofDrill, unit(Map.of()), MUCH_LATER);
     assertThat(store.list(bridge.prefix())).isNotEmpty();
     store.remove(first.prefix());
     archive.pruneAfterRemoving(first, unit(Map.of()), MUCH_LATER);
