@@ -76,6 +76,7 @@ public abstract class DisasterRecovery {
             .get(0)
             .replace(ENDPOINT, store.endpoint())
             .replace("my-access-key", "acceptance")
+            .replace("my-encryption-key", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=")
             .replace("my-secret-key", store.secretKey()));
     Files.writeString(directory.resolve("orders.yaml"), forEngine(manifests.get(1)));
     Files.writeString(directory.resolve("shop.yaml"), manifests.get(2));
