@@ -104,8 +104,8 @@ metrics:
   serviceMonitor: {enabled: false, interval: 30s, labels: {}}
   # Metrics of the agents in all database Pods, in all namespaces.
   podMonitor: {enabled: false, interval: 30s, labels: {}}
-  # Alerts.
-  rules: {enabled: false, labels: {}}
+  # Alerts. With the address of the manual's site in manualUrl, such as https://example.com/upm, each has a runbook_url.
+  rules: {enabled: false, labels: {}, manualUrl: ""}
   # A ConfigMap that Grafana's sidecar finds by its label.
   dashboard: {enabled: false, labels: {grafana_dashboard: "1"}}
 

@@ -6,6 +6,7 @@
       for: 5m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#the-runtime"
         summary: "The UPM runtime is down"
         description: "No upm-runtime Pod reports metrics. Databases keep running, but UPM makes no changes, failovers or status updates."
     - alert: UpmNoLeader
@@ -13,6 +14,7 @@
       for: 5m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#the-runtime"
         summary: "The UPM runtime has no leader"
         description: "upm-runtime is running, but no Pod holds the lease. Run kubectl -n upm-system get lease upm-runtime."
     - alert: UpmReconcileErrors
@@ -20,6 +22,7 @@
       for: 15m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#the-runtime"
         summary: "Reconciling {{ $labels.kind }} fails"
         description: "The runtime keeps retrying. Check the log of upm-runtime."
     - alert: UpmUnitSetsNotReady
@@ -27,6 +30,7 @@
       for: 15m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "{{ $value }} UnitSets aren't ready"
         description: "upm get sets --all-namespaces shows which and why."
     - alert: UpmAgentsSilent
@@ -34,6 +38,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "{{ $value }} agents are unreachable"
         description: "Their databases may still be running. Check the condition AgentConnected of the Units."
     - alert: UpmBackupTooOld
@@ -41,6 +46,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-backup-is-overdue"
         summary: "The last good backup of {{ $labels.schedule_namespace }}/{{ $labels.schedule }} is too old"
         description: "The next backup is more than two hours overdue. kubectl -n {{ $labels.schedule_namespace }} describe backupschedule {{ $labels.schedule }} says why."
     - alert: UpmStandbyLagging
@@ -48,6 +54,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/standby.md#troubleshooting"
         summary: "The standby {{ $labels.set_namespace }}/{{ $labels.set }} is more than five minutes behind its source"
         description: "A promotion would lose the newer commits. Check the source, and run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmBackupFolderShared
@@ -55,6 +62,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/backup-folder.md"
         summary: "{{ $labels.set_namespace }}/{{ $labels.set }} has the same backup folder as a set in another cluster"
         description: "Only one of them is backed up, and the other's logs fill its volumes. Give the copy's BackupStore its own prefix. To see which is the copy, run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmStandbyRecordRefused
@@ -62,6 +70,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/standby.md#authentication"
         summary: "{{ $labels.set_namespace }}/{{ $labels.set }} ignores a record in its bucket"
         description: "A standby lacks the encryption key, or the bucket's access key has leaked. The condition Standby names the record: kubectl -n {{ $labels.set_namespace }} describe unitset {{ $labels.set }}"
     - alert: UpmRuntimeCertificateExpires
@@ -69,6 +78,7 @@
       for: 1h
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/tls.md#a-certificate-expires"
         summary: "The certificate {{ $labels.certificate }} expires within a week"
         description: "Its automatic renewal is overdue. Check the log of upm-runtime."
 - name: upm-units
@@ -78,6 +88,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "The engine of {{ $labels.pod }} is not running"
         description: "If it wasn't stopped on purpose, run upm logs {{ $labels.pod }} --tail 50."
     - alert: UpmEngineNotReady
@@ -85,6 +96,7 @@
       for: 15m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "The engine of {{ $labels.pod }} is running but not ready"
         description: "upm status unit/{{ $labels.pod }} says why."
     - alert: UpmEngineRestarts
@@ -92,6 +104,7 @@
       for: 0m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "The engine of {{ $labels.pod }} was started {{ $value }} times within half an hour"
         description: "upm logs {{ $labels.pod }} shows the engine's log."
     - alert: UpmReplicationLag
@@ -99,6 +112,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-replica-lags-or-doesnt-replicate"
         summary: "{{ $labels.pod }} is {{ $value }} s behind"
         description: "The replica lacks resources, or is applying a long transaction."
     - alert: UpmConfigRefused
@@ -106,6 +120,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/configuration.md#parameters"
         summary: "{{ $labels.pod }} refused its configuration"
         description: "The last good one stays in force; the condition ConfigApplied of the Unit says why."
     - alert: UpmVolumeFills
@@ -113,6 +128,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/storage.md#a-full-volume"
         summary: "The volume {{ $labels.volume }} of {{ $labels.pod }} has {{ $value | humanizePercentage }} left"
         description: "Raise its size in spec.storages, or find out what is using the space."
     - alert: UpmVolumeFull
@@ -120,6 +136,7 @@
       for: 1m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/storage.md#a-full-volume"
         summary: "The volume {{ $labels.volume }} of {{ $labels.pod }} is full"
         description: "The engine is about to stop or refuse writes. Raise its size in spec.storages."
     - alert: UpmEngineMetricsUnreadable
@@ -127,6 +144,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/monitoring.md#engine-metrics"
         summary: "The engine's own metrics of {{ $labels.pod }} can't be read"
         description: "Alerts that depend on them can't fire. upm logs {{ $labels.pod }} --of agent says why."
     - alert: UpmAgentCertificateExpires
@@ -134,6 +152,7 @@
       for: 1h
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/tls.md#a-certificate-expires"
         summary: "The certificate of the agent in {{ $labels.pod }} expires within a week"
         description: "The runtime renews it after two thirds of its lifetime. Check that the runtime is running."
     - alert: UpmEngineCertificateExpires
@@ -141,6 +160,7 @@
       for: 1h
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/tls.md#a-certificate-expires"
         summary: "The engine's certificate in {{ $labels.pod }} expires within a week"
         description: "If UPM issued it, check that the runtime is running. Otherwise renew the Secret of the volume {{ $labels.volume }}."
     - alert: UpmEngineCaExpires
@@ -148,6 +168,7 @@
       for: 1h
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/tls.md#a-certificate-expires"
         summary: "The CA of the engine's certificate in {{ $labels.pod }} expires within 30 days"
         description: "Clients that verify the server will refuse it. Rotate the CA, and give them the new ca.crt."
 - name: upm-mysql
@@ -157,6 +178,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#connections-run-out"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections"
         description: "Reduce the applications' connections, or raise spec.parameters.max_connections, which takes memory."
     - alert: UpmMysqlConnectionsRefused
@@ -164,6 +186,7 @@
       for: 0m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#connections-run-out"
         summary: "{{ $labels.pod }} refuses clients: too many connections"
         description: "Reduce the applications' connections, or raise spec.parameters.max_connections, which takes memory."
     - alert: UpmMysqlReplicationStopped
@@ -171,6 +194,7 @@
       for: 5m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-replica-lags-or-doesnt-replicate"
         summary: "{{ $labels.pod }} is not replicating"
         description: "upm status unit/{{ $labels.pod }} says why; see also mysql_replica_io_error_code and mysql_replica_sql_error_code."
     - alert: UpmMysqlCommitsWait
@@ -178,6 +202,7 @@
       for: 1m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-replica-lags-or-doesnt-replicate"
         summary: "{{ $value }} commits on {{ $labels.pod }} wait for a replica"
         description: "No replica acknowledges them, so clients are blocked. Check that a replica is connected: upm status unit/{{ $labels.pod }}."
     - alert: UpmMysqlBufferPoolTooSmall
@@ -185,6 +210,7 @@
       for: 30m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/scale.md#cpu-and-memory"
         summary: "{{ $labels.pod }} reads {{ $value | humanizePercentage }} of the pages that it needs from disk"
         description: "The working set doesn't fit into the buffer pool. Add memory in spec.resources, or improve the indexes."
     - alert: UpmMysqlRedoFills
@@ -192,6 +218,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/configuration.md#parameters"
         summary: "The redo log of {{ $labels.pod }} is {{ $value | humanizePercentage }} in use"
         description: "Flushing doesn't keep up, and writes begin to wait: raise innodb_redo_log_capacity or innodb_io_capacity."
     - alert: UpmMysqlRowLocks
@@ -199,6 +226,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/activity.md"
         summary: "{{ $value }} statements on {{ $labels.pod }} wait for row locks"
         description: "Look for the transaction that holds them: SELECT * FROM sys.innodb_lock_waits."
     - alert: UpmMysqlHistoryGrows
@@ -206,6 +234,7 @@
       for: 15m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/activity.md"
         summary: "The InnoDB history list of {{ $labels.pod }} has {{ $value | humanize }} entries"
         description: "A long-running transaction blocks purge. To find it: SELECT * FROM information_schema.innodb_trx ORDER BY trx_started."
 - name: upm-redis
@@ -215,6 +244,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/scale.md#cpu-and-memory"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory for data"
         description: "At the limit it refuses writes or evicts keys, depending on maxmemory-policy. Add memory in spec.resources."
     - alert: UpmRedisConnectionsRunOut
@@ -222,6 +252,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#connections-run-out"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections"
         description: "Reduce the applications' connections, or raise spec.parameters.maxclients."
     - alert: UpmRedisConnectionsRefused
@@ -229,6 +260,7 @@
       for: 0m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#connections-run-out"
         summary: "{{ $labels.pod }} refuses clients: too many connections"
         description: "Reduce the applications' connections, or raise spec.parameters.maxclients."
     - alert: UpmRedisReplicationStopped
@@ -236,6 +268,7 @@
       for: 5m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-replica-lags-or-doesnt-replicate"
         summary: "{{ $labels.pod }} is not connected to its source"
         description: "upm topology shows what UPM is waiting for, and upm logs {{ $labels.pod }} shows the connection attempts."
     - alert: UpmRedisAllDataAgain
@@ -243,6 +276,7 @@
       for: 0m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/configuration.md#parameters"
         summary: "{{ $labels.pod }} served {{ $value | humanize }} full resynchronizations within an hour"
         description: "The replication backlog is too small for replicas that disconnect briefly. Raise spec.parameters.repl-backlog-size."
     - alert: UpmRedisWritesNotKept
@@ -250,6 +284,7 @@
       for: 1m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/storage.md#a-full-volume"
         summary: "{{ $labels.pod }} can't write its append-only file"
         description: "It refuses writes until that works again. Check whether its volume is full. upm logs {{ $labels.pod }} says why."
     - alert: UpmRedisSnapshotFails
@@ -257,6 +292,7 @@
       for: 15m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/redis/README.md#backup-and-restore"
         summary: "The last snapshot of {{ $labels.pod }} failed"
         description: "Backups and full resynchronizations need a snapshot. Check the free disk space, and the memory for copy-on-write."
 - name: upm-zookeeper
@@ -266,6 +302,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/zookeeper/README.md#failures"
         summary: "{{ $labels.pod }} has no leader, and refuses clients"
         description: "upm status says which members are missing."
     - alert: UpmZookeeperMemberIsMissing
@@ -273,6 +310,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/zookeeper/README.md#failures"
         summary: "Not all voters follow {{ $labels.pod }}"
         description: "The ensemble now tolerates fewer failures. upm status says which member is missing."
     - alert: UpmZookeeperElectsOften
@@ -280,6 +318,7 @@
       for: 0m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/zookeeper/README.md#parameters"
         summary: "{{ $labels.pod }} started {{ $value | humanize }} leader elections within an hour"
         description: "Check its disk latency and CPU, or raise spec.parameters.sync_limit. For a large data set, raise init_limit."
     - alert: UpmZookeeperVolumeIsSlow
@@ -287,6 +326,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/zookeeper/README.md#memory-and-disk-space"
         summary: "An fsync takes {{ $value | humanizeDuration }} on {{ $labels.pod }}"
         description: "Every write waits for an fsync. Use a faster storage class."
     - alert: UpmZookeeperRequestsWait
@@ -294,6 +334,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/scale.md#cpu-and-memory"
         summary: "{{ $value | humanize }} requests are queued on {{ $labels.pod }}"
         description: "The server is overloaded. Add CPU in spec.resources, or use a faster volume."
     - alert: UpmZookeeperDataDiffer
@@ -301,6 +342,7 @@
       for: 0m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/zookeeper/README.md#failures"
         summary: "The data of {{ $labels.pod }} differ from the leader's"
         description: "If no other member is affected, delete its PVC and its Pod. It then resynchronizes from the leader."
     - alert: UpmZookeeperFilesRunOut
@@ -308,6 +350,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/zookeeper/README.md#parameters"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its file descriptors"
         description: "Reduce the applications' connections, or lower spec.parameters.max_client_cnxns."
 - name: upm-kafka
@@ -317,6 +360,7 @@
       for: 1m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/kafka/recovery.md"
         summary: "{{ $value }} partitions of {{ $labels.unitset }} have no leader"
         description: "Bring back the brokers that have their replicas. upm status says which are missing."
     - alert: UpmKafkaRefusesWrites
@@ -324,6 +368,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "{{ $value }} partitions on {{ $labels.pod }} have fewer in-sync replicas than min.insync.replicas"
         description: "They refuse writes with acks=all: upm status says which brokers are missing or behind."
     - alert: UpmKafkaCopiesAreBehind
@@ -331,6 +376,7 @@
       for: 15m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#a-unitset-doesnt-become-ready"
         summary: "{{ $value }} partitions on {{ $labels.pod }} are under-replicated"
         description: "Rolling restarts wait until they are in sync. upm status says which broker is behind."
     - alert: UpmKafkaHasNoController
@@ -338,6 +384,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/kafka/recovery.md"
         summary: "{{ $labels.unitset }} has no active controller"
         description: "No broker is replaced and no topic changes until a majority of the controllers runs: see upm status."
     - alert: UpmKafkaElectsOften
@@ -345,6 +392,7 @@
       for: 0m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/kafka/README.md#failover"
         summary: "The controllers of {{ $labels.unitset }} held {{ $value }} elections within an hour"
         description: "Check their disk latency and CPU, or raise spec.parameters.controller_quorum_fetch_timeout_ms."
     - alert: UpmKafkaVolumeIsOffline
@@ -352,6 +400,7 @@
       for: 0m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/kafka/README.md#volumes"
         summary: "{{ $labels.pod }} has an offline log directory"
         description: "If the volume is full, raise its size in spec.storages. Then delete the Pod."
     - alert: UpmKafkaConsumersFallBehind
@@ -359,6 +408,7 @@
       for: 30m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/activity.md"
         summary: "Group {{ $labels.group }} is {{ $value | humanize }} records behind in {{ $labels.topic }}, and the lag is growing"
         description: "Start or add consumers before the retention deletes what they have not read."
     - alert: UpmKafkaCertificateExpires
@@ -366,6 +416,7 @@
       for: 1h
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/tls.md#a-certificate-expires"
         summary: "The certificate of {{ $labels.pod }} expires within a week"
         description: "Renew it in its Secret. The broker loads it without a restart."
     - alert: UpmKafkaFilesRunOut
@@ -373,6 +424,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/kafka/changes.md#scaling"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its file descriptors"
         description: "Add brokers, or increase the topics' segment size."
 - name: upm-postgresql
@@ -382,6 +434,7 @@
       for: 10m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/postgresql/README.md#health-warnings"
         summary: "Database {{ $labels.database }} on {{ $labels.pod }} has used half of its transaction ids"
         description: "It refuses writes when all are used, to prevent wraparound. End old transactions, drop unused replication slots, then run VACUUM in it."
     - alert: UpmPostgresqlTransactionIsOld
@@ -389,6 +442,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/postgresql/README.md#health-warnings"
         summary: "A transaction on {{ $labels.pod }} has been open for {{ $value | humanizeDuration }}"
         description: "VACUUM can't remove dead rows while it is open. upm status says how to end it; spec.parameters.idle_in_transaction_session_timeout prevents forgotten ones."
     - alert: UpmPostgresqlSlotHasNoReader
@@ -396,6 +450,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/postgresql/README.md#health-warnings"
         summary: "The replication slot {{ $labels.slot }} on {{ $labels.pod }} is inactive"
         description: "WAL is kept for it up to max_slot_wal_keep_size. Start its consumer, or drop the slot with pg_drop_replication_slot."
     - alert: UpmPostgresqlSlotIsLost
@@ -403,6 +458,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/postgresql/README.md#health-warnings"
         summary: "The replication slot {{ $labels.slot }} on {{ $labels.pod }} has lost required WAL"
         description: "Its consumer must be reinitialized. Drop the slot with pg_drop_replication_slot. UPM re-clones its own standbys automatically."
     - alert: UpmPostgresqlTablesAreBloated
@@ -410,6 +466,7 @@
       for: 1h
       labels: {severity: warning}
       annotations:
+        runbook: "docs/postgresql/README.md#health-warnings"
         summary: "{{ $value | humanize1024 }}B in the tables of {{ $labels.database }} on {{ $labels.pod }} are bloat"
         description: "upm status names the worst table. Lower spec.parameters.autovacuum_vacuum_scale_factor; VACUUM FULL reclaims the space, but locks the table."
     - alert: UpmPostgresqlConnectionsRunOut
@@ -417,6 +474,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#connections-run-out"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections"
         description: "Reduce the applications' connections, or raise spec.parameters.max_connections."
     - alert: UpmPostgresqlPagesAreDamaged
@@ -424,6 +482,7 @@
       for: 0m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/postgresql/README.md#health-warnings"
         summary: "{{ $labels.pod }} has read damaged pages in {{ $labels.database }}"
         description: "Its log names them. Re-clone the unit from another one, or restore a backup."
     - alert: UpmPostgresqlArchivingFails
@@ -431,6 +490,7 @@
       for: 1m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/postgresql/backup.md#archive-warnings"
         summary: "WAL on {{ $labels.pod }} has waited {{ $value | humanizeDuration }} to be archived"
         description: "It fills the volume, and no backup has it. upm status shows the object store's error."
     - alert: UpmPostgresqlArchiveHasAGap
@@ -438,6 +498,7 @@
       for: 30m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/postgresql/backup.md#archive-warnings"
         summary: "The current state of {{ $labels.pod }} can't be restored from its archive"
         description: "Take a physical-backup. upm status says what is missing."
 - name: upm-elasticsearch
@@ -447,6 +508,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/elasticsearch/README.md#failures"
         summary: "{{ $labels.pod }} has no elected master"
         description: "Run upm status to see which master-eligible units are missing."
     - alert: UpmElasticsearchIsRed
@@ -454,6 +516,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/elasticsearch/README.md#lost-shards"
         summary: "The cluster of {{ $labels.unitset }} has an unassigned primary shard"
         description: "upm status names the shard and the reason."
     - alert: UpmElasticsearchIsYellow
@@ -461,6 +524,7 @@
       for: 30m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/elasticsearch/README.md#health"
         summary: "The cluster of {{ $labels.unitset }} has unassigned replicas"
         description: "upm status names a shard and the reason."
     - alert: UpmElasticsearchDiskWatermark
@@ -468,6 +532,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/storage.md#expand-a-volume"
         summary: "{{ $labels.pod }} is above the low disk watermark"
         description: "Increase the size in spec.storages, add units, or delete indices."
     - alert: UpmElasticsearchIndicesAreReadOnly
@@ -475,6 +540,7 @@
       for: 1m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/storage.md#expand-a-volume"
         summary: "A full disk blocks writes in the cluster of {{ $labels.unitset }}"
         description: "Add disk space. The server lifts the block below the high watermark."
     - alert: UpmElasticsearchHeapPressure
@@ -482,6 +548,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/scale.md#cpu-and-memory"
         summary: "The heap of {{ $labels.pod }} is nearly full"
         description: "Raise spec.resources.limits.memory, or reduce the number of shards."
     - alert: UpmElasticsearchRejectsRequests
@@ -489,6 +556,7 @@
       for: 10m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/scale.md#cpu-and-memory"
         summary: "{{ $labels.pod }} rejects {{ $labels.pool }} requests"
         description: "Add units or CPU, or send fewer concurrent requests."
     - alert: UpmElasticsearchCertificateExpires
@@ -496,6 +564,7 @@
       for: 1h
       labels: {severity: warning}
       annotations:
+        runbook: "docs/operate/tls.md#a-certificate-expires"
         summary: "The {{ $labels.layer }} certificate of {{ $labels.pod }} expires within 14 days"
         description: "Renew your own certificate. If UPM issued it, upm status says why the renewal fails."
 - name: upm-proxies
@@ -505,6 +574,7 @@
       for: 2m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/proxies/pgbouncer.md"
         summary: "Clients of {{ $labels.pod }} wait for a server connection"
         description: "Check the database with upm status. If it is healthy, raise default_pool_size."
     - alert: UpmPgbouncerClientLimit
@@ -512,6 +582,7 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/proxies/pgbouncer.md"
         summary: "{{ $labels.pod }} is near its limit of clients"
         description: "Raise max_client_conn or spec.proxy.units."
     - alert: UpmProxysqlHasNoServer
@@ -519,6 +590,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
+        runbook: "docs/operate/troubleshooting.md#the-primary-is-down-and-there-is-no-failover"
         summary: "Statements on {{ $labels.pod }} time out without a server"
         description: "Check the database and its ProxysqlSync with upm status."
     - alert: UpmProxysqlClientLimit
@@ -526,5 +598,6 @@
       for: 5m
       labels: {severity: warning}
       annotations:
+        runbook: "docs/proxies/proxysql.md"
         summary: "{{ $labels.pod }} is near its limit of clients"
         description: "Raise mysql-max_connections or spec.proxy.units."

@@ -75,5 +75,10 @@ metadata:
     {{- end }}
 spec:
   groups:
-    {{- .Files.Get "dashboards/rules.yaml" | nindent 4 }}
+    {{- $rules := .Files.Get "dashboards/rules.yaml" }}
+    {{- with .Values.metrics.rules.manualUrl }}
+    {{- $link := printf "${0}\n${1}runbook_url: \"%s/${2}.html${3}\"" (trimSuffix "/" .) }}
+    {{- $rules = regexReplaceAll `( +)runbook: "docs/(.+)\.md(.*)"` $rules $link | replace "/README.html" "/index.html" }}
+    {{- end }}
+    {{- $rules | nindent 4 }}
 {{- end }}

@@ -29,6 +29,10 @@ class MonitoringTest {
           assertThat(alert.path("labels").path("severity").asText()).isIn("warning", "critical");
           assertThat(alert.path("annotations").path("summary").asText()).isNotEmpty();
           assertThat(alert.path("annotations").path("description").asText()).isNotEmpty();
+          assertThat(alert.path("annotations").path("runbook").asText())
+              .as("the runbook of %s", alert.path("alert"))
+              .startsWith("docs/")
+              .matches(link -> Pages.resolves(Pages.README, link), "a section of the manual");
         });
   }
 

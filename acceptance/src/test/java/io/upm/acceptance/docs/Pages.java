@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,6 +17,8 @@ public final class Pages {
   public static final String VALUES = "# values.yaml";
 
   private static final Path ROOT = Path.of("..");
+  static final Path README = ROOT.resolve("README.md");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
   private static final Pattern BLOCK =
       Pattern.compile("^( *)```yaml\\n(.*?)^ *```", Pattern.MULTILINE | Pattern.DOTALL);
 
@@ -36,7 +39,7 @@ public final class Pages {
   /** Returns the README and all Markdown files under {@code docs}. */
   public static List<Path> all() {
     try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(Stream.of(ROOT.resolve("README.md")), pages)
+      return Stream.concat(Stream.of(README), pages)
           .filter(page -> page.toString().endsWith(".md"))
           .sorted()
           .toList();
@@ -52,6 +55,23 @@ public final class Pages {
   /** Returns the blocks that hold chart values. */
   public static List<Block> values() {
     return blocks().stream().filter(block -> block.text().startsWith(VALUES)).toList();
+  }
+
+  /** Returns whether a page's relative link leads to a file, and to its anchor if it names one. */
+  static boolean resolves(Path page, String link) {
+    String[] fileAndAnchor = link.split("#", 2);
+    Path target = fileAndAnchor[0].isEmpty() ? page : page.resolveSibling(fileAndAnchor[0]);
+    return Files.exists(target)
+        && (fileAndAnchor.length == 1 || hasAnchor(read(target), fileAndAnchor[1]));
+  }
+
+  private static boolean hasAnchor(String text, String anchor) {
+    return text.contains("<a id=\"" + anchor + "\">")
+        || HEADING
+            .matcher(text)
+            .results()
+            .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+            .anyMatch(title -> title.replaceAll("[^\\w -]", "").replace(' ', '-').equals(anchor));
   }
 
   static String read(Path page) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.upm.cli.UpmCli;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the checks of the documentation that need no cluster. */
 class PagesTest {
-  private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+  private static final Pattern LINK = Pattern.compile("]\\(([^):]+)\\)");
   private static final Pattern COMMAND = Pattern.compile("(?m)(?:^ +|`)(?:\\./)?upm ([a-z]+)\\b");
 
   /** The subcommands of the {@code ./upm} script and of the CLI. */
@@ -47,11 +47,11 @@ class PagesTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void leadToFilesThatAreThere(Path page) {
+  void linkToExistingFilesAndSections(Path page) {
     var dead = new ArrayList<String>();
     Matcher links = LINK.matcher(Pages.read(page));
     while (links.find()) {
-      if (!Files.exists(page.resolveSibling(links.group(1)))) {
+      if (!Pages.resolves(page, links.group(1))) {
         dead.add(links.group(1));
       }
     }
@@ -71,6 +71,27 @@ class PagesTest {
     }
 
     assertThat(unknown).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "docs/hub/clusters.md",
+        "docs/mysql/failover.md",
+        "docs/operate/disaster-recovery.md",
+        "docs/operate/import.md#older-servers",
+        "docs/setup/migrate.md",
+        "docs/setup/upgrade.md"
+      })
+  void keepWhatReleasesReferTo(String link) {
+    assertThat(Pages.resolves(Pages.README, link)).isTrue();
+  }
+
+  /** Readers paste examples, and would then encrypt their backups with a public key. */
+  @ParameterizedTest
+  @MethodSource("pages")
+  void haveNoUsableEncryptionKey(Path page) {
+    assertThat(Pages.read(page)).doesNotContainPattern("encryptionKey\\W+[A-Za-z0-9+/]{43}");
   }
 
   @ParameterizedTest
