@@ -25,7 +25,7 @@ public final class IgnoredSettings {
           "unit-operator.io/monitoring-enabled",
               "set spec.podMonitor.enable to have the metrics scraped",
           "unit-operator.io/maintenance-window",
-              "hold rollouts with spec.updateStrategy.rollingUpdate.partition, or schedule a ticket in the hub");
+              "set spec.maintenanceWindow to limit when Pods are changed");
 
   private IgnoredSettings() {}
 

@@ -21,6 +21,6 @@ class IgnoredSettingsTest {
     assertThat(IgnoredSettings.of(set))
         .hasSize(4)
         .asString()
-        .contains("require_tls", "spec.backup.store", "spec.podMonitor", "partition");
+        .contains("require_tls", "spec.backup.store", "spec.podMonitor", "spec.maintenanceWindow");
   }
 }
