@@ -35,3 +35,7 @@ updates:
     groups:
       patches:
         update-types: [patch]
+
+  - package-ecosystem: pip
+    directory: /hack/site
+    schedule: {interval: monthly}
