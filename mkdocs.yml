@@ -5,6 +5,7 @@ repo_url: !ENV UPM_REPOSITORY_URL
 use_directory_urls: false
 strict: true
 hooks: [hack/site/hooks.py]
+extra_css: [assets/manual.css]
 
 validation:
   omitted_files: warn

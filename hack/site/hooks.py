@@ -33,6 +33,7 @@ def on_config(config):
 def on_files(files, config):
     for uri, source in {
         CHANGELOG.name: CHANGELOG,
+        "assets/manual.css": REPOSITORY / "hack/site/manual.css",
         "assets/mermaid.js": MERMAID / "dist/mermaid.tiny.js",
         "assets/mermaid.LICENSE.txt": MERMAID / "LICENSE",
     }.items():
