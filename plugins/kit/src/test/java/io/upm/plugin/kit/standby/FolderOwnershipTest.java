@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.MemoryBucket;
+import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.FolderCodec;
@@ -133,6 +134,125 @@ class FolderOwnershipTest {
   }
 
   @Test
+  void aSetThatReplacesASilentOwnerDeletesNothingUntilTheUserConfirms() throws IOException {
+    run(5, original);
+    run(150, copy);
+    assertThat(mayDelete(copy)).isFalse();
+
+    bucket.remove(SETS);
+    run(3600, copy);
+    assertThat(warning(copy)).contains("Nothing is deleted", "db-0 take-over-backup-folder");
+    SimulatedUnit recreated = create("west", "recreated", "shop");
+    run(5, recreated);
+    assertThat(mayArchive(recreated)).isTrue();
+    assertThat(mayDelete(recreated)).isFalse();
+
+    recreated.ownership().takeOver(recreated.unit(), 0);
+    assertThat(mayDelete(recreated)).isTrue();
+    assertThat(warning(recreated)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1500, -9"})
+  void aCopyWithAnotherKeyStaysOut(int silentSeconds, int skewHours) throws IOException {
+    copy.addKey("encryptionKey", 2);
+    copy.now = copy.now.plus(Duration.ofHours(skewHours));
+    run(5, original);
+    assertOwner(original, copy);
+    run(silentSeconds, copy);
+    assertThat(mayDelete(copy)).isFalse();
+
+    run(300, original, copy);
+
+    assertOwner(original, copy);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(original);
+    assertThat(warning(copy)).contains("belongs to a set without this set's encryption key");
+    assertThat(warning(original)).contains("without this set's encryption key");
+
+    copy.ownership().takeOver(copy.unit(), 0);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20261231T235959Z, false", "20270101T000000Z, true"})
+  void theBackupsOfAnUnregisteredOwnerAreKept(String backup, boolean isOwn) {
+    bucket.publish("shop/db/" + backup + "-db-0/", original.unit().manifest(original.description));
+    copy.settings.putAll(FolderCodec.encodeUnitCreation(copy.now));
+
+    run(5, copy);
+
+    assertThat(mayArchive(copy)).isTrue();
+    assertThat(mayDelete(copy)).isEqualTo(isOwn);
+  }
+
+  @Test
+  void aSetThatLearnsItsClusterIsNotItsOwnCopy() throws IOException {
+    SimulatedUnit sibling = create("east", "sibling", "shop");
+    sibling.settings.putAll(StandbyCodec.encodeSetId("original"));
+    sibling.settings.keySet().removeAll(FolderCodec.encodeClusterId("").keySet());
+    run(5, sibling);
+
+    run(60, original, sibling);
+    sibling.settings.putAll(FolderCodec.encodeClusterId("east"));
+    run(60, original, sibling);
+
+    assertThat(List.of(original, sibling))
+        .allMatch(one -> mayDelete(one) && warning(one).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void scheduledLogBackupsKeepACopyOut(int key, boolean writeOnce) throws IOException {
+    isWriteOnce = writeOnce;
+    copy.addKey("encryptionKey", key);
+    units.forEach(one -> one.settings.remove("destination"));
+    backUp(original, /* isLogBackup= */ false);
+    assertThat(bucket.list(SETS)).isEmpty();
+
+    for (int hour = 0; hour < 4; hour++) {
+      backUp(original, /* isLogBackup= */ true);
+      assertThatThrownBy(() -> backUp(copy, /* isLogBackup= */ false))
+          .hasMessageContaining("db-0 take-over-backup-folder");
+      assertThat(units).filteredOn(this::mayDelete).containsExactly(original);
+      run(3600);
+    }
+
+    copy.ownership().takeOver(copy.unit(), 0);
+    backUp(copy, /* isLogBackup= */ false);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
+  }
+
+  @Test
+  void aRestoredSetWithScheduledLogBackupsTakesOverLater() {
+    backUp(original, /* isLogBackup= */ true);
+    for (int hour = 0; hour < 2; hour++) {
+      assertThatThrownBy(() -> backUp(copy, /* isLogBackup= */ true))
+          .hasMessageContaining("120 minutes");
+      run(3600);
+    }
+
+    backUp(copy, /* isLogBackup= */ true);
+    assertThat(mayDelete(copy)).isFalse();
+    backUp(original, /* isLogBackup= */ true);
+    assertOwner(original, copy);
+  }
+
+  @Test
+  void aSetThatChangesToScheduledLogBackupsKeepsItsFolder() {
+    run(5, original);
+    original.settings.remove("destination");
+    try (var agent = new StandbyAgent(original, original)) {
+      var _ = agent.onProbe(original.unit().instance(), original.health);
+    }
+    assertThat(FolderGuard.isRegisteredByAgent(copy.unit().folder(), actionOn(original))).isFalse();
+
+    backUp(original, /* isLogBackup= */ true);
+    run(600, copy);
+
+    assertThat(mayArchive(copy)).isFalse();
+  }
+
+  @Test
   void oldManifestsInTheLostClusterAreACopy() throws IOException {
     run(5, original);
     run(150, copy);
@@ -175,7 +295,7 @@ class FolderOwnershipTest {
   }
 
   @Test
-  void aWriterWithoutTheKeyIsOnlyReported() throws IOException {
+  void aWriterWithoutTheKeyDoesNotStopTheOwner() throws IOException {
     run(5, original);
     copy.addKey("encryptionKey", 2);
     copy.ownership().takeOver(copy.unit(), 9);
@@ -289,6 +409,23 @@ class FolderOwnershipTest {
       return true;
     } catch (PluginException e) {
       assertThat(e).hasMessageContaining("doesn't own");
+      return false;
+    }
+  }
+
+  private void backUp(SimulatedUnit one, boolean isLogBackup) {
+    var records = new StandbyRecords(new Place("bucket", "shop/db/"), store);
+    new ScheduledRegistration(records, one.engine, actionOn(one), one.now)
+        .requireOwnership(isLogBackup);
+  }
+
+  private boolean mayDelete(SimulatedUnit one) {
+    try {
+      var backup = new SourceParameters("s3://bucket/shop/db/first", null, null);
+      new FolderGuard().checkDeletion(backup, actionOn(one));
+      return true;
+    } catch (PluginException e) {
+      assertThat(e).hasMessageContaining("Nothing is deleted");
       return false;
     }
   }
