@@ -25,13 +25,13 @@ final class SwitchoverObstacles {
       SELECT processlist_id AS id, COALESCE(processlist_time, 0) AS seconds FROM performance_schema.metadata_locks
       JOIN performance_schema.threads ON thread_id = owner_thread_id
       WHERE lock_status = 'GRANTED' AND processlist_id IS NOT NULL
-        AND (lock_type = 'SHARED_NO_READ_WRITE' OR object_type = 'GLOBAL' AND lock_type = 'INTENTION_EXCLUSIVE' AND processlist_time >= ?)
+        AND (lock_type = 'SHARED_NO_READ_WRITE' OR object_type = 'GLOBAL' AND lock_type = 'INTENTION_EXCLUSIVE' AND processlist_time >= %d)
       """;
 
   /** This is for servers without the performance schema. */
   private static final String WRITES =
       """
-      SELECT id, time AS seconds FROM information_schema.processlist WHERE time >= ?
+      SELECT id, time AS seconds FROM information_schema.processlist WHERE time >= %d
         AND LEFT(info, 99) REGEXP '^[[:space:]]*(insert|update|delete|replace|load|alter|create|optimize)'
       """;
 
@@ -71,7 +71,7 @@ final class SwitchoverObstacles {
   static Map<String, Duration> writers(MysqlSession session, int minimumSeconds) throws SQLException {
     var ages = new TreeMap<String, Duration>();
     for (String sql : List.of(WRITE_LOCKS, WRITES)) {
-      for (Map<String, String> row : rowsIfAllowed(session, sql, minimumSeconds)) {
+      for (Map<String, String> row : rowsIfAllowed(session, sql.formatted(minimumSeconds))) {
         ages.put(row.getOrDefault("id", ""), Duration.ofSeconds(Long.parseLong(row.getOrDefault("seconds", "0"))));
       }
     }
@@ -108,9 +108,9 @@ final class SwitchoverObstacles {
     return rowsIfAllowed(session, sql).stream().flatMap(row -> row.values().stream()).findFirst();
   }
 
-  private static List<Map<String, String>> rowsIfAllowed(MysqlSession session, String sql, Object... values) throws SQLException {
+  private static List<Map<String, String>> rowsIfAllowed(MysqlSession session, String sql) throws SQLException {
     try {
-      return session.rows(sql, values);
+      return session.rows(sql);
     } catch (SQLException e) {
       if (!ACCESS_DENIED.contains(e.getErrorCode())) {
         throw e;
