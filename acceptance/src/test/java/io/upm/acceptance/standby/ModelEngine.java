@@ -61,7 +61,7 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
     if (StandbyCodec.decodeSettings(instance.settings()).isEmpty()) {
       throw PluginException.user("The set has no spec.standbyOf.");
     }
-    fence(instance);
+    stopWrites();
     String end = data().position();
     flush(instance);
     return StandbyCodec.encodeFinalPosition(end);
@@ -206,6 +206,11 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
 
   @Override
   public void fence(Instance instance) {
+    unit.isFenced = true;
+    stopWrites();
+  }
+
+  private void stopWrites() {
     if (unit.isWritable) {
       unit.set.world.time.note("%s becomes read-only at %s", unit, data());
     }
@@ -244,6 +249,7 @@ record ModelEngine(ModelUnit unit, AgentContext agent) implements StandbyEngine 
 
   @Override
   public Map<String, String> release(Upstream source) {
+    unit.isFenced = false;
     return Map.of();
   }
 

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reconciles one set's topology. It connects the product's decisions as StandbyObserver does. */
 final class ModelRuntime {
@@ -112,7 +113,12 @@ final class ModelRuntime {
     var source = new DecideSource(state, nodes, report, now);
     condition = source.condition();
     Decision planned = manager.decide();
-    return source.decide(lateUnits.delay(planned, now).orElse(planned), demotion());
+    Decision next = source.decide(lateUnits.delay(planned, now).orElse(planned), demotion());
+    return source
+        .primaryToConfirm(next)
+        .map(primary -> poll(set.unit(primary), RuntimePoll.promotedAt(state.epoch())))
+        .map(answer -> source.confirm(next, Optional.of(answer), Set.of()))
+        .orElse(next);
   }
 
   private static StandbyNode poll(ModelUnit unit, RuntimePoll poll) {

@@ -2,7 +2,6 @@ package io.upm.acceptance.standby;
 
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply.Promotion;
-import io.upm.records.standby.StandbyReply.Role;
 import io.upm.records.standby.StandbySettings;
 import io.upm.runtime.topology.standby.StandbyMemory;
 import io.upm.runtime.topology.standby.StandbyNode;
@@ -52,11 +51,6 @@ final class ModelSet {
   Instant clientsStopped = Instant.EPOCH;
   boolean wasForced;
 
-  /** Whether it was last forced while its source was a standby, from which it had no data. */
-  boolean hadWrongSource;
-
-  Instant forcedAt = Instant.EPOCH;
-  boolean wasForcedWithOwnData;
 
   boolean needsBackup = true;
   boolean isDeleted;
@@ -131,24 +125,8 @@ final class ModelSet {
         .ifPresent(epoch -> {
           runtime.forcedEpoch = Optional.of(epoch);
           wasForced = true;
-          forcedAt = world.time.now();
-          wasForcedWithOwnData =
-              lastCommit.isPresent()
-                  && units.stream().allMatch(unit -> unit.data.equals(lastCommit));
-          hadWrongSource = world.sets().stream().anyMatch(this::isWrongSource);
           apply(Optional.empty());
         });
-  }
-
-  private boolean isWrongSource(ModelSet other) {
-    return other.isStandby()
-        && runtime.polled.stream()
-            .map(StandbyNode::reply)
-            .anyMatch(
-                reply -> reply.role() == Role.FOLLOWING && reply.peer().equals(other.folder()))
-        && units.stream()
-            .flatMap(unit -> unit.data.stream())
-            .noneMatch(data -> data.author.prefix.equals(other.prefix));
   }
 
   void delete() {

@@ -17,6 +17,10 @@ final class ModelUnit {
   Optional<ModelCommit> data = Optional.empty();
   Optional<ModelPod> pod = Optional.empty();
   boolean isWritable;
+
+  /** Whether its agent has stopped its writes for another set, and has not released it since. */
+  boolean isFenced;
+
   Instant downUntil = Instant.EPOCH;
 
   ModelUnit(ModelSet set, int ordinal) {
@@ -50,6 +54,7 @@ final class ModelUnit {
     crash(downtime);
     volume = set.world.newVolume();
     data = Optional.empty();
+    isFenced = false;
   }
 
   void copyVolumeOf(ModelUnit original) {

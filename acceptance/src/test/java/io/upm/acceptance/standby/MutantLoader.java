@@ -10,6 +10,7 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Loads the simulation and the kit's standby package again, without one fix. It redirects the calls
@@ -17,14 +18,14 @@ import java.util.Optional;
  */
 final class MutantLoader extends ClassLoader {
   private static final String KIT = "io.upm.plugin.kit.standby.";
+  private static final Set<String> CALLERS =
+      Set.of(KIT + "StandbyFollower", KIT + "PromotionTracker");
 
-  private final String caller;
   private final String method;
 
-  /** Creates a loader that redirects the calls of {@code method} in the class {@code caller}. */
-  MutantLoader(String caller, String method) {
+  /** Creates a loader that redirects the calls of {@code method} in the {@link #CALLERS}. */
+  MutantLoader(String method) {
     super(MutantLoader.class.getClassLoader());
-    this.caller = KIT + caller;
     this.method = method;
   }
 
@@ -50,7 +51,7 @@ final class MutantLoader extends ClassLoader {
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
       byte[] original = Objects.requireNonNull(file, name).readAllBytes();
-      byte[] code = name.equals(caller) ? mutate(original) : original;
+      byte[] code = CALLERS.contains(name) ? mutate(original) : original;
       return defineClass(name, code, 0, code.length);
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);

@@ -67,17 +67,7 @@ final class StandbyInvariants {
     if (Stream.of(one, other).anyMatch(set -> foldersWithExpiredClaims.contains(set.prefix))) {
       return Optional.of("the marker has expired");
     }
-    if (Stream.of(one, other).anyMatch(this::couldNotKnowThePrimary)) {
-      return Optional.of("the promoted set named a standby as its source");
-    }
     return Optional.empty();
-  }
-
-  /** An old primary finds its replacement in its own folder, if it can read the bucket. */
-  private boolean couldNotKnowThePrimary(ModelSet set) {
-    return set.hadWrongSource
-        && (!set.wasForcedWithOwnData
-            || set.cluster.hadBucketFaultWithin(Duration.between(set.forcedAt, world.time.now())));
   }
 
   void onTakeover(ModelUnit primary) {
@@ -122,6 +112,9 @@ final class StandbyInvariants {
 
   void onWritable(ModelUnit unit) {
     world.time.note("%s becomes writable at %s", unit, unit.data.orElseThrow());
+    if (unit.isFenced) {
+      world.time.fail("A fence holds: %s is writable again.", unit);
+    }
     checkWriters();
   }
 

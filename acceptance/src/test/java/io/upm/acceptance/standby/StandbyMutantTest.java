@@ -13,7 +13,7 @@ class StandbyMutantTest {
 
   @Test
   void findsAResumedSetThatAppliesTheLogsOfADrill() throws ReflectiveOperationException {
-    assertThat(firstViolation(new MutantLoader("StandbyFollower", "isFenced"), StandbyEvent.RESUME))
+    assertThat(firstViolation(new MutantLoader("isFenced"), StandbyEvent.RESUME))
         .startsWith(StandbyInvariants.ONLY_FROM_SOURCE);
   }
 
@@ -21,7 +21,7 @@ class StandbyMutantTest {
   void findsASwitchoverThatPromotesACopy() throws ReflectiveOperationException {
     assertThat(
             firstViolation(
-                new MutantLoader("StandbyFollower", "isFor"), StandbyEvent.COPY_MANIFEST))
+                new MutantLoader("isFor"), StandbyEvent.COPY_MANIFEST))
         .startsWith(StandbyInvariants.ONLY_ON_REQUEST);
   }
 

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
 /** Runs the runtime's side of the {@link StandbyProtocol} for one topology object. */
 final class StandbyObserver {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(3);
+
+  /** The node of an unreachable primary may be lost, and clients wait for the failover. */
+  private static final Duration FAILOVER_POLL_TIMEOUT = Duration.ofMillis(500);
 
   /** The agents withdraw their request to take over unless they are polled. */
   private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(2);
@@ -137,7 +141,7 @@ final class StandbyObserver {
         StandbyNode.fromFacts(planned.nodes().all()).stream()
             .map(unit ->
                 unit.hasMissedPromotion(state)
-                    ? requestRelease(unit, state, planned.nodes())
+                    ? pollAsPrimary(unit.name(), state, planned.nodes(), POLL_TIMEOUT).orElse(unit)
                     : unit)
             .toList();
     Instant now = planned.nodes().now();
@@ -146,6 +150,15 @@ final class StandbyObserver {
     isChanging |= delay.isPresent();
     var source = new DecideSource(state, planned.nodes().all(), planned.report(), now);
     Decision decision = source.decide(delay.orElse(planned.decision()), demotion(context));
+    Optional<String> primary = source.primaryToConfirm(decision);
+    if (primary.isPresent()) {
+      Set<String> unreachable = planned.nodes().unreachable();
+      Duration timeout = unreachable.contains(primary.get()) ? FAILOVER_POLL_TIMEOUT : POLL_TIMEOUT;
+      decision =
+          source.confirm(
+              decision, pollAsPrimary(primary.get(), state, planned.nodes(), timeout), unreachable);
+      isChanging |= decision instanceof Decision.WaitFor;
+    }
     dependencies.meters().recordRefusal(context.object().key(), source.refusal().isPresent());
     boolean isOverruled = !decision.equals(planned.decision());
     return new ReconcileResult(
@@ -159,18 +172,18 @@ final class StandbyObserver {
   }
 
   /**
-   * Tells a late unit about the promotion. Returns its answer, which is newer than its last probe.
+   * Polls a unit of a set that is the primary, which releases a late one. Returns its answer, which
+   * is newer than its last probe.
    */
-  private static StandbyNode requestRelease(
-      StandbyNode unit, StandbyMemory state, ObservedNodes nodes) {
+  private static Optional<StandbyNode> pollAsPrimary(
+      String unit, StandbyMemory state, ObservedNodes nodes, Duration timeout) {
     try {
-      return nodes.on(
-          unit.name(),
-          POLL_TIMEOUT,
-          node -> poll(nodes, node, RuntimePoll.promotedAt(state.epoch())));
+      return Optional.of(
+          nodes.on(
+              unit, timeout, node -> poll(nodes, node, RuntimePoll.promotedAt(state.epoch()))));
     } catch (PluginException e) {
-      LOG.debug("The next reconciliation notifies {} again: {}", unit.name(), e.getMessage());
-      return unit;
+      LOG.debug("The next reconciliation polls {} again: {}", unit, e.getMessage());
+      return Optional.empty();
     }
   }
 

@@ -10,6 +10,7 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.StandbyProtocol;
+import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,9 +77,7 @@ public record DecideSource(
                         || (wasFenced(unit) && unit.epoch() == state.epoch())))
             .findFirst();
     if (superseded.isPresent()) {
-      return new Decision.Remember(
-          state.standby(superseded.get().epoch()),
-          "%s is the primary, so this set accepts no writes".formatted(superseded.get().peer()));
+      return stepDown(superseded.get());
     }
     if (state.isDemoting()) {
       return handover(state, demotion).orElseGet(() -> continueDemotion(demotion));
@@ -103,6 +103,47 @@ public record DecideSource(
       return new Decision.Remember(state.paired(), "the set has a standby");
     }
     return planned instanceof Decision.Nothing ? startDemotion().orElse(planned) : planned;
+  }
+
+  /**
+   * Returns the primary, if its agent must be asked before a decision takes effect. A manager takes
+   * a fenced server for a restarted or failed one, and the health facts show the fence only after
+   * the next probe. An agent stores its role before it fences, so its answer is never that late.
+   */
+  public Optional<String> primaryToConfirm(Decision decision) {
+    boolean acts = !(decision instanceof Decision.WaitFor || decision instanceof Decision.Nothing);
+    return primary()
+        .filter(unit -> acts && state.isPaired() && !state.isDemoting() && !isWritable())
+        .map(StandbyNode::name);
+  }
+
+  /**
+   * Returns the decision that holds after the {@link #primaryToConfirm} was asked. An agent that
+   * doesn't answer blocks only the steps on its own running server, and so no failover.
+   */
+  public Decision confirm(
+      Decision decision, Optional<StandbyNode> answer, Set<String> unreachableServers) {
+    if (answer.isPresent()) {
+      return answer
+          .filter(unit -> unit.isSuperseded() && unit.epoch() >= state.epoch())
+          .map(this::stepDown)
+          .orElse(decision);
+    }
+    String primary = state.memory().source().orElseThrow();
+    boolean isRunning =
+        !unreachableServers.contains(primary)
+            && nodes.stream().noneMatch(node -> node.name().equals(primary) && node.withdrawn());
+    return isRunning && decision instanceof Decision.Perform(Step step) && step.node().equals(primary)
+        ? Decision.WaitFor.forUser(
+            "the agent of %s has confirmed that it is not fenced".formatted(primary),
+            "if that takes more than a minute, check that the runtime can reach that agent")
+        : decision;
+  }
+
+  private Decision stepDown(StandbyNode superseded) {
+    return new Decision.Remember(
+        state.standby(superseded.epoch()),
+        "%s is the primary, so this set accepts no writes".formatted(superseded.peer()));
   }
 
   /** A fenced primary with spec.standbyOf follows at once. Another unit may only be late. */

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,20 @@ class StandbyDecisionsTest {
 
     assertThat(StandbyPasswords.ofMostAdvanced(List.of(behind, ahead))).isEmpty();
     assertThat(StandbyPasswords.ofMostAdvanced(List.of(behind))).isEqualTo(reply.passwords);
+  }
+
+  @Test
+  void aReadOnlyPrimaryBecomesWritableOnlyIfItsAgentConfirmsTheRole() {
+    DecideSource stale = source(SOURCE, NOW, Map.of(ROLE, "source"));
+    var fenced = Optional.of(node("a", Map.of(ROLE, "fenced", EPOCH, "1")));
+    var restarted = Optional.of(node("a", Map.of(ROLE, "source")));
+
+    assertThat(stale.primaryToConfirm(PROMOTE)).contains("a");
+    assertThat(after(stale.confirm(PROMOTE, fenced, Set.of())).isStandby()).isTrue();
+    assertThat(stale.confirm(PROMOTE, restarted, Set.of())).isEqualTo(PROMOTE);
+    assertThat(stale.confirm(PROMOTE, Optional.empty(), Set.of()))
+        .isInstanceOf(Decision.WaitFor.class);
+    assertThat(stale.confirm(PROMOTE, Optional.empty(), Set.of("a"))).isEqualTo(PROMOTE);
   }
 
   @Test

@@ -2,14 +2,17 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.records.standby.StandbyReply;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reports the passwords of UPM's accounts that a standby's Secret needs. The invariant is that it
@@ -18,11 +21,13 @@ import java.util.Set;
 final class AccountPasswordWatch {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-  /** Nobody may be there to update a user's own Secret, and a promotion must end. */
+  /** After this time, only a password that may have been revoked delays a promotion. */
   private static final Duration SECRET_TIMEOUT = Duration.ofMinutes(1);
 
   private final SourceWatch source;
   private Map<String, String> inServer = Map.of();
+  private Set<String> unknownInServer = Set.of();
+  private Set<Password> secretBeforeWait = Set.of();
   private Optional<String> mismatch = Optional.empty();
   private List<Object> checkedInputs = List.of();
   private Instant lastCheck = Instant.EPOCH;
@@ -75,11 +80,51 @@ final class AccountPasswordWatch {
   boolean awaitsSecret(StandbyUnit unit, StandbyReply.Draft status) {
     boolean isChecked = check(unit, status);
     report(unit, status);
-    if (isChecked && agreesWithServer(unit)) {
+    boolean isEnforced = unit.engine().enforcesSecret();
+    if (isChecked && agreesWithServer(unit) && (!isEnforced || unknownInServer.isEmpty())) {
       return false;
     }
-    awaitedSince = awaitedSince.or(() -> Optional.of(unit.now()));
-    return !unit.hasElapsed(SECRET_TIMEOUT, awaitedSince.orElseThrow());
+    if (awaitedSince.isEmpty()) {
+      awaitedSince = Optional.of(unit.now());
+      secretBeforeWait =
+          SharedPasswords.inUse(unit).keySet().stream()
+              .flatMap(user -> inSecret(unit, user).stream())
+              .collect(Collectors.toSet());
+    }
+    if (!unit.hasElapsed(SECRET_TIMEOUT, awaitedSince.orElseThrow())) {
+      return true;
+    }
+    List<String> stale = isEnforced ? staleAccounts(unit) : List.of();
+    if (!stale.isEmpty()) {
+      status.problem =
+          Optional.of(
+              "It stays read-only, because the source may have revoked the password that this set's Secret has for %s. Copy the source's password into the Secret. If that is lost, enter a new one, except for the superuser."
+                  .formatted(String.join(", ", stale)));
+    }
+    return !stale.isEmpty();
+  }
+
+  /** Returns the accounts whose password in the Secret may be older than that in the data. */
+  private List<String> staleAccounts(StandbyUnit unit) {
+    return SharedPasswords.inUse(unit).keySet().stream()
+        .filter(user -> inSecret(unit, user).filter(own -> mayBeRevoked(user, own)).isPresent())
+        .sorted()
+        .toList();
+  }
+
+  private boolean mayBeRevoked(String user, Password own) {
+    if (!secretBeforeWait.contains(own)) {
+      // The user has just chosen it.
+      return false;
+    }
+    return inServer.containsKey(user)
+        ? !own.reveal().equals(inServer.get(user))
+            && !own.reveal().equals(source.passwords().current().get(user))
+        : unknownInServer.contains(user);
+  }
+
+  private static Optional<Password> inSecret(StandbyUnit unit, String user) {
+    return new DesiredPasswords(unit.agent().accounts()).password(user);
   }
 
   private boolean agreesWithServer(StandbyUnit unit) {
@@ -102,6 +147,7 @@ final class AccountPasswordWatch {
       return true;
     }
     inServer = new HashMap<>();
+    unknownInServer = new HashSet<>();
     mismatch = Optional.empty();
     try {
       lookup
@@ -109,8 +155,12 @@ final class AccountPasswordWatch {
           .forEach((user, found) ->
               found.ifPresentOrElse(
                   password -> inServer.put(user, password.reveal()),
-                  () -> mismatch = Optional.of(StandbyUnit.messageOf(unknownPassword(user)))));
+                  () -> {
+                    unknownInServer.add(user);
+                    mismatch = Optional.of(StandbyUnit.messageOf(unknownPassword(user)));
+                  }));
     } catch (PluginException e) {
+      unknownInServer = accounts;
       mismatch = Optional.of(StandbyUnit.messageOf(e));
       if (e.kind() != PluginException.Kind.USER) {
         checkedInputs = List.of();

@@ -64,12 +64,15 @@ record PasswordLookup(StandbyUnit unit, ServerPasswords server, PasswordHistory 
         server.read(unit.instance(), this, List.of(user)).get(user.name());
     if (isCurrent == null) {
       // Dropping a user revokes its password too.
-      boolean wasInUse = history.passwordsOf(user.name()).anyMatch(query.password()::equals);
+      boolean wasInUse =
+          FollowedUsers.contains(unit, query)
+              || history.passwordsOf(user.name()).anyMatch(query.password()::equals);
       return new PasswordQuery.Answer(
           wasInUse ? PasswordQuery.Verdict.DIFFERENT : PasswordQuery.Verdict.NO_USER,
           Optional.empty(),
           dataUntil);
     }
+    FollowedUsers.onFound(unit, query);
     return isCurrent.test(query.password())
         ? new PasswordQuery.Answer(PasswordQuery.Verdict.CURRENT, Optional.empty(), dataUntil)
         : new PasswordQuery.Answer(

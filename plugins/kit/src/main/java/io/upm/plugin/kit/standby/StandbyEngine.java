@@ -28,6 +28,11 @@ public interface StandbyEngine {
     return Optional.empty();
   }
 
+  /** Whether a primary resets the passwords of UPM's accounts to those of its Secret. */
+  default boolean enforcesSecret() {
+    return false;
+  }
+
   LogArchiveSettings archive(Instance instance);
 
   boolean isWritable(Health health);

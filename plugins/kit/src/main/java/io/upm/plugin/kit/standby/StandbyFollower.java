@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Makes a unit follow one source, until a claim names the unit's set as the primary. After a
@@ -47,13 +46,7 @@ final class StandbyFollower {
   private final AccountPasswordWatch passwords;
   private final FollowerMemory memory;
   private final IdleSource idle = new IdleSource();
-  private Optional<PrimaryClaim> promotion = Optional.empty();
-
-  /** The last target time that the unit was seen not to have passed. */
-  private Optional<Instant> reachableTarget = Optional.empty();
-
-  private boolean hasAsked;
-  private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
+  private final PromotionTracker promotion;
 
   /** The values for the runtime, and the pause until the next round. */
   record Round(StandbyReply status, Duration pause) {}
@@ -67,6 +60,7 @@ final class StandbyFollower {
         new SourceWatch(
             source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
     this.passwords = new AccountPasswordWatch(this.source);
+    this.promotion = new PromotionTracker(this.source, memory);
   }
 
   void relayWindowTo(RelayedWindow window, StandbyUnit unit) {
@@ -94,109 +88,34 @@ final class StandbyFollower {
                   Optional.empty());
       return release(unit, before, primaryEpoch, nothing, unit.engine().follow(nothing));
     }
-    if (promotion.isEmpty() && poll.forcesPromotionAt(before.epoch())) {
+    if (promotion.claim().isEmpty() && poll.forcesPromotionAt(before.epoch())) {
       // Another standby may have been promoted since the last listing.
       source.expireClaim();
-    } else if (promotion.filter(claim -> !claim.isHandover()).isPresent()) {
+    } else if (promotion.claim().filter(claim -> !claim.isHandover()).isPresent()) {
       source.expireListing();
     }
     source.refreshIfOlder(
-        promotion.isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
+        promotion.claim().isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
     source.report().ifPresent(memory::record);
-    StandbyState state = file.write(unit.instance(), advance(unit, before, poll));
+    StandbyState state = file.write(unit.instance(), promotion.advance(unit, before, poll));
     var status = new Draft();
     status.refusal = source.refusal();
     status.follower =
         new FollowerStatus(
             source.liveness(unit), Optional.empty(), FollowerStatus.Target.NOT_REACHED);
-    if (state.isFenced() && promotion.isEmpty()) {
+    if (state.isFenced() && promotion.claim().isEmpty()) {
       status.notice = TakeoverRules.takeoverByCopy(unit, state, source.claim());
       return new Round(status.build(), IDLE_INTERVAL);
     }
     try {
-      return promotion.isPresent()
-          ? finish(unit, state, promotion.get(), status)
+      return promotion.claim().isPresent()
+          ? finish(unit, state, promotion.claim().get(), status)
           : follow(unit, state, poll, status);
     } catch (PluginException e) {
       status.problem = Optional.of(StandbyUnit.messageOf(e));
       putDataUntil(unit, status);
-      return new Round(status.build(), promotion.isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+      return new Round(status.build(), promotion.claim().isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
     }
-  }
-
-  /** Finds out whether a promotion has begun, and begins a forced one. */
-  private StandbyState advance(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
-    PrimaryClaim newest = source.claim();
-    String loser = source.folder().toString();
-    // A request from before this source became the primary has expired.
-    StandbyState state =
-        promotion.isEmpty() && !before.isFenced() && newest.names(loser)
-            ? before.withEpoch(newest.epoch())
-            : before;
-    boolean isForced = poll.forcesPromotionAt(state.epoch());
-    hasAsked |= isForced || unit.desired().isEmpty();
-    if (state.detachedFrom().isPresent()) {
-      // The data of a drill never takes over.
-      return state;
-    }
-    if (promotion.isEmpty()) {
-      promotion =
-          Stream.concat(Stream.of(newest), state.unpublished().stream())
-              .filter(claim ->
-                  TakeoverRules.isFor(unit, claim, hasAsked) && claim.epoch() > state.epoch())
-              .findFirst();
-      timeouts = new PromotionTimeouts(unit.now());
-    }
-    if (promotion.isPresent()) {
-      // The user may give up the last logs of a handover too.
-      promotion =
-          promotion
-              .filter(claim -> !TakeoverRules.isOvertaken(claim, newest, loser, state))
-              .map(claim -> isForced ? claim.withoutFinalPosition() : claim);
-      return state;
-    }
-    return isForced && mayBeForced(state.peer().orElseThrow()) ? force(unit, state, newest) : state;
-  }
-
-  /** A promotion to a time must not fence the source for other data than the user has chosen. */
-  private boolean mayBeForced(StandbySettings peer) {
-    return !peer.detaches()
-        && (peer.targetTime().isEmpty() || peer.targetTime().equals(reachableTarget));
-  }
-
-  private StandbyState force(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
-    Optional<String> replacement = findOtherReplacement(unit, state);
-    if (replacement.isPresent()) {
-      return StandbyState.fenced(state.epoch(), replacement.get());
-    }
-    PrimaryClaim claim = TakeoverRules.forcedClaim(unit, state, newest);
-    if (!TakeoverRules.isOvertaken(claim, newest, source.folder().toString(), state)) {
-      promotion = Optional.of(claim);
-      return state.withUnpublished(promotion);
-    }
-    // A set that resumes has to fence the current primary.
-    return state.isFenced() && !newest.names(claim.primary())
-        ? StandbyState.fenced(state.epoch(), newest.primary())
-        : state;
-  }
-
-  /**
-   * Returns the set that has replaced this one, if the followed set never took over. That happens
-   * when a third set is promoted while a switchover is pending.
-   */
-  private Optional<String> findOtherReplacement(StandbyUnit unit, StandbyState state) {
-    if (state.isFenced()
-        || !source.failure().isEmpty()
-        || source.claim().epoch() >= state.epoch()
-        || memory.lastReport(unit).isPresent()) {
-      return Optional.empty();
-    }
-    return Optional.of(new RecordReader(unit, unit.folder()).newestClaim())
-        .filter(own ->
-            own.epoch() == state.epoch()
-                && !own.names(unit.folder().toString())
-                && !own.names(source.folder().toString()))
-        .map(PrimaryClaim::primary);
   }
 
   private boolean isSuccessor(StandbyUnit unit) {
@@ -224,7 +143,10 @@ final class StandbyFollower {
         state.detachedFrom().isPresent()
             ? FollowingTarget.DETACHED_DATA
             : idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
-    reachableTarget = peer.targetTime().filter(_ -> progress.phase() != Phase.PAST_TARGET);
+    promotion.observeTarget(peer, progress);
+    if (obstacle.isEmpty() && progress.problem().isEmpty()) {
+      file.write(unit.instance(), state.withConfirmedPeer());
+    }
     var target = new FollowingTarget(peer, upstream, progress);
     if (target.isReadyToDetach() && !passwords.awaitsSecret(unit, status)) {
       Round last = release(unit, state, state.epoch() + 1, upstream, progress);
@@ -234,7 +156,7 @@ final class StandbyFollower {
       return last;
     }
     status.follower = target.status(source.liveness(unit));
-    obstacle.or(target::problem).ifPresent(problem -> status.problem = Optional.of(problem));
+    promotion.refusal().or(() -> obstacle).or(target::problem).ifPresent(problem -> status.problem = Optional.of(problem));
     if (target.needsNewCopy() && obstacle.isEmpty()) {
       status.divergence =
           upstream
@@ -333,8 +255,8 @@ final class StandbyFollower {
     status.promotion = Promotion.RESUMING;
     Upstream nothing = withoutSource(unit);
     StandbyProgress progress = apply(unit, nothing, status);
-    timeouts.observe(Archive.READABLE, state, unit.now());
-    return progress.phase() != Phase.APPLYING && timeouts.haveElapsed(unit, state)
+    promotion.timeouts().observe(Archive.READABLE, state, unit.now());
+    return progress.phase() != Phase.APPLYING && promotion.timeouts().haveElapsed(unit, state)
         ? release(unit, state, claim.epoch(), nothing, progress)
         : new Round(status.build(), SWITCHOVER_INTERVAL);
   }
@@ -374,7 +296,7 @@ final class StandbyFollower {
       archiveFailure = StandbyUnit.messageOf(e);
       archive = e.kind() == PluginException.Kind.USER ? Archive.UNREADABLE : Archive.UNREACHABLE;
     }
-    timeouts.observe(archive, state, unit.now());
+    promotion.timeouts().observe(archive, state, unit.now());
     if (!archiveFailure.isEmpty()) {
       status.problem =
           Optional.of(
@@ -382,7 +304,7 @@ final class StandbyFollower {
                   ? archiveFailure
                   : "The promotion gives up the remaining logs at %s, unless this is fixed: %s"
                       .formatted(
-                          timeouts.archiveDeadline().truncatedTo(ChronoUnit.SECONDS),
+                          promotion.timeouts().archiveDeadline().truncatedTo(ChronoUnit.SECONDS),
                           archiveFailure));
     }
     passwords.report(unit, status);
@@ -395,7 +317,7 @@ final class StandbyFollower {
     boolean isDrained = progress.phase() != Phase.APPLYING && progress.phase() != Phase.STREAMING;
     if (claim.isHandover()
         ? progress.hasFinalPosition()
-        : isDrained && timeouts.haveElapsed(unit, state)) {
+        : isDrained && promotion.timeouts().haveElapsed(unit, state)) {
       return passwords.awaitsSecret(unit, status)
           ? new Round(status.build(), SWITCHOVER_INTERVAL)
           : release(unit, state, claim.epoch(), upstream, progress);
@@ -492,8 +414,8 @@ final class StandbyFollower {
             .map(report -> Upstream.Address.parse(how.address(), saveCa(unit, report))),
         how.delay(),
         source.passwords().candidates(unit),
-        promotion.flatMap(PrimaryClaim::finalPosition),
-        promotion.filter(claim -> !claim.isHandover()).isPresent(),
+        promotion.claim().flatMap(PrimaryClaim::finalPosition),
+        promotion.claim().filter(claim -> !claim.isHandover()).isPresent(),
         how.until(),
         how.detaches());
   }

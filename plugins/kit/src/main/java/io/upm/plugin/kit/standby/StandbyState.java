@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param release what it reports from the end of its following until the next epoch
  * @param detachedFrom the source from which the data was detached. Only a new copy can follow that
  *     again
+ * @param lastPrimary the set that it last knew as the primary, while only its spec says that the peer
+ *     has replaced that set
  */
 record StandbyState(
     Role role,
@@ -24,7 +26,8 @@ record StandbyState(
     Optional<StandbySettings> peer,
     Optional<PrimaryClaim> unpublished,
     StandbyReply release,
-    Optional<String> detachedFrom) {
+    Optional<String> detachedFrom,
+    Optional<String> lastPrimary) {
   static StandbyState source(long epoch) {
     return of(Role.SOURCE, epoch, Optional.empty());
   }
@@ -39,7 +42,7 @@ record StandbyState(
 
   private static StandbyState of(Role role, long epoch, Optional<StandbySettings> peer) {
     return new StandbyState(
-        role, epoch, peer, Optional.empty(), StandbyReply.NONE, Optional.empty());
+        role, epoch, peer, Optional.empty(), StandbyReply.NONE, Optional.empty(), Optional.empty());
   }
 
   boolean isSource() {
@@ -114,19 +117,26 @@ record StandbyState(
 
   StandbyState withPeer(StandbySettings other) {
     return new StandbyState(
-        Role.FOLLOWING, epoch, Optional.of(other), unpublished, StandbyReply.NONE, detachedFrom);
+        Role.FOLLOWING, epoch, Optional.of(other), unpublished, StandbyReply.NONE, detachedFrom,
+        lastPrimary
+            .or(() -> peer.map(StandbySettings::source))
+            .filter(folder -> !folder.equals(other.source())));
+  }
+
+  StandbyState withConfirmedPeer() {
+    return new StandbyState(role, epoch, peer, unpublished, release, detachedFrom, Optional.empty());
   }
 
   StandbyState withEpoch(long other) {
-    return new StandbyState(role, Math.max(epoch, other), peer, unpublished, release, detachedFrom);
+    return new StandbyState(role, Math.max(epoch, other), peer, unpublished, release, detachedFrom, lastPrimary);
   }
 
   StandbyState withUnpublished(Optional<PrimaryClaim> claim) {
-    return new StandbyState(role, epoch, peer, claim, release, detachedFrom);
+    return new StandbyState(role, epoch, peer, claim, release, detachedFrom, lastPrimary);
   }
 
   private StandbyState withDetachedFrom(Optional<String> folder) {
-    return new StandbyState(role, epoch, peer, unpublished, release, folder);
+    return new StandbyState(role, epoch, peer, unpublished, release, folder, lastPrimary);
   }
 
   /** A detached unit forgets its peer, so that it never writes to that set's folder again. */
@@ -138,8 +148,9 @@ record StandbyState(
             Optional.empty(),
             Optional.empty(),
             report,
-            peer.map(StandbySettings::source))
-        : new StandbyState(Role.SOURCE, primaryEpoch, peer, unpublished, report, Optional.empty());
+            peer.map(StandbySettings::source),
+            Optional.empty())
+        : new StandbyState(Role.SOURCE, primaryEpoch, peer, unpublished, report, Optional.empty(), Optional.empty());
   }
 
   /** Returns the result of the last {@link StandbyEngine#release}. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  */
 final class StandbyStateFile {
   private static final String RELEASE = "release.";
+  private static final String LAST_PRIMARY = "lastPrimary";
 
   private Optional<StandbyState> current = Optional.empty();
   private boolean isUnsaved;
@@ -53,7 +54,8 @@ final class StandbyStateFile {
         StandbyCodec.decodeSettings(values),
         StandbyCodec.decodeClaim(values),
         StandbyCodec.decodeReply(StandbyCodec.withPrefix(values, RELEASE)),
-        facts.detachedFrom());
+        facts.detachedFrom(),
+        Optional.ofNullable(values.get(LAST_PRIMARY)));
   }
 
   private static Map<String, String> encode(StandbyState state) {
@@ -62,6 +64,7 @@ final class StandbyStateFile {
     facts.epoch = state.epoch();
     facts.detachedFrom = state.detachedFrom();
     var values = new HashMap<>(StandbyCodec.encodeFacts(facts.build()));
+    state.lastPrimary().ifPresent(folder -> values.put(LAST_PRIMARY, folder));
     state.peer().map(StandbyCodec::encodeSettings).ifPresent(values::putAll);
     state.unpublished().map(StandbyCodec::encodeClaim).ifPresent(values::putAll);
     StandbyCodec.encodeReply(state.release())

@@ -53,6 +53,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   boolean reachesBucket = true;
   boolean serverIsUp = true;
   boolean hasKey = true;
+  boolean enforcesSecret;
   final Map<String, String> secret = new HashMap<>();
   final Map<String, String> serverPasswords = new HashMap<>();
   Phase phase = Phase.WAITING;
@@ -169,6 +170,11 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
                 Collectors.toMap(
                     user -> user,
                     user -> password -> password.reveal().equals(serverPasswords.get(user)))));
+  }
+
+  @Override
+  public boolean enforcesSecret() {
+    return enforcesSecret;
   }
 
   @Override

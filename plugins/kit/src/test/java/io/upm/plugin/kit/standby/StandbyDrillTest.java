@@ -19,6 +19,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StandbyDrillTest {
   private static final String DETACH = "upm:standby.detach";
@@ -146,6 +148,46 @@ class StandbyDrillTest {
     west.reachesBucket = false;
     run(5);
     assertThat(liveness()).isEqualTo(FollowerStatus.Liveness.UNKNOWN);
+  }
+
+  @ParameterizedTest(name = "reaches the bucket: {0}")
+  @ValueSource(booleans = {true, false})
+  void aSetThatNamesAnotherStandbyIsPromotedOnlyOnceItNamesThePrimary(boolean reachesBucket) {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(5);
+    west.restartAgent();
+    west.reachesBucket = reachesBucket;
+    west.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(60);
+    assertThat(west.state().isSource()).isFalse();
+    assertThat(west.status.get(StandbyProtocol.PROBLEM))
+        .contains("Set spec.standbyOf.source to " + east.folder());
+
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, east.folder());
+    run(60);
+    assertThat(west.state().isSource()).isTrue();
+    west.reachesBucket = true;
+    run(10);
+    assertThat(east.writable).isFalse();
+  }
+
+  @ParameterizedTest(name = "has served: {0}")
+  @ValueSource(booleans = {true, false})
+  void aSetThatNamesTheNewPrimaryCanReplaceIt(boolean hasServed) {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    north.writable = hasServed;
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(20);
+    west.reachesBucket = !hasServed;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(60);
+    assertThat(west.state().isSource()).isTrue();
   }
 
   @Test

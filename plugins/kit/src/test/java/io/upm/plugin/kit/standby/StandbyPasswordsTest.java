@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which passwords a standby reports for its Secrets while its data lags. */
@@ -97,6 +98,43 @@ class StandbyPasswordsTest {
     }
     run(isUpdated ? 1 : 60, west);
     assertThat(west.state().isSource()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, second", "true, new", "false, second", "false, new"})
+  void aPromotionThatWouldRestoreARevokedPasswordWaitsForTheUser(
+      boolean isPublished, String entered) {
+    west.enforcesSecret = true;
+    rotate(isPublished ? "second" : "first");
+    replay("second");
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(200, west);
+    assertThat(west.state().isSource()).isFalse();
+    assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains(ADMIN, "may have revoked");
+
+    west.secret.put(ADMIN, entered);
+    run(5, west);
+    assertThat(west.state().isSource()).isTrue();
+  }
+
+  @Test
+  void aSecretThatIsNewerThanTheDataDoesNotBlockAPromotion() {
+    west.enforcesSecret = true;
+    rotate("second");
+    west.secret.put(ADMIN, "second");
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(100, west);
+    assertThat(west.state().isSource()).isTrue();
+  }
+
+  @Test
+  void droppingAUserRevokesAPasswordThatWasNeverPublished() {
+    west.serverPasswords.put("app", "own");
+    assertThat(check("own").verdict()).isEqualTo(PasswordQuery.Verdict.CURRENT);
+    west.serverPasswords.remove("app");
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20, east, west);
+    assertThat(check("own").verdict()).isEqualTo(PasswordQuery.Verdict.DIFFERENT);
   }
 
   @Test

@@ -121,7 +121,7 @@ public final class RoleRepair implements AutoCloseable {
     }
     if (!PostgresEngine.DESCRIPTOR.accounts().stream()
         .allMatch(account -> isIntact(instance, account, verifiers))) {
-      String transaction = SystemRoles.transaction(instance, context.accounts());
+      String transaction = transactionWithNewestPasswords(instance);
       cachedSession.use(
           instance,
           CONNECT_TIMEOUT,
@@ -130,6 +130,15 @@ public final class RoleRepair implements AutoCloseable {
             session.run(transaction);
             return true;
           });
+    }
+  }
+
+  /** On a promoted standby, the source may have revoked the passwords that the Secret had before. */
+  private String transactionWithNewestPasswords(Instance instance) {
+    try {
+      return SystemRoles.transaction(instance, SystemRoles.desired(context.accounts()));
+    } catch (PluginException invalidSecret) {
+      return SystemRoles.transaction(instance, context.accounts());
     }
   }
 

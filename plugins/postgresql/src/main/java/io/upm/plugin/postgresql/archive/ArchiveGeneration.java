@@ -22,6 +22,10 @@ public final class ArchiveGeneration {
   public static final String RESTORE_ID_FILE = "upm.life";
   static final String CONTROL_FILE = "global/pg_control";
 
+
+  /** It has the timeline and the restore id from before a detachment. */
+  private static final String DETACHMENT_FILE = "upm.detachment";
+
   private static final String UNREADABLE = "the data directory can't be read";
 
   private ArchiveGeneration() {}
@@ -62,6 +66,39 @@ public final class ArchiveGeneration {
     String restore =
         Files.exists(file) ? Files.readString(file).strip().split("-", 2)[0] + "-" : "";
     Directories.write(file, restore + UUID.randomUUID().toString().substring(0, 8) + "\n");
+  }
+
+  /** Starts the generation of a detached standby, which can be undone until its promotion. */
+  public static void detach(Path data) throws IOException {
+    Path file = data.resolve(RESTORE_ID_FILE);
+    Directories.write(
+        data.resolve(DETACHMENT_FILE),
+        newestTimeline(data) + " " + (Files.exists(file) ? Files.readString(file) : ""));
+    branch(data);
+  }
+
+  /**
+   * Returns to the source's generation if a crash has interrupted a detachment. A promotion starts a
+   * timeline, so data on the same timeline is still the source's.
+   */
+  public static void undoUnfinishedDetachment(Path data) throws IOException {
+    Path marker = data.resolve(DETACHMENT_FILE);
+    if (Files.notExists(marker)) {
+      return;
+    }
+    String[] before = Files.readString(marker).split(" ", 2);
+    if (Long.parseLong(before[0]) == newestTimeline(data)) {
+      if (before[1].isEmpty()) {
+        Files.deleteIfExists(data.resolve(RESTORE_ID_FILE));
+      } else {
+        Directories.write(data.resolve(RESTORE_ID_FILE), before[1]);
+      }
+    }
+    Files.delete(marker);
+  }
+
+  private static long newestTimeline(Path data) {
+    return new LocalWal(data).segments().stream().mapToLong(LocalWal::timeline).max().orElse(0);
   }
 
   /**

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Compares passwords with the SCRAM verifiers of roles, and of their {@link UserLogins}. */
+/** Compares passwords with the SCRAM verifiers of roles, and of their current {@link UserLogins}. */
 public final class PostgresServerPasswords implements ServerPasswords {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String VERIFIERS =
@@ -23,7 +23,9 @@ public final class PostgresServerPasswords implements ServerPasswords {
       SELECT rolpassword FROM pg_authid
       WHERE starts_with(rolpassword, 'SCRAM-SHA-256$')
         AND (rolname = ? OR oid IN (SELECT member FROM pg_auth_members WHERE pg_get_userbyid(roleid) = ?))
-      """;
+        AND rolname NOT IN (%s)
+      """
+          .formatted(UserLogins.PREVIOUS_LOGINS);
 
   @Override
   public Map<String, Predicate<Password>> read(

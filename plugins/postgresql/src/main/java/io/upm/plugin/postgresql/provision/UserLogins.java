@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.provision;
 
+import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -14,6 +15,16 @@ import org.jspecify.annotations.Nullable;
  * two roles. Each extra login is a member of the user, and its sessions run as the user.
  */
 record UserLogins(PostgresProvisioning server, String user) {
+  /**
+   * This role setting marks a login in its overlap period. It is in the data, so that a promoted
+   * standby doesn't take a Secret with that login for a current one.
+   */
+  private static final String PREVIOUS = "upm.previous_login";
+
+  /** Selects the names of the roles that have that mark. */
+  static final String PREVIOUS_LOGINS =
+      "SELECT rolname FROM pg_roles WHERE '%s=on' = ANY (rolconfig)".formatted(PREVIOUS);
+
   /**
    * Returns the login name in the Secret. An error doesn't quote it, because the key may hold a
    * password.
@@ -81,16 +92,24 @@ record UserLogins(PostgresProvisioning server, String user) {
     var others = new ArrayList<>(extraLogins());
     others.add(user);
     others.remove(current);
+    List<String> marked =
+        PostgresProvisioning.column(server.session().rows(PREVIOUS_LOGINS), "rolname");
+    if (marked.contains(current)) {
+      server.change("ALTER ROLE %s RESET %s".formatted(Quoted.identifier(current), PREVIOUS));
+    }
+    boolean isAnyEnabled = false;
     for (String name : others) {
       var login = new DeclaredLogin(server, name);
-      if (login.canLogIn()) {
-        if (!disable) {
-          return true;
-        }
+      if (login.canLogIn() && disable) {
         login.disableLogin();
         login.commit();
+      } else if (login.canLogIn()) {
+        isAnyEnabled = true;
+        if (!marked.contains(name)) {
+          server.change("ALTER ROLE %s SET %s = 'on'".formatted(Quoted.identifier(name), PREVIOUS));
+        }
       }
     }
-    return false;
+    return isAnyEnabled;
   }
 }

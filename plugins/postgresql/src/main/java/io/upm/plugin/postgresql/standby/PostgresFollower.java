@@ -81,7 +81,9 @@ final class PostgresFollower implements AutoCloseable {
 
   PostgresFollower(Instance instance, AgentContext agent) {
     this.agent = agent;
-    this.guard = new TargetGuard(PostgresLayout.of(instance).data());
+    Path data = PostgresLayout.of(instance).data();
+    FileWork.run(FAILED, () -> ArchiveGeneration.undoUnfinishedDetachment(data));
+    this.guard = new TargetGuard(data);
     this.feed = FileWork.get(FAILED, () -> new WalFeed(instance, agent));
   }
 
@@ -418,7 +420,7 @@ final class PostgresFollower implements AutoCloseable {
       guard.forget();
       if (source.isDetaching()) {
         // The source will use the same timeline numbers, and so may this set after a reseeding.
-        FileWork.run(FAILED, () -> ArchiveGeneration.branch(PostgresLayout.of(instance).data()));
+        FileWork.run(FAILED, () -> ArchiveGeneration.detach(PostgresLayout.of(instance).data()));
       }
       int skipped = source.isResuming() ? TIMELINES_SKIPPED_BY_RESUME : TIMELINES_LEFT_TO_SOURCE;
       // After a disaster, commits must not wait for units that may be down.

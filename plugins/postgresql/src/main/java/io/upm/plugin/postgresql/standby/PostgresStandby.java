@@ -72,6 +72,11 @@ public final class PostgresStandby implements StandbyEngine {
   }
 
   @Override
+  public boolean enforcesSecret() {
+    return true;
+  }
+
+  @Override
   public LogArchiveSettings archive(Instance instance) {
     return ArchiveSettings.of(instance);
   }

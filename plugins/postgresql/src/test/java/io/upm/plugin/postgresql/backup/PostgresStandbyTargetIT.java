@@ -29,6 +29,7 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.topology.Memory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -131,7 +132,7 @@ class PostgresStandbyTargetIT {
 
   @ParameterizedTest(name = "detaches: {0}")
   @ValueSource(booleans = {true, false})
-  void promotesWithoutTheLaterWalThatAUnitHasReceived(boolean detaches) {
+  void promotesWithoutTheLaterWalThatAUnitHasReceived(boolean detaches) throws IOException {
     var streaming = new Follower(0);
     streaming.address =
         Optional.of(
@@ -180,9 +181,34 @@ class PostgresStandbyTargetIT {
         .isEqualTo(detaches ? "f" : "t");
     if (detaches) {
       assertThat(copy.primary().box().log()).doesNotContain("apply worker");
+      ArchiveGeneration.undoUnfinishedDetachment(copy.primary().layout().data());
       assertThat(ArchiveGeneration.of(copy.primary().layout().data()))
           .isNotEqualTo(ArchiveGeneration.of(source.layout().data()));
     }
+  }
+
+  @Test
+  void aDetachmentEndsDespiteAnOpenTransactionAndACrash() throws SQLException {
+    var standby = new Follower(0);
+    isDetaching = true;
+    try (PostgresSession open = source.session("postgres")) {
+      open.run("BEGIN");
+      open.run("INSERT INTO public.t VALUES (9)");
+      until = Optional.of(insert(1));
+      archive();
+      standby.reach(Phase.WAITING, "0,1");
+      // The set's status advises this commit.
+      insert(2);
+      archive();
+      standby.reach(Phase.AT_TARGET, "0,1");
+    }
+    // The agent crashes before it has stored its new role.
+    var _ = standby.engine.release(standby.upstream(Optional.empty()));
+    standby.unit.box().own();
+    standby.crash();
+    standby.unit.start();
+    assertThat(standby.follow().problem()).isEmpty();
+    standby.reach(Phase.AT_TARGET, "0,1");
   }
 
   private void resumeSource() {

@@ -27,6 +27,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -249,6 +250,9 @@ class PostgresProvisionIT {
         assertThat(rotate(next, true).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
         assertThat(rotate(next, false).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
         goesOn.run();
+        assertThat(currentPasswordOf("cashier"))
+            .accepts(Password.of(next.getLast()))
+            .rejects(Password.of(former.getLast()));
         secret.set(next);
         goesOn.run();
         assertThat(rotate(next, true).values()).isEmpty();
@@ -277,6 +281,17 @@ class PostgresProvisionIT {
     assertThat(
             unit.value("SELECT string_agg(rolname, ' ') FROM pg_roles WHERE rolname ~ '^cashier'"))
         .isEqualTo("cashier-boss");
+  }
+
+  /** Returns the test with which a promoted standby checks a Secret. */
+  private static Predicate<Password> currentPasswordOf(String user) {
+    return requireNonNull(
+        new PostgresServerPasswords()
+            .read(
+                unit.instance(),
+                account -> unit.agent().accounts().password(account).stream().toList(),
+                List.of(new ServerPasswords.UserAtHost(user, /* host= */ "")))
+            .get(user));
   }
 
   /** Applies a Secret with a name and a password. */
