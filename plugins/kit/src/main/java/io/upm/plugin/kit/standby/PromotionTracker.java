@@ -63,7 +63,7 @@ final class PromotionTracker {
     StandbyState state =
         promotion.isEmpty() && !before.isFenced() && newest.names(loser)
             ? before.withEpoch(newest.epoch())
-            : before;
+            : rememberSuccessor(unit, before, newest);
     boolean isForced = poll.forcesPromotionAt(state.epoch());
     hasAsked |= isForced || unit.desired().isEmpty();
     if (state.detachedFrom().isPresent()) {
@@ -89,6 +89,17 @@ final class PromotionTracker {
     return isForced && mayBeForced(state.peer().orElseThrow()) ? force(unit, state, newest) : state;
   }
 
+  /** The claim that has replaced the source may expire, or be unreachable in a disaster. */
+  private StandbyState rememberSuccessor(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+    boolean isReplaced =
+        newest.epoch() > state.epoch()
+            && !newest.names(source.folder().toString())
+            && !newest.names(unit.folder().toString());
+    return isReplaced && !state.isFenced() && state.lastPrimary().isEmpty()
+        ? state.withLastPrimary(Optional.of(newest.primary()))
+        : state;
+  }
+
   /** A promotion to a time must not fence the source for other data than the user has chosen. */
   private boolean mayBeForced(StandbySettings peer) {
     return !peer.detaches()
@@ -100,14 +111,13 @@ final class PromotionTracker {
     if (replacement.isPresent()) {
       return StandbyState.fenced(state.epoch(), replacement.get());
     }
-    refusal =
-        state
-            .lastPrimary()
-            .filter(last -> !hasSourceReplaced(unit, last))
-            .map(last ->
-                "It is not promoted, because %s is not known to be the primary, and another set could stay writable. Set spec.standbyOf.source to %s and repeat upm promote. That set is then fenced. To stay a standby, first remove the annotation upm.io/promote-standby from this set's topology object."
-                    .formatted(source.folder(), last));
-    if (refusal.isPresent()) {
+    Optional<String> other = state.lastPrimary().filter(last -> !hasSourceReplaced(unit, last));
+    if (other.isPresent()) {
+      // The source's watch already reports a set that its claim names.
+      refusal =
+          other
+              .filter(last -> !newest.names(last) || !source.failure().isEmpty())
+              .map(this::wrongSource);
       return state;
     }
     PrimaryClaim claim = TakeoverRules.forcedClaim(unit, state, newest);
@@ -119,6 +129,11 @@ final class PromotionTracker {
     return state.isFenced() && !newest.names(claim.primary())
         ? StandbyState.fenced(state.epoch(), newest.primary())
         : state;
+  }
+
+  private String wrongSource(String lastPrimary) {
+    return "It is not promoted, because %s is not known to be the primary, and another set could stay writable. Set spec.standbyOf.source to %s and repeat upm promote. That set is then fenced. To stay a standby, first remove the annotation upm.io/promote-standby from this set's topology object."
+        .formatted(source.folder(), lastPrimary);
   }
 
   /**

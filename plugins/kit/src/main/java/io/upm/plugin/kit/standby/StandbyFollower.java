@@ -144,8 +144,8 @@ final class StandbyFollower {
             ? FollowingTarget.DETACHED_DATA
             : idle.observe(source.report(), upstream, unit, () -> apply(unit, upstream, status));
     promotion.observeTarget(peer, progress);
-    if (obstacle.isEmpty() && progress.problem().isEmpty()) {
-      file.write(unit.instance(), state.withConfirmedPeer());
+    if (source.report().isPresent() && obstacle.isEmpty() && progress.problem().isEmpty()) {
+      file.write(unit.instance(), state.withLastPrimary(Optional.empty()));
     }
     var target = new FollowingTarget(peer, upstream, progress);
     if (target.isReadyToDetach() && !passwords.awaitsSecret(unit, status)) {

@@ -17,8 +17,7 @@ import java.util.Optional;
  * @param release what it reports from the end of its following until the next epoch
  * @param detachedFrom the source from which the data was detached. Only a new copy can follow that
  *     again
- * @param lastPrimary the set that it last knew as the primary, while only its spec says that the peer
- *     has replaced that set
+ * @param lastPrimary the set that it last knew as the primary, if that is not the peer
  */
 record StandbyState(
     Role role,
@@ -123,8 +122,8 @@ record StandbyState(
             .filter(folder -> !folder.equals(other.source())));
   }
 
-  StandbyState withConfirmedPeer() {
-    return new StandbyState(role, epoch, peer, unpublished, release, detachedFrom, Optional.empty());
+  StandbyState withLastPrimary(Optional<String> folder) {
+    return new StandbyState(role, epoch, peer, unpublished, release, detachedFrom, folder);
   }
 
   StandbyState withEpoch(long other) {

@@ -191,6 +191,21 @@ class StandbyDrillTest {
   }
 
   @Test
+  void aStandbyRemembersThatItsSourceWasReplaced() {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(60);
+    west.restartAgent();
+    west.reachesBucket = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(60);
+    assertThat(west.state().isSource()).isFalse();
+    assertThat(west.status.get(StandbyProtocol.PROBLEM))
+        .contains("Set spec.standbyOf.source to " + north.folder());
+  }
+
+  @Test
   void aPendingMarkerDoesNotFenceTheNextSource() {
     SimulatedUnit north = unit("north");
     north.writable = true;
