@@ -199,11 +199,13 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
-    Health health = standby.onProbe(instance, probe.run(instance));
+    Health health = probe.run(instance);
+ // A source passes its archiver's report on to its standbys.
+ health = standby.onProbe(instance, health.alive() ? archiver.onProbe(instance, health) : health);
     if (!health.alive()) {
       return health;
     }
-    health = metrics.onProbe(instance, archiver.onProbe(instance, health));
+    health = metrics.onProbe(instance, health);
     if (instance.peers().size() > 1 && MysqlEngine.sharesData(instance.mode())) {
       health = diskSpace.addTo(health, MysqlDataLayout.of(instance).exchange()::recloneAdvice);
     }

@@ -150,13 +150,12 @@ public final class PostgresLifecycle implements EngineLifecycle {
     if (health.alive()) {
       hasAnswered = true;
     }
-    health =
-        PeerVerification.addFacts(
-            instance, standby.onProbe(instance, health), context.clock().instant());
+    // A source passes its archiver's report on to its standbys.
+ health = PeerVerification.addFacts(instance, standby.onProbe(instance, archiver.report(health)), context.clock().instant());
     if (instance.peers().size() > 1 && PostgresEngine.isReplicated(instance.mode())) {
       health = diskSpace.addTo(health, PostgresLayout.of(instance).exchange()::recloneAdvice);
     }
-    return archiver.report(summarizer.report(instance, RebuildIndexes.report(instance, health)));
+    return summarizer.report(instance, RebuildIndexes.report(instance, health));
   }
 
   @Override
