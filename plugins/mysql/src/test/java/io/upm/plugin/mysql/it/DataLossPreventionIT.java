@@ -85,18 +85,31 @@ final class DataLossPreventionIT {
   /** A read-only server still commits a prepared XA transaction, as seen with 8.0.33 and 9.6.0. */
   @Test
   void anotherTakesOverOnlyOnceNoXaTransactionIsPrepared() throws SQLException {
-    try (MysqlSession session = trio.a().admin()) {
+    // A monitor that reads this table often keeps the server from refreshing it.
+    trio.a().run("CREATE PROCEDURE shop.monitor () LOOP SELECT COUNT(*) INTO @n FROM information_schema.innodb_trx; DO SLEEP(0.005); END LOOP");
+    // The drain doesn't disconnect this user.
+    trio.a().run("GRANT EXECUTE ON shop.* TO replication");
+    try (MysqlSession monitor = trio.a().session("replication");
+        MysqlSession session = trio.a().admin()) {
+      String id = monitor.value("SELECT CONNECTION_ID()");
+      Thread.startVirtualThread(new FutureTask<>(() -> monitor.rows("CALL shop.monitor()")));
+      await().until(() -> session.rows("SHOW PROCESSLIST").toString().contains("User sleep"));
       session.run("XA START 'order'");
       session.run("INSERT INTO shop.orders VALUES (2, 'x')");
       session.run("XA END 'order'");
       session.run("XA PREPARE 'order'");
+      prefer(trio.b(), trio.a(), trio.c());
+      try {
+        await()
+            .until(() -> {
+              loop.turnOrRetry();
+              assertThat(trio.b().value("SELECT @@read_only")).isEqualTo("1");
+              return loop.journal().stream().anyMatch(line -> line.contains("an XA transaction"));
+            });
+      } finally {
+        trio.a().run("KILL " + id);
+      }
     }
-    prefer(trio.b(), trio.a(), trio.c());
-    await()
-        .until(() -> {
-          loop.turnOrRetry();
-          return loop.journal().stream().anyMatch(line -> line.contains("an XA transaction"));
-        });
 
     trio.a().run("XA COMMIT 'order'");
     loop.settle();

@@ -222,6 +222,55 @@ class MysqlImportIT {
   }
 
   @Test
+  void copiesTablesThatTheTargetsRulesWouldChange() throws Exception {
+    createWithoutPrograms("ruled");
+    trustOwners = false;
+    source.run("CREATE TABLE ruled.large (at TIMESTAMP NOT NULL, b LONGBLOB)");
+    source.run("INSERT INTO ruled.large VALUES (NOW(), REPEAT('x', 700000))");
+    Map<String, Integer> rules = Map.of("sql_generate_invisible_primary_key", 1, "sql_require_primary_key", 1, "explicit_defaults_for_timestamp", 0, "autocommit", 0, "max_allowed_packet", 1 << 20);
+    rules.forEach((name, value) -> target.run("SET GLOBAL %s = %d".formatted(name, value)));
+    try {
+      run("start", "ruled");
+      source.run("CREATE TABLESPACE later");
+      source.run("CREATE TABLE ruled.later (at TIMESTAMP NOT NULL) TABLESPACE later");
+      source.run("INSERT INTO ruled.later VALUES (NOW())");
+      // It compares all definitions and rows.
+      run("cutover", "ruled");
+    } finally {
+      rules.keySet().forEach(name -> target.run("SET GLOBAL %s = DEFAULT".formatted(name)));
+    }
+    assertThat(target.rows("TABLE ruled.kinds")).isNotEmpty();
+  }
+
+  @Test
+  void refusesGeneratedKeysThatTheSourceHides() throws Exception {
+    createWithoutPrograms("hidden");
+    try (MysqlSession session = source.admin()) {
+      session.run("SET sql_generate_invisible_primary_key = ON");
+      session.run("CREATE TABLE hidden.keyless (n INT)");
+      session.run("SET GLOBAL show_gipk_in_create_table_and_information_schema = OFF");
+      assertThat(run("check", "hidden").get("blockers")).contains("hidden.keyless", "show_gipk");
+    } finally {
+      source.run("SET GLOBAL show_gipk_in_create_table_and_information_schema = ON");
+    }
+    assertThat(run("check", "hidden").get("blockers")).isEmpty();
+  }
+
+  @Test
+  void admitsARefusedDefinerOnceOwnersAreTrusted() throws Exception {
+    createWithoutPrograms("trusted");
+    trustOwners = false;
+    run("start", "trusted");
+    source.run("CREATE PROCEDURE trusted.p () DO 1");
+    assertThat(run("status", "trusted")).containsEntry("state", "stalled");
+
+    trustOwners = true;
+
+    assertThat(run("status", "trusted")).containsEntry("state", "following");
+    assertThat(programsIn("trusted")).isEqualTo("p");
+  }
+
+  @Test
   void refusesAnUnsafeCutoverAndAbortsWithoutATrace() throws Exception {
     create("risky");
     run("start", "risky");

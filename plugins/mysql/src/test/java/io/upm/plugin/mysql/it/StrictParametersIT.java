@@ -2,16 +2,19 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
+import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,16 @@ class StrictParametersIT {
           "max_join_size", "1",
           "max_prepared_stmt_count", "0",
           "max_allowed_packet", "1048576");
+
+  private static final Map<String, String> LATER_RULES =
+      Map.of(
+          "sql_generate_invisible_primary_key", "ON",
+          "sql_require_primary_key", "ON",
+          "explicit_defaults_for_timestamp", "OFF",
+          "autocommit", "OFF",
+          "innodb_default_row_format", "compact",
+          "innodb_file_per_table", "OFF",
+          "disabled_storage_engines", "MyISAM");
 
   /** In an option file, a quote and a # could end the password early. */
   private static final Map<String, String> SECRETS =
@@ -80,6 +93,67 @@ class StrictParametersIT {
       assertThat(unit.value(LARGE)).isEqualTo("700000");
       accountsWork();
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void doNotChangeTheTablesOfADump(String image) throws SQLException {
+    try (MysqlUnit made = MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0))) {
+      unit = made;
+      store = new FolderStore(made.box());
+      createTablesUnderDefaultRules();
+      List<String> original = describeTables("shop", "legacy");
+      List<String> originalShop = describeTables("shop");
+      unit.run("SET GLOBAL show_gipk_in_create_table_and_information_schema = OFF");
+      String all = place(backUp(null));
+      String shop = place(backUp("shop"));
+      unit.run("DROP DATABASE shop");
+      unit.run("SET GLOBAL show_gipk_in_create_table_and_information_schema = ON");
+      unit.reconfigure(LATER_RULES);
+      unit.stop();
+      unit.start();
+
+      assertAll(
+          () -> {
+            new RestoreDatabase().run(new RestoreDatabase.Parameters(shop, null, null, null), context());
+            assertThat(describeTables("shop")).isEqualTo(originalShop);
+          },
+          () -> {
+            unit.stop();
+            new MysqlRestore(InstantSource.system()).run(new MysqlRestore.Parameters(all, null, null, "true", null), context());
+            unit.start();
+            assertThat(describeTables("shop", "legacy")).isEqualTo(original);
+          });
+    }
+  }
+
+  private void createTablesUnderDefaultRules() throws SQLException {
+    try (MysqlSession session = unit.admin()) {
+      for (String statement :
+          List.of(
+              "CREATE DATABASE shop",
+              "CREATE TABLE shop.keyless (at TIMESTAMP NOT NULL)",
+              "CREATE TABLE shop.measured (f FLOAT)",
+              "INSERT INTO shop.measured VALUES (1.5)",
+              "CREATE DATABASE legacy",
+              "CREATE TABLE legacy.split (n INT) PARTITION BY HASH (n) PARTITIONS 2",
+              "CREATE TABLE legacy.wide (name VARCHAR(255) PRIMARY KEY)",
+              "CREATE TABLE legacy.search (n INT) ENGINE = MyISAM",
+              "CREATE TABLE legacy.packed (n INT) ROW_FORMAT = COMPRESSED",
+              "SET sql_generate_invisible_primary_key = ON",
+              "CREATE TABLE shop.generated_key (n INT)",
+              "CREATE TABLE shop.generated_exact (f FLOAT)")) {
+        session.run(statement);
+      }
+    }
+  }
+
+  private List<String> describeTables(String... databases) {
+    return unit
+        .rows("SELECT CONCAT(table_schema, '.', table_name) AS name, row_format FROM information_schema.tables WHERE table_schema IN ('%s') ORDER BY 1".formatted(String.join("', '", databases)))
+        .stream()
+        .map(table -> "%s %s %s".formatted(unit.rows("SHOW CREATE TABLE " + table.get("name")), unit.rows("TABLE " + table.get("name")), "Compressed".equals(table.get("row_format"))))
+        .toList();
   }
 
   private void fill() {

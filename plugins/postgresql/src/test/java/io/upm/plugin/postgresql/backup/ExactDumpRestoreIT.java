@@ -2,9 +2,11 @@ package io.upm.plugin.postgresql.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,8 +19,13 @@ class ExactDumpRestoreIT {
   void restoresTheSameContentSchemaAndPrivileges(@TempDir Path directory) throws Exception {
     try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.all().getLast(), directory)) {
       PostgresUnit source = bench.unit().start();
-      PostgresUnit target = bench.unit().start();
+      PostgresUnit target = bench.unit();
+      target.parameters().putAll(Map.of("array_nulls", "off", "xmloption", "document", "temp_file_limit", "0", "maintenance_work_mem", "1MB"));
+      target.start();
       PostgresAwkwardDatabase.run("create", source);
+      try (PostgresSession session = source.session("awkward")) {
+        session.run("CREATE TABLE public.sorted AS SELECT n, ARRAY[NULL, 'NULL'] AS a, 'text'::xml AS x FROM generate_series(1, 60000) n; CREATE INDEX ON public.sorted (n)");
+      }
       source.sql(
           "ALTER ROLE awkward_lead IN DATABASE awkward SET search_path = 'Odd schema', public",
           "GRANT SET ON PARAMETER log_statement TO awkward_lead",
@@ -39,6 +46,8 @@ class ExactDumpRestoreIT {
               dump.getOrDefault("backup", ""), bench.endpoint(target), null, null, "awkward"),
           bench.context(target));
 
+      target.parameters().keySet().removeAll(List.of("array_nulls", "xmloption", "temp_file_limit"));
+      target.applyParameters();
       assertThat(PostgresAwkwardDatabase.run("fingerprint", target))
           .containsExactlyElementsOf(PostgresAwkwardDatabase.run("fingerprint", source));
       String properties =

@@ -2,20 +2,25 @@ package io.upm.plugin.postgresql.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.ImageRequirement;
 import io.upm.testkit.DataSafety;
+import io.upm.testkit.engine.BenchContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +49,33 @@ class PostgresImageIT {
 
     DataSafety.verify("the index has every row", () -> assertThat(unit.value(CHECK)).isEmpty());
     assertThat(unit.probe().facts()).doesNotContainKey(RebuildIndexes.FACT);
+  }
+
+  @Test
+  void aRebuildLetsWritersPassWhileItWaitsForAReport() throws Exception {
+    startWithMissortedIndex();
+    var message = new AtomicReference<>("");
+    var context =
+        new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
+          @Override
+          public void progress(Progress progress) {
+            message.set(progress.message());
+          }
+        };
+    var rebuild = new FutureTask<>(() -> unit.run(RebuildIndexes.NAME, new RebuildIndexes.Parameters(), context));
+    try (PostgresSession report = unit.session("postgres")) {
+      report.run("BEGIN; SELECT count(*) FROM public.names");
+      String pid = report.value("SELECT pg_backend_pid()");
+      Thread.startVirtualThread(rebuild);
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .until(() -> {
+            unit.sql("SET lock_timeout = '8s'", "INSERT INTO names VALUES (gen_random_uuid())");
+            return String.valueOf(message.get()).contains("session " + pid);
+          });
+    }
+    rebuild.get();
+    assertThat(unit.value(CHECK)).isEmpty();
   }
 
   @Test
