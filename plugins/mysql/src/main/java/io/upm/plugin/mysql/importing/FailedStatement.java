@@ -50,6 +50,27 @@ record FailedStatement(int error, String message, String gtid) {
 
   private static final Pattern DEFINER_DENIED = Pattern.compile("(?:Worker [^;]*; )?Error '[^']*SET_(?:ANY_DEFINER|USER_ID)");
 
+  /** The channel's filter has let such a statement through, so it changes imported tables. */
+  private static final Pattern TABLE_CHANGE =
+      Pattern.compile(
+          "(?is)(?:\\s|/\\*!\\d*|/\\*.*?\\*/|(?:#|--)[^\\n]*)*+(?:INSERT|REPLACE|UPDATE|DELETE|LOAD|WITH|SELECT|TRUNCATE|XA|(?:CREATE|ALTER|DROP|RENAME)\\s+(?:TEMPORARY\\s+)?TABLES?)\\b");
+
+  /** It needs SUPER on the source too, and has no definer. */
+  private static final Pattern REFERENCE_SYSTEM = Pattern.compile("(?i)CREATE\\s+(?:OR\\s+REPLACE\\s+)?SPATIAL\\s+REFERENCE\\s");
+
+  /** The server truncates a worker's error after about this much of the statement's own. */
+  private static final int COMPARED_LENGTH = 700;
+
+  /** A second attempt may run in another worker, and get another assigned GTID. */
+  boolean isSameAs(FailedStatement other) {
+    return ownError().equals(other.ownError()) && (end().isEmpty() || other.end().isEmpty() || end().equals(other.end()));
+  }
+
+  private String ownError() {
+    String own = message.replaceFirst("^Worker [^;]*; ", "");
+    return own.substring(0, Math.min(own.length(), COMPARED_LENGTH));
+  }
+
   /** Returns the end of the statement in the source's log. Only parallel workers report it. */
   Optional<SourcePosition> end() {
     Matcher position = POSITION.matcher(message);
@@ -58,25 +79,41 @@ record FailedStatement(int error, String message, String gtid) {
         : Optional.empty();
   }
 
-  boolean isDenied() {
+  private boolean isDenied() {
     return DENIED.contains(error);
   }
 
   Remedy remedy(ImportedDatabases databases) {
-    Matcher missing = MISSING_DATABASE.matcher(message);
-    if (missing.matches()) {
-      String database = Objects.requireNonNullElse(missing.group(1), missing.group(2));
-      return databases.names().contains(database) ? Remedy.NONE : Remedy.SKIP;
-    }
     String text = text();
+    if (TABLE_CHANGE.matcher(text).lookingAt()) {
+      return Remedy.NONE;
+    }
+    if (isAboutAnotherDatabase(databases)) {
+      return Remedy.SKIP;
+    }
     if (!isDenied() || text.isEmpty()) {
       return Remedy.NONE;
     }
     return isDeniedIn(databases) || (needsSuper() && error != DATABASE_DENIED) ? Remedy.ADMIT : Remedy.SKIP;
   }
 
+  /** Whether the server itself names a database that is not imported. */
+  boolean isAboutAnotherDatabase(ImportedDatabases databases) {
+    return database(isDenied() ? DENIED_DATABASE : MISSING_DATABASE).filter(name -> !databases.names().contains(name)).isPresent()
+        // Such an error is about what the view reads. The filter has accepted the view itself.
+        && !text().matches("(?s)(CREATE|CREATE OR REPLACE|ALTER) ALGORITHM=.*");
+  }
+
+  private Optional<String> database(Pattern pattern) {
+    Matcher named = pattern.matcher(message);
+    return named.matches() ? Optional.of(Objects.requireNonNullElse(named.group(1), named.group(2))) : Optional.empty();
+  }
+
   boolean needsSuper() {
     String text = text();
+    if (REFERENCE_SYSTEM.matcher(text).lookingAt()) {
+      return true;
+    }
     if (text.startsWith("CREATE") || text.startsWith("ALTER ALGORITHM")) {
       return DEFINITION.matcher(text).lookingAt();
     }
@@ -86,8 +123,7 @@ record FailedStatement(int error, String message, String gtid) {
 
   /** Whether the server itself says that the statement is about one of these databases. */
   boolean isDeniedIn(ImportedDatabases databases) {
-    Matcher denied = DENIED_DATABASE.matcher(message);
-    return isDenied() && denied.matches() && databases.names().contains(Objects.requireNonNullElse(denied.group(1), denied.group(2)));
+    return isDenied() && database(DENIED_DATABASE).filter(databases.names()::contains).isPresent();
   }
 
   /** Returns the account as which a client could run the new object. Events wait for the cutover. */

@@ -1,7 +1,5 @@
 package io.upm.plugin.mysql.importing;
 
-import io.upm.plugin.mysql.client.Sql;
-import java.util.List;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.kit.importing.WritePause;
@@ -29,9 +27,6 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   private static final int HAS_GAPS = 1802;
  private static final int RELAY_LOG_READ_FAILURE = 13121;
-
-  /** The server truncates a worker's error after about this much of the statement's own. */
-  private static final int COMPARED_LENGTH = 700;
 
   private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(1);
 
@@ -67,7 +62,8 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
             .collect(Collectors.joining(", "));
     target.run(
         "CHANGE REPLICATION FILTER REPLICATE_WILD_DO_TABLE = (" + patterns + ")" + forChannel());
-    if (!servers.trustsOwners() && !restrictTo(databases)) {
+    // A channel keeps its account if the user trusts the owners only later.
+    if ((!servers.trustsOwners() || !isUnrestricted()) && !restrictTo(databases)) {
       return;
     }
     try {
@@ -126,10 +122,13 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     if (remedy == FailedStatement.Remedy.NONE || refusedDefiner(source, databases).isPresent()) {
       return false;
     }
+    if (remedy == FailedStatement.Remedy.SKIP && assignsGtids()) {
+      applyAllBefore(failed);
+    }
     if (remedy == FailedStatement.Remedy.ADMIT) {
       Optional<FailedStatement> again = admit(failed, databases);
       if (again.isPresent()) {
-        remedy = again.get().isDenied() ? FailedStatement.Remedy.SKIP : again.get().remedy(databases);
+        remedy = again.get().isAboutAnotherDatabase(databases) ? FailedStatement.Remedy.SKIP : FailedStatement.Remedy.NONE;
       }
     }
     if (remedy == FailedStatement.Remedy.NONE) {
@@ -145,6 +144,9 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   /** Returns the definer because of which the channel doesn't continue. */
   Optional<String> refusedDefiner(SqlSession source, ImportedDatabases databases) throws SQLException {
+    if (servers.trustsOwners()) {
+      return Optional.empty();
+    }
     return firstFailure()
         .filter(failed -> failed.remedy(databases) == FailedStatement.Remedy.ADMIT)
         .flatMap(FailedStatement::definer)
@@ -163,36 +165,57 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   /** Returns the statement's error, if it fails with more privileges too. */
   private Optional<FailedStatement> admit(FailedStatement failed, ImportedDatabases databases) throws SQLException {
-    Map<String, String> status = status().orElseThrow();
-    SourcePosition end =
-        failed.end().orElse(new SourcePosition(status.getOrDefault("relay_source_log_file", ""), Long.parseLong(status.getOrDefault("exec_source_log_pos", "")) + 1));
-    // Parallel workers may have left earlier transactions, which must not get the privileges.
-    Optional<String> next = applyUntil(end).map(FailedStatement::message);
-    if (next.isEmpty() || !failed.message().contains(next.get().substring(0, Math.min(next.get().length(), COMPARED_LENGTH)))) {
-      throw PluginException.retryable("The import is still applying the changes before a definition. Try again.", null);
-    }
-    if (failed.needsSuper()) {
-      applier().allowDefiners();
-    }
-    Optional<FailedStatement> again = applyUntil(end);
-    if (again.filter(denial -> denial.isDeniedIn(databases)).isPresent()) {
-      List<Map<String, String>> before = eventsOutside(databases);
-      applier().allowProgramsInDefaultDatabase();
-      again = applyUntil(end);
-      // ALTER EVENT can move one to a database that the cutover doesn't check.
-      for (Map<String, String> event : eventsOutside(databases)) {
-        if (!before.contains(event)) {
-          target.run("DROP EVENT %s.%s".formatted(Sql.quoted(event.getOrDefault("db", "")), Sql.quoted(event.getOrDefault("name", ""))));
-        }
-      }
-    }
+    // A killed agent may have left some.
     applier().revokeAllowances();
-    return again;
+    SourcePosition end = applyAllBefore(failed);
+    try {
+      if (failed.needsSuper()) {
+        applier().allowDefiners();
+      }
+      Optional<FailedStatement> again = applyUntil(end);
+      if (again.filter(denial -> denial.isDeniedIn(databases)).isEmpty()) {
+        return again;
+      }
+      applier().allowProgramsInDefaultDatabase(databases);
+      return applyUntil(end);
+    } finally {
+      revokeInNewSession();
+    }
   }
 
-  /** Returns the replicated events of the databases that are not imported. */
-  private List<Map<String, String>> eventsOutside(ImportedDatabases databases) throws SQLException {
-    return target.rows("SELECT event_schema AS db, event_name AS name FROM information_schema.events WHERE status LIKE '%SIDE_DISABLED' AND NOT " + databases.contain("event_schema"));
+  /** A cancellation interrupts this thread, which closes the connection that it uses. */
+  private void revokeInNewSession() throws SQLException {
+    boolean interrupted = Thread.interrupted();
+    try (SqlSession session = servers.openTarget()) {
+      session.within(STATEMENT_TIMEOUT);
+      session.run("STOP REPLICA SQL_THREAD" + forChannel());
+      new ImportApplier(session, servers.name()).revokeAllowances();
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /**
+   * Makes the statement the channel's next one, and returns its end. Parallel workers may have left
+   * earlier transactions, which must neither get its privileges nor be skipped in its place.
+   */
+  private SourcePosition applyAllBefore(FailedStatement failed) throws SQLException {
+    SourcePosition start = appliedPosition();
+    SourcePosition end = failed.end().orElse(new SourcePosition(start.file(), start.offset() + 1));
+    do {
+      start = appliedPosition();
+      if (applyUntil(end).filter(failed::isSameAs).isEmpty()) {
+        throw PluginException.retryable("The import is still applying the changes before a definition. Try again.", null);
+      }
+    } while (!appliedPosition().equals(start));
+    return end;
+  }
+
+  private SourcePosition appliedPosition() throws SQLException {
+    Map<String, String> status = status().orElseThrow();
+    return new SourcePosition(status.getOrDefault("relay_source_log_file", ""), Long.parseLong(status.getOrDefault("exec_source_log_pos", "")));
   }
 
   /** Runs the applier up to a position, and stops it. Returns the error, if there is one. */
@@ -209,14 +232,17 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     return last.message().startsWith("Coordinator") || last.error() == RELAY_LOG_READ_FAILURE ? firstFailure() : Optional.of(last);
   }
 
-  private void skip(String gtid) throws SQLException {
-    boolean assignsGtids =
+  private boolean assignsGtids() throws SQLException {
+    return
         !target
             .rows(
                 "SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND assign_gtids_to_anonymous_transactions_type <> 'OFF'",
                 servers.name())
             .isEmpty();
-    if (assignsGtids) {
+    }
+
+  private void skip(String gtid) throws SQLException {
+    if (assignsGtids()) {
       target.run("SET GLOBAL sql_replica_skip_counter = 1");
       return;
     }
@@ -283,6 +309,10 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   void remove() throws SQLException {
     if (status().isPresent()) {
       stop();
+      // An interrupted skip would otherwise apply to the next channel.
+      if (!target.value("SELECT @@sql_replica_skip_counter").equals("0")) {
+        target.run("SET GLOBAL sql_replica_skip_counter = 0");
+      }
       target.run("RESET REPLICA ALL" + forChannel());
     }
     applier().drop();

@@ -123,8 +123,10 @@ public final class MysqlImporter implements Importer {
         return ImportStatus.following(
             Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
       }
-      Map<String, String> row = channel.status().orElseThrow();
+      Map<String, String> before = channel.status().orElseThrow();
       if (!channel.passFailedStatement(source, databases)) {
+        // An admitted statement may have failed with another error.
+        Map<String, String> row = ImportChannel.isRunning(before) ? before : channel.status().orElseThrow();
         return channel.refusedDefiner(source, databases).map(this::describeRefusal).orElseGet(() -> describeChannel(row));
       }
     }
