@@ -9,24 +9,11 @@ import io.upm.spi.PluginException;
 import io.upm.spi.topology.Step;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Drains an old source, so that it can commit nothing more. */
 final class SourceDrain {
-  /** Prepared XA transactions outlive their client, and show thread id 0. */
-  private static final String OPEN_WRITE_TRANSACTIONS =
-      "SELECT trx_mysql_thread_id AS thread FROM information_schema.innodb_trx"
-          + " WHERE trx_rows_modified > 0";
-
-  private static final String PREPARED_XA_THREAD = "0";
-
-  /** A client that is about to commit does so within 5 seconds. */
-  static final String STALE_PREPARED_XA =
-      OPEN_WRITE_TRANSACTIONS
-          + " AND trx_mysql_thread_id = 0 AND trx_started < NOW() - INTERVAL 5 SECOND";
-
   /**
    * A transaction that has written keeps such a lock, also while it is prepared. This query's own
    * lock shows that locks are instrumented.
@@ -34,8 +21,8 @@ final class SourceDrain {
   private static final String NO_WRITE_LOCK =
       "SELECT SUM(lock_type LIKE '%WRITE%') = 0 FROM performance_schema.metadata_locks";
 
-  /** The server refreshes innodb_trx only after it has gone unread for 100 ms (trx0i_s.cc). */
-  private static final Duration INNODB_TRX_CACHE = Duration.ofMillis(110);
+  /** The time for the sessions of disconnected clients to end. */
+  private static final Duration GRACE_PERIOD = Duration.ofMillis(110);
 
   private static final int POLLS = 20;
 
@@ -56,14 +43,13 @@ final class SourceDrain {
     }
     Set<String> disconnected = MysqlClients.disconnectAll(session, upmUser);
     for (int poll = 0; poll < POLLS; poll++) {
-      session.pause(INNODB_TRX_CACHE.dividedBy(POLLS));
+      session.pause(GRACE_PERIOD.dividedBy(POLLS));
       if (hasNoWriteLock(session)) {
         return session.executed();
       }
     }
-    for (Map<String, String> row : session.rows(OPEN_WRITE_TRANSACTIONS)) {
-      String thread = row.getOrDefault("thread", PREPARED_XA_THREAD);
-      if (thread.equals(PREPARED_XA_THREAD) || disconnected.contains(thread)) {
+    for (OpenWrite write : OpenWrite.readAll(session)) {
+      if (write.isDetached() || disconnected.contains(write.thread())) {
         throw preparedXaFailure(step, step.argument(MysqlSteps.OLD_SOURCE));
       }
     }
@@ -77,7 +63,7 @@ final class SourceDrain {
    */
   static void disconnectPossibleCommitters(MysqlSession session, MysqlServerState state)
       throws SQLException {
-    if (state.semiSync().waiting() > 0 || !session.rows(OPEN_WRITE_TRANSACTIONS).isEmpty()) {
+    if (state.semiSync().waiting() > 0 || !OpenWrite.readAll(session).isEmpty()) {
       MysqlClients.disconnectAll(session, session.value("SELECT SUBSTRING_INDEX(USER(), '@', 1)"));
     }
   }

@@ -39,7 +39,7 @@ final class SwitchoverObstacles {
   private SwitchoverObstacles() {}
 
   static Optional<WaitFor> onSource(MysqlSession session, String name) throws SQLException {
-    if (queryIfAllowed(session, SourceDrain.STALE_PREPARED_XA).isPresent()) {
+    if (hasForgottenXa(session)) {
       return Optional.of(
           await(
               "no XA transaction is prepared on " + name,
@@ -62,6 +62,18 @@ final class SwitchoverObstacles {
               "if this persists, find the session that blocks its applier with SHOW PROCESSLIST, and end it"));
     }
     return queryIfAllowed(session, BACKUP_LOCK).map(id -> awaitSession(id, name, "backup lock"));
+  }
+
+  /** A client that is about to commit does so within 5 seconds. */
+  private static boolean hasForgottenXa(MysqlSession session) throws SQLException {
+    try {
+      return OpenWrite.readAll(session).stream().anyMatch(write -> write.isDetached() && write.seconds() >= 5);
+    } catch (SQLException e) {
+      if (ACCESS_DENIED.contains(e.getErrorCode())) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** Progress during the first wait proves nothing, because it may have ended at a lock. */
