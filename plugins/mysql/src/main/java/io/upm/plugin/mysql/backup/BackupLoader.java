@@ -68,7 +68,7 @@ final class BackupLoader {
     new DataDirectoryInitializer(context.processes(), MysqlDataLayout.of(instance))
         .initialize(newData, staging, new byte[0]);
     try (PrivateServer server =
-        PrivateServer.open(instance, context.processes(), newData, staging)) {
+        PrivateServer.openRestoring(instance, context.processes(), newData, staging)) {
       var load = new MysqlDumpLoad(source, staging);
       if (!trustsOwners) {
         load.refuseTampering(server::openVerbatimSession, context);
@@ -89,7 +89,7 @@ final class BackupLoader {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
     source.unpack(PhysicalBackup.DATA, newData, progress);
     PrivateServer server =
-        PrivateServer.open(context.instance(), context.processes(), newData, staging);
+        PrivateServer.openRestoring(context.instance(), context.processes(), newData, staging);
     try {
       requireTransactions(ArchivedBackup.of(source).gtids(), server.executed());
       // The replication channel belongs to the server that was backed up.

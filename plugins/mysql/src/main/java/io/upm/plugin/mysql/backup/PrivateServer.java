@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.config.MallocArenas;
+import io.upm.plugin.mysql.dump.LoadRules;
 import io.upm.plugin.mysql.engine.PrivateServerOptions;
 import io.upm.plugin.mysql.engine.ServerLog;
 import io.upm.spi.PluginException;
@@ -75,6 +76,13 @@ public final class PrivateServer implements AutoCloseable {
     return start(instance, processes, directory, options(instance, data, directory));
   }
 
+  /** Starts a server that recreates the tables of a dump or a log as their original server had them. */
+  static PrivateServer openRestoring(Instance instance, ProcessRunner processes, Path data, Path directory) {
+    List<String> command = options(instance, data, directory);
+    command.addAll(LoadRules.SERVER_OPTIONS);
+    return start(instance, processes, directory, command);
+  }
+
   /**
    * Starts a server and forces an upgrade of its system tables, which may come from an earlier
    * release than the data directory.
@@ -82,6 +90,7 @@ public final class PrivateServer implements AutoCloseable {
   static PrivateServer openUpgrading(
       Instance instance, ProcessRunner processes, Path data, Path directory) {
     List<String> command = options(instance, data, directory);
+    command.addAll(LoadRules.SERVER_OPTIONS);
     command.add("--upgrade=FORCE");
     return start(instance, processes, directory, command);
   }

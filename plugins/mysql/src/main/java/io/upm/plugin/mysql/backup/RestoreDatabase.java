@@ -18,6 +18,8 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.client.WritableServer;
+import io.upm.plugin.mysql.dump.LoadRules;
+import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -226,9 +228,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     client.addAll(MysqlPrograms.CLIENT_OPTIONS);
     client.addAll(
         List.of(
-            // A replica would refuse a table that its own strict mode forbids.
-            "--init-command=SET innodb_strict_mode = "
-                + (context.instance().peers().size() > 1 ? "DEFAULT" : "OFF"),
+            "--init-command=" + LoadRules.initCommand(context.instance()),
             "--database=" + target));
     try (SessionDefaults defaults = SessionDefaults.forLoad(context);
         StagingFolder staging = StagingFolder.make(run, "load-")) {

@@ -13,6 +13,7 @@ import io.upm.plugin.mysql.dump.DumpScripts;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.ExactDump;
 import io.upm.plugin.mysql.dump.SeparatePrograms;
+import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -40,7 +41,7 @@ import java.util.concurrent.Future;
 record StoredDump(
     Optional<DumpScope> part, List<String> invalidViews, long estimate, ActionContext context) {
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration SETUP_TIMEOUT = Duration.ofHours(1);
+  private static final Duration SETUP_TIMEOUT = Duration.ofHours(2);
   private static final int XA_ATTEMPTS = 20;
 
   /** mysqldump omits general tablespaces, without which their tables can't be created. */
@@ -80,8 +81,19 @@ record StoredDump(
 
   /** Returns the log position. */
   Map<String, String> storeIn(NewBackup backup) throws IOException {
-    try (MysqlSession server = LocalMysql.open(context);
-        SessionDefaults defaults = SessionDefaults.forDump(context)) {
+    var lock = new GlobalReadLock(context);
+    // A long wait must precede the upload, and the change of other sessions' defaults.
+    try (MysqlSession watcher = LocalMysql.open(context)) {
+      lock.awaitQuietMoment(watcher);
+    } catch (SQLException e) {
+      throw MysqlFailure.queryFailed(e);
+    }
+    return storeIn(backup, lock);
+  }
+
+  private Map<String, String> storeIn(NewBackup backup, GlobalReadLock lock) throws IOException {
+    try (SessionDefaults defaults = SessionDefaults.forDump(context);
+        MysqlSession server = LocalMysql.open(context)) {
       server.within(SETUP_TIMEOUT);
       // A replica must not log the dump's temporary tables, whatever its binlog_format is.
       server.run("SET SESSION sql_log_bin = 0");
@@ -93,7 +105,7 @@ record StoredDump(
                 shell ->
                     backup.put(
                         LogicalBackup.DATA, new Feed(shell, new byte[0], estimate), this::report));
-        Map<String, String> position = takeSnapshots(dump, upload);
+        Map<String, String> position = takeSnapshots(dump, upload, lock);
         defaults.restore();
         var separate = new EnumMap<SeparatePrograms, List<String>>(SeparatePrograms.class);
         dump.proceed(scripts -> {
@@ -157,11 +169,11 @@ record StoredDump(
     context.progress(new ActionContext.Progress(bytes, Math.max(bytes, estimate), "dumping"));
   }
 
-  private Map<String, String> takeSnapshots(ExactDump dump, Future<?> upload)
+  private Map<String, String> takeSnapshots(ExactDump dump, Future<?> upload, GlobalReadLock lock)
       throws IOException, SQLException {
     var position = new LinkedHashMap<String, String>();
     try (MysqlSession locker = LocalMysql.open(context)) {
-      int prepared = lockWithoutPreparedTransactions(locker);
+      int prepared = lockWithoutPreparedTransactions(lock, locker);
       locker.within(LOCK_TIMEOUT);
       long deadline = System.nanoTime() + LOCK_TIMEOUT.toNanos();
       dump.takeSnapshots(
@@ -189,13 +201,9 @@ record StoredDump(
   }
 
   /** Returns how many XA transactions are still prepared after the last attempt. */
-  private static int lockWithoutPreparedTransactions(MysqlSession locker) throws SQLException {
-    locker.within(SETUP_TIMEOUT);
-    // This waits for long queries without blocking the writers of other tables.
-    locker.run("FLUSH LOCAL TABLES");
-    locker.run("SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
+  private static int lockWithoutPreparedTransactions(GlobalReadLock lock, MysqlSession locker) throws SQLException {
     for (int attempt = 1; ; attempt++) {
-      locker.run("FLUSH TABLES WITH READ LOCK");
+      lock.acquire(locker);
       int prepared = locker.rows("XA RECOVER").size();
       if (prepared == 0 || attempt == XA_ATTEMPTS) {
         return prepared;

@@ -43,6 +43,15 @@ public final class WritableServer {
   }
 
   /**
+   * Runs DDL that locks users' tables. Their clients queue behind it while it waits for another
+   * session, so it fails after a second.
+   */
+  public static void runWithShortLockWait(MysqlSession session, String statement) throws SQLException {
+    session.run("SET SESSION lock_wait_timeout = 1");
+    session.run(statement);
+  }
+
+  /**
    * Call this before the first account statement, and only if there is one.
    *
    * @throws PluginException of kind TRANSIENT while replicas don't acknowledge commits

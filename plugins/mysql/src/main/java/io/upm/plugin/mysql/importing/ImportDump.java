@@ -7,6 +7,7 @@ import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.dump.ExactDump;
+import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -44,7 +45,8 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
           "^((?:`[^`]*+`|\"[^\"]*+\"|[^`\"])*?ON COMPLETION (?:NOT )?PRESERVE) ENABLE ");
 
   SourcePosition load(SqlSession target, Duration maxPause) throws SQLException {
-    try (SqlSession source = servers.openSource();
+    try (SessionDefaults _ = SessionDefaults.forLoad(context);
+        SqlSession source = servers.openSource();
         var dump =
             new ExactDump(
                 source,
@@ -68,7 +70,6 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
         locker.run("UNLOCK TABLES");
       }
       dump.proceed(scripts -> {
-        scripts.addToHead("SET innodb_strict_mode = OFF;\n");
         for (String database : databases.names()) {
           scripts.addDatabase(database, dump.tables());
         }

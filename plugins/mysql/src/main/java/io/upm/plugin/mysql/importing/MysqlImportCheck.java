@@ -10,6 +10,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.dump.DumpLimits;
 import io.upm.plugin.mysql.dump.DumpedTable;
+import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.dump.StoredProgram;
 import io.upm.plugin.mysql.dump.TableDefinition;
 import io.upm.spi.Password;
@@ -114,6 +115,7 @@ final class MysqlImportCheck {
       checkPrograms();
     }
     checkContents();
+    checkHiddenKeys();
     checkDefiners(parameters);
     checkTarget(instance);
     listOmissions();
@@ -214,6 +216,17 @@ final class MysqlImportCheck {
                   + databases.contain("routine_schema")),
           "The UnitSet refuses these functions, which are declared neither deterministic nor read-only: %s. Set log_bin_trust_function_creators to ON in its spec.parameters.");
     }
+  }
+
+  /** The source's log has the values of such keys, but its dump would lack their columns. */
+  private void checkHiddenKeys() throws SQLException {
+    String variable = SessionDefaults.SHOW_GENERATED_KEYS;
+    if (!source.pairs("SHOW GLOBAL VARIABLES LIKE '%s'".formatted(variable)).containsValue("OFF")) {
+      return;
+    }
+    String query = "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.columns WHERE column_name = 'my_row_id' AND extra LIKE '%INVISIBLE%' AND " + databases.contain("table_schema");
+    source.run("SET SESSION %s = ON".formatted(variable));
+    findings.blockFor(column(source, query), "The source hides the generated primary keys of these tables: %s. Set " + variable + " to ON there.");
   }
 
   private void checkPrograms() throws SQLException {

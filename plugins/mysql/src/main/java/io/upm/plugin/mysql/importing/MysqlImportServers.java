@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.dump.LoadRules;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -170,7 +171,9 @@ final class MysqlImportServers {
   /** Returns the lines of the option file for the client that loads the dump. */
   List<String> targetOptions() {
     MysqlLogin login = MysqlLogin.administrator(context.instance(), context.accounts());
-    return options(login.host(), login.port(), login.user(), login.password());
+    var lines = new ArrayList<>(options(login.host(), login.port(), login.user(), login.password()));
+    lines.add("init-command=" + optionValue(LoadRules.initCommand(context.instance())));
+    return lines;
   }
 
   private static List<String> options(String host, int port, String user, Password password) {

@@ -14,6 +14,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.LoadSettings;
 import io.upm.plugin.postgresql.load.RestrictedRole;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -323,6 +324,7 @@ public final class PostgresImporter implements Importer {
   private void dropSubscription(SqlSession target) throws SQLException {
     if (hasSubscription(target)) {
       target.run("ALTER SUBSCRIPTION %s DISABLE".formatted(name));
+      LoadSettings.reset(target, target.value("SELECT current_user"));
       target.run("ALTER SUBSCRIPTION %s SET (slot_name = NONE)".formatted(name));
       target.run("DROP SUBSCRIPTION " + name);
     }

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.load.LoadSettings;
 import io.upm.plugin.postgresql.load.RestrictedRole;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
@@ -128,6 +129,7 @@ final class SubscriptionOwner {
   /** Call it in the transaction that creates the subscription. */
   static void restrict(SqlSession target, String name) throws SQLException {
     if (!ImportCatalog.isTrue(target, IS_RESTRICTED)) {
+      LoadSettings.apply(target, target.value("SELECT current_user"));
       return;
     }
     var role = new RestrictedRole(target, name);

@@ -66,6 +66,7 @@ public record RestrictedRole(SqlSession session, String schema) {
     session.run(
         "CREATE ROLE %s LOGIN BYPASSRLS; %s"
             .formatted(quotedName(), GUARD.formatted(schema, name())));
+    LoadSettings.apply(session, name());
   }
 
   /** Lets the role use the schemas and functions that exist by now. */

@@ -32,6 +32,17 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Paramete
 
   private static final Duration TIMEOUT = Duration.ofDays(7);
 
+  private static final String LOCK_NOT_AVAILABLE = "55P03";
+
+  /** Describes the oldest long transaction that uses an index's table. */
+  private static final String OBSTACLE =
+      """
+      SELECT format('waiting for session %%s of user %%s, which uses table %%s. Let its transaction end, or terminate it', pid, usename, indrelid::regclass)
+      FROM pg_index JOIN pg_locks ON relation = indrelid JOIN pg_stat_activity USING (pid)
+      WHERE indexrelid = %d AND granted AND datname = current_database() AND backend_type = 'client backend' AND xact_start < now() - interval '2s'
+      ORDER BY xact_start LIMIT 1
+      """;
+
   /** The action has no parameters. */
   public record Parameters() {}
 
@@ -121,10 +132,37 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Paramete
       for (Map<String, String> index : indexes) {
         context.progress(
             new Progress(done++, indexes.size(), "rebuilding indexes of " + login.database()));
-        session.run(CollationVersions.reindex(Long.parseLong(index.get("id"))));
+        reindexWhenUnused(Long.parseLong(index.get("id")), session, context);
       }
       session.run(PostgresSession.executeEach(CollationVersions.REFRESH));
       return indexes.size();
+    }
+  }
+
+  /** Clients queue behind a waiting lock, so this waits for long transactions without requesting one. */
+  private static void reindexWhenUnused(long index, PostgresSession session, ActionContext context) throws SQLException {
+    while (!context.cancelled()) {
+      String obstacle = session.value(OBSTACLE.formatted(index));
+      if (obstacle.isEmpty() && tryReindex(index, session)) {
+        return;
+      }
+      context.progress(new Progress(0, 0, obstacle.isEmpty() ? "waiting for a table's lock. If this persists, check pg_locks and pg_prepared_xacts" : obstacle));
+      session.pause(Duration.ofSeconds(obstacle.isEmpty() ? 5 : 1));
+    }
+    throw PluginException.user("The rebuild was cancelled.");
+  }
+
+  private static boolean tryReindex(long index, PostgresSession session) throws SQLException {
+    try {
+      // This is longer than deadlock_timeout, after which autovacuum gives way.
+      session.run("SET lock_timeout = '1500ms'; SET deadlock_timeout = '1s'");
+      session.run(CollationVersions.reindex(index));
+      return true;
+    } catch (SQLException e) {
+      if (LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+        return false;
+      }
+      throw e;
     }
   }
 }

@@ -279,6 +279,24 @@ class PostgresImportIT {
     PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(target);
   }
 
+  @Test
+  void copiesValuesThatTheDatabasesSettingsWouldChange() throws Exception {
+    createShop("ruled");
+    try (var session = source.session("ruled")) {
+      session.run("CREATE TABLE public.odd AS SELECT 1 AS id, ARRAY[NULL, 'NULL'] AS a, 'text'::xml AS x; ALTER TABLE public.odd ADD PRIMARY KEY (id), OWNER TO owner");
+    }
+    source.sql("ALTER DATABASE ruled SET array_nulls = off", "ALTER DATABASE ruled SET xmloption = document");
+
+    run("start", "ruled");
+    awaitFollowing(target, "ruled");
+    run("cutover", "ruled");
+
+    try (var session = target.session("ruled")) {
+      assertThat(session.value("SELECT concat(a, x) FROM public.odd")).isEqualTo("{NULL,\"NULL\"}text");
+      assertThat(session.value("SHOW xmloption")).isEqualTo("document");
+    }
+  }
+
   /** PostgreSQL 15 applies changes as the subscription's owner. */
   @Test
   void runsNoOwnersCodeAsTheSuperuserOfEitherServerInTheOldestVersion() throws Exception {

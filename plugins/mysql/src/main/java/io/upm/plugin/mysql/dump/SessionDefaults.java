@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.backup;
+package io.upm.plugin.mysql.dump;
 
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
@@ -13,8 +13,11 @@ import java.util.Map;
  * them themselves, but a session inherits the global values when it starts. The previous values are
  * restored afterwards.
  */
-final class SessionDefaults implements AutoCloseable {
+public final class SessionDefaults implements AutoCloseable {
   private static final String NO_LIMIT = "18446744073709551615";
+
+  /** If this is off, a dump lacks the generated invisible primary keys. It exists from 8.0.30 on. */
+  public static final String SHOW_GENERATED_KEYS = "show_gipk_in_create_table_and_information_schema";
 
   /** Limits for application queries must not abort or truncate a dump. */
   private static final Map<String, String> DUMP =
@@ -31,12 +34,16 @@ final class SessionDefaults implements AutoCloseable {
   }
 
   /** Overrides the variables for a dump. */
-  static SessionDefaults forDump(ActionContext context) {
-    return new SessionDefaults(context).change(DUMP);
+  public static SessionDefaults forDump(ActionContext context) {
+    var overrides = new LinkedHashMap<>(DUMP);
+    if (context.instance().version().atLeast("8.0.30")) {
+      overrides.put(SHOW_GENERATED_KEYS, "1");
+    }
+    return new SessionDefaults(context).change(overrides);
   }
 
   /** Overrides the variables for loading a dump. */
-  static SessionDefaults forLoad(ActionContext context) {
+  public static SessionDefaults forLoad(ActionContext context) {
     return new SessionDefaults(context).change(LOAD);
   }
 
@@ -65,7 +72,7 @@ final class SessionDefaults implements AutoCloseable {
    * Restores the previous values. It is idempotent, and safe once the program's session has
    * started.
    */
-  synchronized void restore() {
+  public synchronized void restore() {
     if (previous.isEmpty()) {
       return;
     }
