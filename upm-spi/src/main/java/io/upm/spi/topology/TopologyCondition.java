@@ -12,6 +12,13 @@ import java.util.Objects;
  * @see TopologyManager#conditions
  */
 public record TopologyCondition(String type, boolean status, String reason, String message) {
+  /**
+   * The type of a condition that is true while a healthy topology has something that a change of
+   * the primary would lose, or has left behind. {@code upm status} and the plan of a switchover
+   * show its message as a warning.
+   */
+  public static final String WARNING = "Warning";
+
   private static final String CAMEL_CASE = "[A-Z][A-Za-z0-9]{0,62}";
 
   public TopologyCondition {

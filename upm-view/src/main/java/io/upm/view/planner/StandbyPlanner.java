@@ -63,6 +63,7 @@ public record StandbyPlanner(Side source, Side standby) {
                 "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
                     .formatted(standby.label()))
             .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
+            .warn("Replication slots, if the engine has any, are lost with their unread changes.")
             .warn(
                 "Any other standby stops following until its spec.standbyOf names the new primary.");
     NamespaceReader.ifReadable(new SwitchoverPasswords(source, standby)::warnings)

@@ -37,8 +37,11 @@ public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress p
       return edit(TopologyEdit.switchover(progress.topology(), to));
     }
     requireNotPaused();
-    return edit(TopologyEdit.switchover(progress.topology(), to))
-        .warn("Writes pause during the switchover, and clients must reconnect.");
+    OperationPlan plan =
+        edit(TopologyEdit.switchover(progress.topology(), to))
+            .warn("Writes pause during the switchover, and clients must reconnect.");
+    StatusAssembly.pluginWarning(progress.topology()).ifPresent(plan::warn);
+    return plan;
   }
 
   public Optional<String> promotionObstacle() {

@@ -14,6 +14,7 @@ import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpmResource;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
@@ -161,6 +162,13 @@ public final class StatusAssembly {
             .collect(Collectors.joining("; ")));
   }
 
+  /** Returns what a change of the primary would lose, or has left behind. */
+  public static Optional<String> pluginWarning(GenericKubernetesResource topology) {
+    return Conditions.find(Fields.conditions(topology), TopologyCondition.WARNING)
+        .filter(condition -> Conditions.TRUE.equals(condition.getStatus()))
+        .map(condition -> Fields.text(condition.getMessage()));
+  }
+
   /** Fencing is intentional and not a problem, but users may forget about it. */
   private static String fencedNotice(GenericKubernetesResource topology, String node) {
     return Hint.UNFENCE.render(ProblemFinder.Subject.of(topology), Map.of("NAME", node));
@@ -234,6 +242,7 @@ public final class StatusAssembly {
                         .contains(role.getReason()))
                 .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
             snapshot.set().map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning),
+            snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).findFirst(),
             storeRules(),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),

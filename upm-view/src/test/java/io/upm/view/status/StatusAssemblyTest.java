@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
 import io.upm.api.Conditions;
@@ -15,6 +16,8 @@ import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.ServiceRow;
 import io.upm.view.StatusView.UnitRow;
+import io.upm.view.operation.TopologyProgress;
+import io.upm.view.planner.TopologyPlanner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,28 @@ class StatusAssemblyTest {
     assertThat(view.subject().runningVersion()).isEqualTo("8.0.36");
     assertThat(view.warnings()).containsExactly("Unit orders-0 ran out of memory.");
     assertThat(view.healthy()).isTrue();
+  }
+
+  @Test
+  void statusAndASwitchoversPlanShowThePluginsWarning() {
+    Snapshot snapshot = Snapshots.healthy();
+    var topology = snapshot.topologies().getFirst();
+    topology
+        .<Map<String, Object>>get("status")
+        .put("conditions", List.of(Map.of("type", "Warning", "status", "True", "message", "Lost.")));
+    topology.setAdditionalProperty(
+        "spec",
+        Map.of("source", Map.of("name", "orders-0"), "replica", List.of(Map.of("name", "orders-1"))));
+    var planner =
+        new TopologyPlanner(
+            new ResourceDefinitionContext.Builder().withKind(topology.getKind()).build(),
+            new TopologyProgress(topology, List.of("orders-0"), List.of()));
+
+    StatusView view = StatusAssembly.assemble(snapshot);
+
+    assertThat(view.warnings()).containsExactly("Lost.");
+    assertThat(view.healthy()).isTrue();
+    assertThat(planner.switchover("orders-1").warnings()).contains("Lost.");
   }
 
   @Test

@@ -9,7 +9,8 @@ import java.time.Duration;
 
 /** Cancels statements and ends sessions. */
 public final class PostgresSessionSignals {
-  static final String START = "floor(extract(epoch FROM backend_start))::bigint";
+  /** The SQL for the second part of {@code ID@START}. */
+  public static final String START = "floor(extract(epoch FROM backend_start))::bigint";
 
   /** A commit that is cancelled while it waits for a standby is acknowledged without one. */
   static final String INTERRUPTIBLE =

@@ -19,6 +19,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs PostgreSQL's programs in the server's container. They get passwords from a file that a
@@ -37,6 +39,8 @@ public record PostgresPrograms(Instance instance, Path folder) {
   private static final Path ALPINE_FOLDER = Path.of("/usr/local/bin");
 
   private static final int REPORTED_LINES = 4;
+  private static final Pattern STATEMENT_START =
+      Pattern.compile("(?m)^\\s*Command was:([^'$;]{1,250})");
   private static final Duration LOCAL_TIMEOUT = Duration.ofSeconds(10);
 
   /** Returns the programs of the instance's major version. */
@@ -144,8 +148,8 @@ public record PostgresPrograms(Instance instance, Path folder) {
   }
 
   /**
-   * Returns the end of a program's output on one line, without statements, which may contain
-   * secrets.
+   * Returns the end of a program's output on one line. Of pg_restore's failed statement it has only
+   * the start, which names the object, because literals and bodies may contain secrets.
    */
   public static String lastLines(String output) {
     List<String> lines =
@@ -155,8 +159,12 @@ public record PostgresPrograms(Instance instance, Path folder) {
             .takeWhile(line -> !line.startsWith("Command was:"))
             .filter(line -> !line.isEmpty() && !line.contains("STATEMENT:"))
             .toList();
-    return String.join(
-        "; ", lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size()));
+    String errors =
+        String.join("; ", lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size()));
+    Matcher statement = STATEMENT_START.matcher(output);
+    return statement.find()
+        ? errors + "; the statement begins: " + statement.group(1).strip().replaceAll("\\s+", " ")
+        : errors;
   }
 
   /** Returns the output of {@code pg_controldata} by label, such as "Database cluster state". */

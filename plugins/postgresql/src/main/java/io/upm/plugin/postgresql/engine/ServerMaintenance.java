@@ -42,7 +42,7 @@ final class ServerMaintenance {
     Health withWarnings =
         LastGoodCertificate.advise(instance, metrics.addWarnings(instance, health));
     return derivedSettings
-        .refresh(instance)
+        .refresh(instance, health.role())
         .map(reason -> withWarnings.withFact("certificate", reason))
         .orElse(withWarnings);
   }

@@ -44,7 +44,7 @@ public final class ServerStart {
               SavedSlots.readFrom(layout.data())
                   .requiredOverrides(SettingsFile.read(layout.configuration())));
           SettingsFile.write(layout.synchronizedStandbySlots(), Map.of());
-          DerivedSettings.write(instance);
+          DerivedSettings.writeForStart(instance);
           PostgresLiveSettings.writeHostRules(instance);
           // Kubernetes makes a volume's files accessible to its fsGroup, and the server refuses
           // such permissions.

@@ -31,9 +31,19 @@ final class PostgresImportCheck {
   private static final int OLDEST_SOURCE = 12;
   private static final int MAX_NAME_BYTES = 63;
 
-  /** pg_dump can't put a table's own column before an inherited one. */
+  /**
+   * A restored child has the columns of each parent in turn, and then its own. Partitions keep
+   * their order, because pg_dump attaches them afterwards.
+   */
   private static final String REORDERED =
-      "EXISTS (SELECT FROM pg_attribute own JOIN pg_attribute inherited USING (attrelid) WHERE attrelid = c.oid AND own.attnum BETWEEN 1 AND inherited.attnum AND own.attinhcount = 0 AND inherited.attinhcount > 0 AND NOT own.attisdropped AND NOT inherited.attisdropped)";
+      """
+      CASE WHEN NOT relispartition AND c.oid IN (SELECT inhrelid FROM pg_inherits) THEN
+        ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum) <> ARRAY(
+          WITH RECURSIVE ancestors(id, path) AS (SELECT c.oid, '{}'::int[]
+            UNION ALL SELECT inhparent, path || inhseqno FROM ancestors JOIN pg_inherits ON inhrelid = id)
+          SELECT attname FROM ancestors JOIN pg_attribute ON attrelid = id WHERE attnum > 0 AND NOT attisdropped
+          GROUP BY attname ORDER BY min(path || ARRAY[2147483647, attnum])) END
+      """;
 
   /** A deferrable primary key is not a replica identity. */
   private static final String NO_REPLICA_IDENTITY =
@@ -361,7 +371,7 @@ final class PostgresImportCheck {
         "Each other database needs an import of its own: %s.");
     findings.omitFor(
         relations(source, REORDERED),
-        "These tables get their inherited columns first, which changes the result of SELECT *: %s.");
+        "These tables get their inherited columns first, in their parents' order, which changes the result of SELECT *: %s.");
     findings.omit("The server's settings and pg_hba.conf are not copied.");
     findings.omit(
         "The database's comment and connection limit, and privileges on parameters, are not copied. pg_monitor gets CONNECT.");

@@ -22,13 +22,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings that are derived from the volume's size and the certificate. Both can change while
- * the server runs.
+ * The settings that are derived from the volume's size, the certificate and the server's role. All
+ * can change while the server runs.
  */
 public final class DerivedSettings {
   private static final Duration RELOAD_TIMEOUT = Duration.ofMillis(700);
 
   private DerivedSettings() {}
+
+  /** Writes the settings for a start. Every replicated server starts as a standby. */
+  public static void writeForStart(Instance instance) throws IOException {
+    write(instance, /* standby= */ true);
+  }
 
   /**
    * Writes the settings, and copies the certificate's files, because the server refuses a
@@ -36,13 +41,18 @@ public final class DerivedSettings {
    *
    * @return whether anything has changed
    */
-  public static synchronized boolean write(Instance instance) throws IOException {
+  private static synchronized boolean write(Instance instance, boolean standby) throws IOException {
     Path file = PostgresLayout.of(instance).derivedSettings();
     var settings =
         new TreeMap<>(
             forVolume(
                 instance.mode(), Files.getFileStore(instance.layout().data()).getTotalSpace()));
     settings.putAll(QuorumFallback.settings(instance));
+    // This detects a silent primary. On a primary only subscriptions would use it, and their
+    // publishers are silent while they decode a large transaction.
+    if (standby && PostgresEngine.isReplicated(instance.mode())) {
+      settings.put("wal_receiver_timeout", "2s");
+    }
     boolean changed = false;
     Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isPresent()) {
@@ -76,7 +86,7 @@ public final class DerivedSettings {
     if (PostgresEngine.isReplicated(mode)) {
       // A rewind reads the WAL from the last checkpoint before the fork.
       settings.put("wal_keep_size", Math.min(mib / 16, 1024) + "MB");
-      settings.putAll(Map.of("wal_receiver_timeout", "2s", "wal_retrieve_retry_interval", "500ms"));
+      settings.put("wal_retrieve_retry_interval", "500ms");
     }
     return settings;
   }
@@ -103,10 +113,10 @@ public final class DerivedSettings {
     }
 
     /** Returns why the server doesn't have the current settings, or empty if it has them. */
-    public synchronized Optional<String> refresh(Instance instance) {
+    public synchronized Optional<String> refresh(Instance instance, String role) {
       try {
         String current = Files.readString(PostgresLayout.of(instance).configuration());
-        reloadNeeded |= write(instance) || !current.equals(rendered);
+        reloadNeeded |= write(instance, role.equals("standby")) || !current.equals(rendered);
         rendered = current;
         if (reloadNeeded) {
           try (var session = PostgresSession.openLocal(instance, accounts, RELOAD_TIMEOUT)) {

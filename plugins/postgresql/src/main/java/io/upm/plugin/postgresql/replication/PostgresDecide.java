@@ -223,6 +223,7 @@ record PostgresDecide(PostgresSituation situation) {
         .or(standbys::unblockReplay)
         .or(new SlowShutdown(situation)::recordEnd)
         .or(() -> situation.lagging().note(situation.memory()))
+        .or(() -> new LogicalSlotGuard(situation).recordSlots(primary))
         .or(() -> startSwitchoverIfRequested(primary).filter(next -> !(next instanceof WaitFor)))
         .or(standbys::reconcileSlots)
         .or(() -> new StandbyCalls(standbys).next())
@@ -253,7 +254,7 @@ record PostgresDecide(PostgresSituation situation) {
     var preference = new SourceWish(situation.memory());
     String preferred = situation.preferredPrimary();
     if (preference.isContent(preferred, primary.name())) {
-      Memory settled = preference.settled(preferred);
+      Memory settled = preference.settled(preferred).without(LongWrite.WAITING_SINCE);
       return settled.equals(situation.memory())
           ? Optional.empty()
           : Optional.of(new Remember(settled, primary.name() + " stays the primary"));
@@ -276,16 +277,21 @@ record PostgresDecide(PostgresSituation situation) {
     Intent intent =
         situation.intent(
             PostgresFailover.SWITCHOVER, preferred, PostgresFailover.TIMEOUT, Map.of());
+    Optional<LongWrite> write =
+        Optional.ofNullable(situation.observation().longWrites().get(primary.name()));
+    String rollback =
+        write.isPresent() ? ". Long writes did not end in time, and are rolled back" : "";
     return preference
         .pause(preferred, situation.at())
         .or(() ->
-            Optional.ofNullable(situation.observation().longWrites().get(primary.name()))
-                .map(write -> write.awaitEnd(primary.name())))
+            new LogicalSlotGuard(situation)
+                .awaitCopies(primary, situation.known(preferred).orElseThrow()))
+        .or(() -> write.flatMap(oldest -> oldest.delaySwitchover(situation, primary)))
         .or(() ->
             Optional.of(
                 new Remember(
-                    situation.memory().withIntent(intent),
-                    "a switchover to " + preferred + " is requested")));
+                    situation.memory().without(LongWrite.WAITING_SINCE).withIntent(intent),
+                    "a switchover to " + preferred + " is requested" + rollback)));
   }
 
   /**

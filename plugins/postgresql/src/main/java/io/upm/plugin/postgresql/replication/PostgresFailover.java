@@ -179,6 +179,13 @@ record PostgresFailover(PostgresSituation situation) {
     if (!stillNeeded || isPastDeadline(intent)) {
       return abort(intent, primary.name() + " is still writable");
     }
+    Optional<String> slotObstacle =
+        intent.kind().equals(SWITCHOVER)
+            ? new LogicalSlotGuard(situation).shutdownObstacle(primary, intent.target())
+            : Optional.empty();
+    if (slotObstacle.isPresent()) {
+      return abort(intent, slotObstacle.get());
+    }
     if (situation.observation().armed().contains(primary.name())) {
       return situation.steps().shutDown(primary, inSyncStandbys());
     }
@@ -276,6 +283,7 @@ record PostgresFailover(PostgresSituation situation) {
         .thenComparing(ReachableServer::belongs)
         .thenComparing(server -> server.name().equals(intent.target()))
         .thenComparing(server -> server.name().equals(situation.primaryName()))
+        .thenComparingInt(server -> -new LogicalSlotGuard(situation).lostByPromoting(server).size())
         .thenComparing(server -> server.name().equals(situation.preferredPrimary()))
         .thenComparingLong(server -> server.wal().replayed());
   }
@@ -327,6 +335,10 @@ record PostgresFailover(PostgresSituation situation) {
     situation
         .known()
         .forEach(other -> notes.put("position." + other.name(), other.wal().toString()));
+    // Before a server is chosen, this note would mean that the user has accepted data loss.
+    Optional<String> lostSlots = new LogicalSlotGuard(situation).describeLoss(server);
+    lostSlots.ifPresent(
+        loss -> notes.merge(Intent.LOSS, loss, (commits, slots) -> commits + "; " + slots));
     Memory next = memory;
     if (intent.kind().equals(SWITCHOVER) && !intent.target().equals(server.name())) {
       next =
@@ -353,7 +365,8 @@ record PostgresFailover(PostgresSituation situation) {
                     intent.began(),
                     situation.at().plus(TIMEOUT),
                     notes)),
-        "%s is chosen as the primary; it is at %s".formatted(server.name(), server.wal()));
+        "%s is chosen as the primary; it is at %s".formatted(server.name(), server.wal())
+            + lostSlots.map(loss -> ". " + loss).orElse(""));
   }
 
   private Decision promoteChosen(Intent intent) {
@@ -371,7 +384,7 @@ record PostgresFailover(PostgresSituation situation) {
                 : CommitQuorum.desired(situation, quorum.group(), situation.primaryName()))
             .synchronousStandbyNames(situation.primaryName());
     // The user's choice may already be a primary, whose commits wait for other standbys.
-    boolean forced = intent.notes().containsKey(Intent.LOSS);
+    boolean forced = intent.kind().equals(PROMOTION) && intent.notes().containsKey(Intent.LOSS);
     return chosen
         .filter(server ->
             !server.isPrimary()

@@ -124,9 +124,10 @@ final class PostgresReader {
 
   private static final String SLOTS =
       """
-      SELECT slot_name, restart_lsn, active, restart_lsn IS NULL OR wal_status = 'lost' OR
-        (pg_is_in_recovery() AND coalesce(xmin, catalog_xmin) IS NOT NULL) AS spoilt
-      FROM pg_replication_slots WHERE slot_type = 'physical' AND starts_with(slot_name, 'upm_')
+      SELECT *, restart_lsn IS NULL OR wal_status = 'lost' OR
+        (pg_is_in_recovery() AND coalesce(xmin, catalog_xmin) IS NOT NULL) AS spoilt,
+        pg_is_in_recovery() OR current_setting('sync_replication_slots', true) = 'on' AS synchronizes
+      FROM pg_replication_slots WHERE slot_type = 'logical' OR starts_with(slot_name, 'upm_') ORDER BY slot_name
       """;
 
   private static final String CAPACITY =
@@ -271,7 +272,8 @@ final class PostgresReader {
             ? new PostgresState.Commits(
                 text(row, "awaited"), /* unsafeSetting= */ "", Map.of(), Set.of(), Map.of())
             : commits(session, row, wal.end(), detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
-        slots(results.getLast()),
+        physicalSlots(results.getLast()),
+        results.getLast().stream().map(LogicalSlot::ifUsable).flatMap(Optional::stream).toList(),
         Integer.parseInt(text(row, "free")),
         detail == Detail.FOR_STEP
             ? new PostgresState.HotStandbyLimits(Map.of(), Set.of())
@@ -293,9 +295,12 @@ final class PostgresReader {
         Long.parseLong(text(row, "replayed_at")));
   }
 
-  private static Map<String, PostgresState.Slot> slots(List<Map<String, String>> rows) {
+  private static Map<String, PostgresState.Slot> physicalSlots(List<Map<String, String>> rows) {
     var slots = new HashMap<String, PostgresState.Slot>();
     for (Map<String, String> slot : rows) {
+      if (!text(slot, "slot_type").equals("physical")) {
+        continue;
+      }
       slots.put(
           text(slot, "slot_name"),
           new PostgresState.Slot(

@@ -18,11 +18,14 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.SetView;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyDescriptor;
 import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Manages one primary and its standbys with streaming replication. */
@@ -89,6 +92,24 @@ public final class PostgresReplication
   }
 
   @Override
+  public List<TopologyCondition> conditions(
+      PostgresReplicationSpec spec, PostgresObservation observed) {
+    var guard = new LogicalSlotGuard(new PostgresSituation(spec, observed, Memory.EMPTY));
+    return guard.warning().stream().toList();
+  }
+
+  @Override
+  public Optional<String> replacementObstacle(
+      PostgresReplicationSpec spec,
+      PostgresObservation observed,
+      Memory memory,
+      String node,
+      Nodes nodes) {
+    return new LogicalSlotGuard(new PostgresSituation(spec, observed, memory))
+        .replacementObstacle(node);
+  }
+
+  @Override
   public Optional<PostgresReplicationSpec> specFor(
       SetView set, Optional<PostgresReplicationSpec> current) {
     return specFor(set, current, Memory.EMPTY);
@@ -128,6 +149,7 @@ public final class PostgresReplication
                     .map(Standby::name)
                     .filter(other -> !other.equals(name))
                     .findFirst());
+    Set<String> withoutSlotCopy = LogicalSlotGuard.STANDBYS_WITHOUT_COPY.in(memory);
     return Optional.of(
         new PostgresReplicationSpec(
             set.mode(),
@@ -139,6 +161,8 @@ public final class PostgresReplication
             new ListedServer(primary.name(), primary.host(), primary.port()),
             set.units().stream()
                 .filter(unit -> !unit.equals(primary))
+                // The first standby is the successor in a rolling update.
+                .sorted(Comparator.comparing(unit -> withoutSlotCopy.contains(unit.name())))
                 .map(unit ->
                     new Standby(unit.name(), unit.host(), unit.port(), isolated.test(unit.name())))
                 .toList(),

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param epoch the epoch of its last step; it refuses steps of earlier epochs
  * @param dataMarker what is known about its data: see {@link StandbyStart#DATA_MARKER}
  * @param slots UPM's replication slots, by name
+ * @param logicalSlots its usable logical slots, ordered by name
  * @param freeSlots how many more replication slots it can have
  */
 record PostgresState(
@@ -29,6 +31,7 @@ record PostgresState(
     Recovery recovery,
     Commits commits,
     Map<String, Slot> slots,
+    List<LogicalSlot> logicalSlots,
     int freeSlots,
     HotStandbyLimits limits) {
 

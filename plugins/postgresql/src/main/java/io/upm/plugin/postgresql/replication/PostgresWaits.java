@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.replication;
 
+import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.WriteQuorum;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
@@ -127,9 +128,21 @@ record PostgresWaits(PostgresSituation situation) {
                             + " that %s lacks: ")
                         .formatted(primary, name))
                 + "upm promote --to %s --accept-data-loss".formatted(name))
-        .orElse(
-            "Bring back a server that has the data, or restore a backup. No reachable"
-                + " server has the data");
+        .orElseGet(this::missingDataHint);
+  }
+
+  /** A restore is advised only if every server was observed without the data. */
+  private String missingDataHint() {
+    if (!situation.unknown().isEmpty()) {
+      return "Check that these servers are running, and that the runtime can reach them: %s. Their data may be intact"
+          .formatted(String.join(", ", situation.unknown()));
+    }
+    return situation.members().stream()
+        .map(Participant::name)
+        .filter(name -> situation.known(name).map(situation::isSameCluster).orElse(true))
+        .findFirst()
+        .map("Only a fenced server may still have the data. Run: upm unfence %s"::formatted)
+        .orElse("No server has the data. Bring back a volume that has it, or restore a backup");
   }
 
   /** The primary is writable, but a standby can't be read. */

@@ -172,6 +172,7 @@ class PostgresImportIT {
         loop.settle();
         primary.set(loop.primary());
         awaitFollowing(loop.primary(), "moved");
+        outlastsASilentSource(loop);
         run(loop.primary(), "cutover", "moved", PASSWORD);
         await().atMost(PostgresUnit.PATIENCE).until(() -> writer.onTarget() > 10);
       }
@@ -181,6 +182,21 @@ class PostgresImportIT {
         assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)).doesNotContain("s3cr");
       }
     }
+  }
+
+  /** A source sends nothing while it decodes the refresh of a large materialized view. */
+  private void outlastsASilentSource(PostgresLoop loop) {
+    String sender = "SELECT active_pid FROM pg_replication_slots WHERE slot_name = 'upm_import_moved'";
+    String pid = source.value(sender);
+    source.sql(
+        "COPY (SELECT WHERE false) TO PROGRAM 'kill -STOP %1$s; sleep 4; kill -CONT %1$s'"
+            .formatted(pid));
+    awaitFollowing(loop.primary(), "moved");
+
+    assertThat(source.value(sender)).as("the subscription stays connected").isEqualTo(pid);
+    assertThat(loop.standbys())
+        .extracting(standby -> standby.value("SHOW wal_receiver_timeout"))
+        .doesNotContain("1min");
   }
 
   @Test
@@ -588,10 +604,13 @@ class PostgresImportIT {
     sql(
         source,
         "inherited",
-        "SET ROLE owner; SET search_path = public; CREATE TABLE base (a int); CREATE TABLE derived (b int) INHERITS (base); ALTER TABLE base ADD c int");
+        "SET ROLE owner; SET search_path = public; CREATE TABLE base (a int); CREATE TABLE derived (b int) INHERITS (base); ALTER TABLE base ADD c int;"
+            + " CREATE TABLE swapped (c int, a int); ALTER TABLE swapped INHERIT base; CREATE TABLE under () INHERITS (swapped);"
+            + " CREATE TABLE other (z int, a int); CREATE TABLE same (y int) INHERITS (other, base);"
+            + " CREATE TABLE whole (a int, b int) PARTITION BY LIST (a); CREATE TABLE part (b int, a int); ALTER TABLE whole ATTACH PARTITION part DEFAULT");
 
     assertThat(run("check", "inherited").get("omissions"))
-        .contains("SELECT *: public.derived.", "connection limit");
+        .contains("SELECT *: public.derived, public.swapped, public.under.", "connection limit");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
@@ -19,6 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -204,6 +208,7 @@ class PostgresInUseIT {
   void switchesOverWhileALogicalReaderConfirmsNothing() throws SQLException {
     PostgresUnit old = loop.primary();
     old.sql("SELECT pg_create_logical_replication_slot('feed', 'test_decoding')", insert());
+    assertThat(loop.warnings()).contains("loses these logical slots", ": feed.");
     try (Connection reader = replicationConnection(old)) {
       reader
           .unwrap(PGConnection.class)
@@ -220,7 +225,86 @@ class PostgresInUseIT {
 
     assertThat(loop.primary()).isNotSameAs(old);
     assertThat(loop.journal()).noneMatch(step -> step.startsWith("clone"));
-    old.sql("SELECT pg_drop_replication_slot('feed')");
+    assertThat(loop.toString()).contains("consumers must be reinitialized: feed");
+    assertThat(loop.replacementObstacle(old)).contains("feed", "has no copy");
+    String advice = loop.warnings();
+    old.sql(advice.substring(advice.indexOf("SELECT"), advice.length() - 1));
+    assertThat(loop.warnings() + loop.replacementObstacle(old)).isEmpty();
+  }
+
+  @Test
+  void plannedWorkKeepsTheFailoverSlotOfAStoppedConsumer() {
+    PostgresUnit old = loop.primary();
+    assumeTrue(PostgresEngine.majorVersion(old.instance()) >= 17);
+    PostgresUnit replaced = loop.standbys().getFirst();
+    PostgresUnit kept = loop.standbys().getLast();
+    old.sql("SELECT pg_create_logical_replication_slot('cdc', 'test_decoding', failover => true)");
+    consumeUntilAllStandbysHaveCopies();
+    old.sql(insert(), "SELECT pg_switch_wal()", "CHECKPOINT");
+
+    assertThat(loop.replacementObstacle(replaced)).isEmpty();
+    replaced.run("clone", copyOfPrimary());
+    replaced.start();
+    loop.settle();
+    assertThat(loop.replacementObstacle(kept)).contains("last usable copy of logical slot cdc");
+
+    loop.follow(PostgresLoop.set(units).withRestarting(old.endpoint().name()));
+    loop.settle();
+    assertThat(loop.primary()).isSameAs(kept);
+
+    loop.follow(PostgresLoop.set(units).withRestarting(kept.endpoint().name()));
+    assertThat(loop.settleWaiting("usable copy of logical slot cdc").unblock())
+        .startsWith("Run the slot's consumer");
+    assertThat(consume()).contains("id[integer]:" + rows);
+    consumeUntilAllStandbysHaveCopies();
+    kept.sql(insert());
+    loop.settle();
+    loop.follow(PostgresLoop.set(units));
+
+    assertThat(loop.primary()).isNotSameAs(kept);
+    assertThat(consume()).contains("id[integer]:" + rows);
+    loop.primary().sql("SELECT pg_drop_replication_slot('cdc')");
+    for (PostgresUnit unit : units) {
+      awaitValue(unit, "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'cdc'", "0");
+    }
+  }
+
+  @Test
+  void switchesOverUnderOverlappingBatchJobs() {
+    PostgresUnit old = loop.primary();
+    old.sql("CREATE TABLE batch (id int)");
+    var jobs = new ArrayList<CompletableFuture<Void>>();
+    for (int delay : List.of(0, 3, 6)) {
+      var statements = new ArrayList<>(List.of("SELECT pg_sleep(%d)".formatted(delay)));
+      statements.addAll(Collections.nCopies(30, "INSERT INTO batch VALUES (1) RETURNING pg_sleep(9)"));
+      jobs.add(
+          CompletableFuture.runAsync(
+              () -> statements.forEach(old::sql), Thread::startVirtualThread));
+    }
+    awaitValue(old, "SELECT count(*) > 0 FROM batch", "t");
+
+    loop.follow(PostgresLoop.set(units).withRestarting(old.endpoint().name()));
+    loop.until(Duration.ofMinutes(1), _ -> loop.memory().intent().isPresent());
+    loop.settle();
+    loop.follow(PostgresLoop.set(units));
+
+    assertThat(loop.primary()).isNotSameAs(old);
+    assertThat(loop.toString()).contains("Long writes did not end in time");
+    jobs.forEach(job -> assertThat(job).failsWithin(PostgresUnit.PATIENCE));
+  }
+
+  private String consume() {
+    return loop.primary()
+        .value("SELECT string_agg(data, ' ') FROM pg_logical_slot_get_changes('cdc', NULL, NULL)");
+  }
+
+  private void consumeUntilAllStandbysHaveCopies() {
+    patiently()
+        .untilAsserted(() -> {
+          loop.primary().sql(insert(), "SELECT pg_log_standby_snapshot()");
+          consume();
+          assertThat(loop.warnings()).isEmpty();
+        });
   }
 
   @Test

@@ -17,6 +17,8 @@ import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeTls;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.SetView;
+import io.upm.spi.topology.TopologyCondition;
+import io.upm.spi.topology.TopologyManager;
 import io.upm.testkit.ForwardingNodes;
 import io.upm.testkit.engine.DecisionLoop;
 import io.upm.testkit.engine.LiveNodes;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** The decision loop for the units of one set. It stands in for the runtime and the agents. */
 public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
@@ -65,6 +68,30 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
   /** Returns the results of the actions that were called. */
   public List<ActionResult> results() {
     return results;
+  }
+
+  /** Returns the messages of the plugin's conditions. */
+  public String warnings() {
+    return warnings(new PostgresReplication());
+  }
+
+  private <O> String warnings(TopologyManager<PostgresReplicationSpec, O> manager) {
+    return manager.conditions(spec(), manager.observe(spec(), nodes(spec().endpoints()))).stream()
+        .map(TopologyCondition::message)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Asks as the runtime does before it deletes a unit's volumes. Returns "" if it may. */
+  public String replacementObstacle(PostgresUnit unit) {
+    return replacementObstacle(new PostgresReplication(), unit.endpoint().name());
+  }
+
+  private <O> String replacementObstacle(
+      TopologyManager<PostgresReplicationSpec, O> manager, String name) {
+    Nodes nodes = nodes(spec().endpoints());
+    return manager
+        .replacementObstacle(spec(), manager.observe(spec(), nodes), memory(), name, nodes)
+        .orElse("");
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.replication.CloneStandby;
@@ -119,7 +120,10 @@ class PostgresReplicationIT {
         loop.settleWaiting("session %s on pg-0 has ended its long write".formatted(pid)).unblock();
     assertThat(loop.memory().intent()).isEmpty();
 
-    old.sql(advice.substring(advice.indexOf("SELECT")));
+    assertThat(advice).contains("upm run pg-0 terminate-session session=" + pid + "@");
+    old.run(
+        "terminate-session",
+        new SessionAction.Parameters(advice.substring(advice.indexOf('=') + 1)));
     assertThat(write).failsWithin(PostgresUnit.PATIENCE);
     loop.settle();
     loop.follow(PostgresLoop.set(units));

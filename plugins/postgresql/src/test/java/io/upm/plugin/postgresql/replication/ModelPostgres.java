@@ -23,6 +23,7 @@ final class ModelPostgres {
   List<Integer> log = new ArrayList<>();
   Map<Integer, Long> forks = Map.of();
   final Set<String> slots = new TreeSet<>();
+  List<LogicalSlot> logicalSlots = List.of();
   String system = "";
   String restore = "";
   String standing = "";
@@ -59,6 +60,7 @@ final class ModelPostgres {
     log = new ArrayList<>();
     forks = Map.of();
     slots.clear();
+    logicalSlots = List.of();
     system = name + life;
     standing = StandbyStart.EMPTY;
     upstream = "";
@@ -173,6 +175,7 @@ final class ModelPostgres {
             Map.of()),
         slots.stream()
             .collect(Collectors.toMap(slot -> slot, _ -> new PostgresState.Slot(0, false, false))),
+        logicalSlots,
         mostSlots - slots.size(),
         new PostgresState.HotStandbyLimits(Map.of(), Set.of()));
   }

@@ -13,6 +13,7 @@ import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
@@ -37,10 +38,13 @@ final class ModelPostgresSet
   private static final String REBUILD = "is rebuilt";
   private static final String RECYCLE = "removes old WAL";
   private static final Duration TICK = Duration.ofMillis(400);
+  private static final List<LogicalSlot> FEED =
+      List.of(new LogicalSlot("feed", /* failsOver= */ true, /* active= */ false));
 
   private final World world;
   private final String mode;
   private final int needed;
+  private final boolean hasConsumer;
   private final Map<String, ModelPostgres> servers = new TreeMap<>();
   private final Set<String> timelines = new HashSet<>();
   private String wished = "a";
@@ -55,7 +59,8 @@ final class ModelPostgresSet
   private long opened = -1;
   private String leader = "";
 
-  ModelPostgresSet(World world, String mode, int units) {
+  ModelPostgresSet(World world, String mode, int units, boolean hasConsumer) {
+    this.hasConsumer = hasConsumer;
     this.world = world;
     this.mode = mode;
     this.needed = units / 2;
@@ -81,10 +86,46 @@ final class ModelPostgresSet
         server.receive(other, 1 + world.chance().below(8), world.now());
         other.flushed.put(slot, server.log.size());
         acknowledge(other);
+        if (isConsumerRunning()) {
+          server.logicalSlots = other.logicalSlots;
+        }
       } else {
         other.flushed.remove(slot);
       }
     }
+  }
+
+  /** A standby gets a usable copy of the slot only while its consumer runs. */
+  private boolean isConsumerRunning() {
+    return world.now().getEpochSecond() % 20 < 5;
+  }
+
+  /** Checks that a decision loses the slot only without a primary, and never silently. */
+  void checkSlot(Decision decision, PostgresObservation seen) {
+    if (decision instanceof Decision.Perform(Step step)
+        && step.kind().equals(PostgresSteps.SHUT_DOWN)) {
+      Intent intent = memory.intent().orElseThrow();
+      require(
+          !intent.kind().equals(PostgresFailover.SWITCHOVER)
+              || !hasSlot(seen, step.node())
+              || hasSlot(seen, intent.target()),
+          "a switchover discards a logical slot");
+    } else if (decision instanceof Decision.Remember(Memory next, String _)
+        && !next.source().equals(memory.source())
+        && memory.fact("logicalSlots").isPresent()
+        && !hasSlot(seen, next.source().orElseThrow())) {
+      world.count("slot lost");
+      require(
+          next.intent().orElseThrow().notes().getOrDefault(Intent.LOSS, "").contains("feed"),
+          "a logical slot is lost silently");
+    }
+  }
+
+  private static boolean hasSlot(PostgresObservation seen, String node) {
+    return requireNonNull(seen.servers().get(node))
+        .value()
+        .filter(state -> !state.logicalSlots().isEmpty())
+        .isPresent();
   }
 
   private void acknowledge(ModelPostgres server) {
@@ -334,6 +375,9 @@ final class ModelPostgresSet
       ModelPostgres server = world.chance().pick(open);
       server.waiting.add(server.log.size());
       server.log.add(row);
+      if (hasConsumer && isConsumerRunning()) {
+        server.logicalSlots = FEED;
+      }
       acknowledge(server);
     }
   }

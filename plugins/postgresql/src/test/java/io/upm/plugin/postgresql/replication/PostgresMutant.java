@@ -14,6 +14,7 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,7 @@ enum PostgresMutant {
   TAKES_THE_NEXT_TIMELINE,
   OVERLOOKS_DIVERGED_WAL,
   OVERLOOKS_THAT_WAL_IS_GONE,
+  OVERLOOKS_LOGICAL_SLOTS,
   NEVER_FILLS,
   NEVER_VOUCHES,
   MAKES_NO_SLOTS,
@@ -141,6 +143,7 @@ enum PostgresMutant {
             : state.recovery(),
         state.commits(),
         state.slots(),
+        this == OVERLOOKS_LOGICAL_SLOTS ? List.of() : state.logicalSlots(),
         state.freeSlots(),
         state.limits());
   }

@@ -13,6 +13,7 @@ import io.upm.spi.topology.Decision.Nothing;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Decision.WaitFor;
+import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
@@ -32,12 +33,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Decisions and advice for a healthy set of three in which one thing goes wrong. */
 class PostgresOutageTest {
+  private static final LogicalSlot FEED =
+      new LogicalSlot("feed", /* failsOver= */ true, /* active= */ false);
+  private static final LogicalSlot LOCAL =
+      new LogicalSlot("local", /* failsOver= */ false, /* active= */ false);
+
   private final ModelPostgres a = new ModelPostgres("a");
   private final ModelPostgres b = new ModelPostgres("b");
   private final ModelPostgres c = new ModelPostgres("c");
   private final List<ModelPostgres> servers = List.of(a, b, c);
   private final Set<String> unreachable = new HashSet<>();
   private final Map<String, LoginRefusal> refusals = new HashMap<>();
+  private final Map<String, LongWrite> longWrites = new HashMap<>();
   private String preferred = "a";
   private Instant now = Instant.EPOCH.plusSeconds(1000);
   private Memory memory = Memory.EMPTY;
@@ -87,26 +94,28 @@ class PostgresOutageTest {
         Optional.empty());
   }
 
-  /** Returns the first decision that is not a memory update. */
-  private Decision decide() {
+  private PostgresObservation observe() {
     var readings = new HashMap<String, Reading<PostgresState>>();
     for (ModelPostgres one : servers) {
       boolean unknown = unreachable.contains(one.name) || refusals.containsKey(one.name);
       readings.put(
           one.name, unknown ? Reading.unknown(now, "lost") : Reading.of(one.state(now), now));
     }
-    var seen =
-        new PostgresObservation(
-            now,
-            readings,
-            readings.keySet(),
-            Set.of(),
-            refusals,
-            ReplicationTrust.NONE,
-            OptionalInt.of(0),
-            a.armed ? Set.of("a") : Set.of(),
-            Map.of());
-    Decision next = new PostgresReplication().decide(spec(), seen, memory);
+    return new PostgresObservation(
+        now,
+        readings,
+        readings.keySet(),
+        Set.of(),
+        refusals,
+        ReplicationTrust.NONE,
+        OptionalInt.of(0),
+        a.armed ? Set.of("a") : Set.of(),
+        longWrites);
+  }
+
+  /** Returns the first decision that is not a memory update. */
+  private Decision decide() {
+    Decision next = new PostgresReplication().decide(spec(), observe(), memory);
     if (next instanceof Remember remember) {
       memory = remember.memory();
       return decide();
@@ -328,5 +337,71 @@ class PostgresOutageTest {
     assertThat(step().kind()).isEqualTo(PostgresSteps.RECONCILE_SLOTS);
     unreachable.add("a");
     assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
+  }
+
+  @Test
+  void advisesARestoreOnlyIfAllServersWereSeenWithoutTheData() {
+    unreachable.addAll(List.of("a", "b", "c"));
+    assertThat(advice()).contains("a, b, c").doesNotContain("restore");
+
+    unreachable.clear();
+    servers.forEach(ModelPostgres::restart);
+    servers.forEach(ModelPostgres::initialize);
+    assertThat(advice()).contains("restore a backup");
+  }
+
+  @Test
+  void waitsOnlyBrieflyForWritesThatBeganAfterTheSwitchoverRequest() {
+    preferred = "b";
+    longWrites.put("a", new LongWrite(7, 50, 90, 100));
+    assertThat(advice()).endsWith("upm run a terminate-session session=7@50");
+    longWrites.put("a", new LongWrite(8, 50, 110, 129));
+    assertThat(advice()).endsWith("8@50");
+    longWrites.put("a", new LongWrite(9, 50, 95, 3000));
+    assertThat(advice()).as("an earlier transaction may finish").endsWith("9@50");
+
+    longWrites.put("a", new LongWrite(8, 50, 2990, 3001));
+    assertThat(decide()).isInstanceOf(Call.class);
+    assertThat(memory.fact(LongWrite.WAITING_SINCE)).isEmpty();
+  }
+
+  @Test
+  void waitsAtMostAnHourForOneWrite() {
+    preferred = "b";
+    longWrites.put("a", new LongWrite(7, 50, 90, 100));
+    assertThat(((WaitFor) decide()).deadline()).contains(Instant.ofEpochSecond(3700));
+    longWrites.put("a", new LongWrite(7, 50, 90, 3700));
+    assertThat(decide()).isInstanceOf(Call.class);
+  }
+
+  @Test
+  void switchesOverOnlyToAStandbyWithACopyOfEachFailoverSlot() {
+    a.logicalSlots = List.of(FEED);
+    c.logicalSlots = List.of(FEED);
+    preferred = "b";
+    assertThat(advice()).contains("upm switchover --to c.");
+    b.logicalSlots = List.of(new LogicalSlot("feed", /* failsOver= */ false, /* active= */ false));
+    assertThat(advice()).endsWith("on b: SELECT pg_drop_replication_slot('feed')");
+
+    preferred = "c";
+    assertThat(decide()).isInstanceOf(Call.class);
+    a.armed = true;
+    c.logicalSlots = List.of();
+    assertThat(((WaitFor) decide()).predicate()).contains("abandoned", "logical slot feed");
+  }
+
+  @Test
+  void aFailoverPrefersTheStandbyWithACopyAndNamesTheLostSlots() {
+    a.logicalSlots = List.of(FEED, LOCAL);
+    c.logicalSlots = List.of(FEED);
+    assertThat(decide()).isInstanceOf(Nothing.class);
+    assertThat(new PostgresReplication().conditions(spec(), observe()).getFirst().message())
+        .contains("loses these logical slots of a: local.", "no usable copy on b: feed.");
+
+    unreachable.add("a");
+    detachStandbys();
+
+    assertThat(step().node()).isEqualTo("c");
+    assertThat(memory.intent().orElseThrow().notes().get(Intent.LOSS)).endsWith(": local");
   }
 }

@@ -8,7 +8,9 @@ import io.upm.spi.topology.Memory;
 import io.upm.testkit.simulation.Decider;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
+import io.upm.testkit.simulation.World;
 import java.time.Duration;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,13 +36,25 @@ class PostgresSimulationTest {
       Decider<PostgresReplicationSpec, PostgresObservation> decider,
       long first,
       long count) {
+    return run(
+        world -> new ModelPostgresSet(world, mode, units, /* hasConsumer= */ false),
+        decider,
+        first,
+        count);
+  }
+
+  private static Outcome run(
+      Function<World, ModelPostgresSet> newModel,
+      Decider<PostgresReplicationSpec, PostgresObservation> decider,
+      long first,
+      long count) {
     // Each history runs on a single thread.
     var model = new ThreadLocal<ModelPostgresSet>();
     var reusable = new ThreadLocal<@Nullable Reusable>();
     return new Simulation<PostgresReplicationSpec, PostgresState, PostgresObservation>(
             world -> {
               reusable.remove();
-              model.set(new ModelPostgresSet(world, mode, units));
+              model.set(newModel.apply(world));
               return model.get();
             },
             (spec, seen, memory) -> {
@@ -50,6 +64,7 @@ class PostgresSimulationTest {
               PostgresObservation used =
                   last != null && last.memory().equals(memory) ? last.observation() : seen;
               Decision decision = decider.decide(spec, used, memory);
+              model.get().checkSlot(decision, used);
               reusable.set(
                   decision instanceof Decision.Remember next
                           && new PostgresReplication().reusesObservationAfter(next, memory)
@@ -84,6 +99,19 @@ class PostgresSimulationTest {
         .isEmpty();
   }
 
+  @Test
+  void keepsALogicalSlotOrReportsItsLoss() {
+    Outcome outcome =
+        run(
+            world -> new ModelPostgresSet(world, PostgresEngine.SYNC, 3, /* hasConsumer= */ true),
+            new PostgresReplication()::decide,
+            FIRST,
+            HISTORIES / 3);
+
+    assertThat(outcome.failure()).isEmpty();
+    assertThat(outcome.tally()).containsKeys(PostgresSteps.SHUT_DOWN, "slot lost");
+  }
+
   /** In each of these histories, a clone fails on every attempt that the runtime makes. */
   @ParameterizedTest
   @CsvSource({"3,1975", "3,3052", "5,318", "2,1054"})
@@ -109,6 +137,9 @@ class PostgresSimulationTest {
       mode = EnumSource.Mode.EXCLUDE,
       names = {"FORGETS_WHO_IS_AWAY", "TRUSTS_A_COPY"})
   void noticesAMistake(PostgresMutant mutant) {
-    assertThat(run(mutant.mode(), 3, mutant::decide, 1, MOST_FOR_A_MUTANT).failure()).isPresent();
+    boolean hasConsumer = mutant == PostgresMutant.OVERLOOKS_LOGICAL_SLOTS;
+    Function<World, ModelPostgresSet> model =
+        world -> new ModelPostgresSet(world, mutant.mode(), 3, hasConsumer);
+    assertThat(run(model, mutant::decide, 1, MOST_FOR_A_MUTANT).failure()).isPresent();
   }
 }
