@@ -26,6 +26,7 @@ declare_tests() {
   step keycloak "Keycloak for tests" "" java
   step dex "identity provider for tests" go java
   step schemathesis "API fuzzer for tests" packages java
+  step client_tools "client tools for tests" packages java
   step hub_mysql "MySQL for the hub's tests" packages java
   step previous_release "UPM 0.2.0 for tests" packages java
   step last_release "UPM 0.3.0 for tests" packages java
@@ -96,7 +97,7 @@ declare_tests() {
   LANE=$after_nodes
   if ! has_only_quick agent; then suite agent "java servers" "agent"; fi
   for engine in "${ENGINES[@]}"; do
-    if ! has_only_quick "$engine"; then suite "$engine" "java servers containers" "$engine plugin"; fi
+    if ! has_only_quick "$engine"; then suite "$engine" "java servers containers$(if any_due needs_client_tools; then echo " client_tools"; fi)" "$engine plugin"; fi
   done
 
   step again "retry of tests that timed out" "" "$(printf 'test_%s ' "${SUITES[@]}")"
@@ -259,7 +260,7 @@ test_maven() {
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
-    UPM_AZURITE=$AZURITE_DIR/azurite UPM_MINIO_SERVER=$MINIO_DIR/bin/minio maven "-Dupm.test.flags=$(huge_pages_flag)" "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
+    UPM_CLIENT_TOOLS=$CLIENT_TOOLS_DIR/run UPM_AZURITE=$AZURITE_DIR/azurite UPM_MINIO_SERVER=$MINIO_DIR/bin/minio maven "-Dupm.test.flags=$(huge_pages_flag)" "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
     "-Dupm.control.planes=$CONTROL_PLANES" "${long[@]}" "$@"
 }
 

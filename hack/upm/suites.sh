@@ -6,6 +6,7 @@
 #
 #   quick          It is in the default tier. All others are in the second tier.
 #   side-by-side   It may run beside others of its suite.
+#   client-tools   In a plugin: it runs the tools of hack/client-tools.
 #   scenarios      In acceptance: it runs the suite of upm-scenarios.
 #   authors        In acceptance: it builds a plugin's project and needs no node.
 #   hub            In acceptance: it needs the hub on the nodes, a browser and the console's dependencies.
@@ -163,6 +164,8 @@ needs_second_cluster() { runs_on_nodes "$1" && has_tag "${1#*/}" two-clusters; }
 
 needs_hub_mysql() { [[ $1 =~ ^hub/(HubMysql|HubMigration|HubRunsOnMysql)IT$ ]]; }
 
+needs_client_tools() { has_tag "${1#*/}" client-tools; }
+
 needs_browser() { [[ $1 == hub/Console*IT ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
 
 runs_on_nodes() { [[ $1 == nodes/* || $1 == alone/* ]]; }
@@ -221,6 +224,7 @@ collect_inputs() {
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;
   esac
+  if needs_client_tools "$1"; then INPUTS+=" hack/client-tools"; fi
   if needs_hub "$1"; then INPUTS+=" $HUB_INPUTS"; add_module_sources upm-hub; fi
   if runs_in_containers "$1"; then INPUTS+=" $IMAGE_INPUTS images/podman-setup images/$suite"; fi
 }

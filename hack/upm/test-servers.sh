@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The programs that tests need: a linter for workflows, a browser, OIDC providers, an API fuzzer, a MySQL server, object stores and UPM 0.2.0.
+# The programs that tests need: a linter for workflows, a browser, OIDC providers, an API fuzzer, a MySQL server, object stores, client tools and UPM 0.2.0.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
@@ -14,6 +14,8 @@ KEYCLOAK_VERSION=26.4.0
 KEYCLOAK_DIR=$UPM_CACHE/bin/keycloak-$KEYCLOAK_VERSION
 MINIO_VERSION=2025.01.20.14.49.07
 MINIO_DIR=$UPM_CACHE/bin/minio-$MINIO_VERSION
+MYSQL_CLIENT_VERSION=8.4.2
+CLIENT_TOOLS_DIR=$UPM_CACHE/bin/client-tools
 PREVIOUS_RELEASE_DIR=$UPM_CACHE/bin/upm-0.2.0
 LAST_RELEASE_DIR=$UPM_CACHE/bin/upm-0.3.0
 
@@ -44,10 +46,15 @@ do_keycloak() {
 do_schemathesis() {
   lower_priority
   if [[ -e $SCHEMATHESIS_DIR/.complete ]]; then return; fi
-  python3 -c 'import ensurepip' 2>/dev/null || debian_packages python3-venv
-  python3 -m venv --clear "$SCHEMATHESIS_DIR"
-  "$SCHEMATHESIS_DIR/bin/pip" install --quiet --disable-pip-version-check --only-binary :all: "schemathesis==$SCHEMATHESIS_VERSION"
+  python_packages "$SCHEMATHESIS_DIR" "schemathesis==$SCHEMATHESIS_VERSION"
   touch "$SCHEMATHESIS_DIR/.complete"
+}
+
+# python_packages FOLDER PIP_ARGUMENT…
+python_packages() {
+  python3 -c 'import ensurepip' 2>/dev/null || debian_packages python3-venv
+  python3 -m venv --clear "$1"
+  "$1/bin/pip" install --quiet --disable-pip-version-check --only-binary :all: "${@:2}"
 }
 
 # conda_package FOLDER PACKAGE=VERSION
@@ -61,6 +68,22 @@ conda_package() {
 do_hub_mysql() {
   lower_priority
   conda_package "$HUB_MYSQL_DIR" "mysql-server=$HUB_MYSQL_VERSION"
+}
+
+# Debezium, Flyway, Django and mysqldump, which tests run as declared users.
+do_client_tools() {
+  lower_priority
+  local sources=$REPO/hack/client-tools tools=$CLIENT_TOOLS_DIR complete
+  complete=$tools/.complete-$MYSQL_CLIENT_VERSION-$(cat "$sources"/{pom.xml,requirements.txt} | sha256sum | cut -c1-16)
+  if [[ ! -e $complete ]]; then
+    rm -rf "$tools"
+    maven --quiet --file "$sources/pom.xml" dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$tools/lib"
+    python_packages "$tools/python" --requirement "$sources/requirements.txt"
+    conda_package "$tools/mysql" "mysql-client=$MYSQL_CLIENT_VERSION"
+    touch "$complete"
+  fi
+  "$JAVA_HOME/bin/javac" -proc:none -cp "$tools/lib/*" -d "$tools/classes" "$sources"/*.java
+  cp -r "$sources"/{run,store} "$tools"
 }
 
 use_actionlint() {

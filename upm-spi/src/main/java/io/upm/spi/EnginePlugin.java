@@ -198,6 +198,14 @@ public interface EnginePlugin {
   }
 
   /**
+   * Returns whether a declared user with these options connects to the engine itself, even if the
+   * set has a proxy. A reader of the replication stream does.
+   */
+  default boolean bypassesProxy(Map<String, String> userOptions) {
+    return false;
+  }
+
+  /**
    * Describes the engine's own client for {@code upm connect}; empty if it has none. The command
    * line tool calls this on the user's machine, so it must not read the instance's files.
    *

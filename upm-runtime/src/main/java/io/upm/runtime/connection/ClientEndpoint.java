@@ -163,6 +163,24 @@ public record ClientEndpoint(
     return entries;
   }
 
+  /**
+   * Returns the entries that a Secret has besides those of this set's proxy: the read-only address,
+   * and the address for migrations and dumps, which would leave state in pooled sessions.
+   */
+  Map<String, String> directEntries(Login login) {
+    var direct = new TreeMap<String, String>();
+    entries(login, Optional.empty())
+        .forEach((key, value) -> {
+          switch (key) {
+            case "host", "port", ConnectionProfile.URI, ConnectionProfile.JDBC_URL ->
+                direct.put("direct-" + key, value);
+            case Names.KEY_READ_ONLY_HOST, Names.KEY_READ_ONLY_PORT -> direct.put(key, value);
+            default -> {}
+          }
+        });
+    return direct;
+  }
+
   private Map<String, String> parameters() {
     UnitSetSpec spec = set.getSpec();
     return engine

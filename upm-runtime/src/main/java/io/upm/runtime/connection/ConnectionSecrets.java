@@ -18,9 +18,7 @@ import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SecretData;
 import io.upm.runtime.kube.SharedConfig;
 import io.upm.runtime.validation.AccountUsers;
-import io.upm.spi.engine.ConnectionProfile;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -91,21 +89,21 @@ public final class ConnectionSecrets {
         entries);
   }
 
-  /**
-   * Returns the entries that bypass a database's proxy: the read-only address, and a URI for
-   * migrations and dumps, which leave state in pooled sessions.
-   */
+  /** Returns the entries that bypass a database's proxy, if it has one. */
   public Map<String, String> directEntries(UnitSet database, Engine engine, Login login) {
-    if (database.getSpec().proxy() == null) {
-      return Map.of();
-    }
-    var entries =
-        new ClientEndpoint(database, engine, sharedPorts(database))
-            .entries(login, Optional.empty());
-    Optional<String> uri = Optional.ofNullable(entries.get(ConnectionProfile.URI));
-    entries.keySet().retainAll(List.of(Names.KEY_READ_ONLY_HOST, Names.KEY_READ_ONLY_PORT));
-    uri.ifPresent(direct -> entries.put("direct-uri", direct));
-    return entries;
+    return database.getSpec().proxy() == null
+        ? Map.of()
+        : new ClientEndpoint(database, engine, sharedPorts(database)).directEntries(login);
+  }
+
+  /** Whether a user has a connection Secret with the address of this proxy. */
+  public boolean leadsToProxy(DatabaseUser user, UnitSet proxy) {
+    return Optional.ofNullable(user.getStatus())
+        .map(ProvisionStatus::binding)
+        .flatMap(binding -> secrets.find(user, binding.name()))
+        .map(secret -> SecretData.values(secret).get("host"))
+        .filter(host -> host.startsWith(Names.service(proxy.getMetadata().getName()) + "."))
+        .isPresent();
   }
 
   /**

@@ -113,6 +113,11 @@ public interface Engine {
     return Optional.empty();
   }
 
+  /** See {@link io.upm.spi.EnginePlugin#bypassesProxy}. */
+  default boolean bypassesProxy(Map<String, String> userOptions) {
+    return false;
+  }
+
   /** See {@link io.upm.spi.EnginePlugin#shell}. */
   default Optional<ClientShell> shell(ShellRequest request) {
     return Optional.empty();

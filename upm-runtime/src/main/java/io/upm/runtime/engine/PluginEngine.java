@@ -168,6 +168,11 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public boolean bypassesProxy(Map<String, String> userOptions) {
+    return callPlugin("bypassesProxy", plugin -> plugin.bypassesProxy(userOptions));
+  }
+
+  @Override
   public Optional<Ownership> ownership(String database, String user) {
     return callPlugin(
         "ownership", plugin -> Objects.requireNonNull(plugin.ownership(database, user)));

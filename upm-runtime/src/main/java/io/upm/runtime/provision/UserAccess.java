@@ -71,7 +71,7 @@ final class UserAccess implements ClientAccess {
   public Outcome complete(Declaration declared, Optional<String> secretVersion, Engine engine) {
     Optional<UnitSet> own = find(declared, declared.spec().unitSet());
     Optional<String> readOnlyHost = own.flatMap(ClientEndpoint::readOnlyHost);
-    Optional<UnitSet> set = own.map(database -> entryPoint(declared, database));
+    Optional<UnitSet> set = own.map(database -> entryPoint(declared, database, engine));
     if (set.isEmpty() || secretVersion.isEmpty()) {
       return Outcome.unchanged(declared);
     }
@@ -107,12 +107,16 @@ final class UserAccess implements ClientAccess {
 
   /**
    * Returns the database's proxy once that exists, because only it keeps connections through a
-   * failover.
+   * failover. A user that bypasses proxies keeps one that its Secret already has, because an
+   * application may depend on that pool.
    */
-  private UnitSet entryPoint(Declaration declared, UnitSet database) {
+  private UnitSet entryPoint(Declaration declared, UnitSet database, Engine engine) {
     return Optional.ofNullable(database.getSpec().proxy())
         .flatMap(_ -> find(declared, database.getMetadata().getName() + ProxySpec.SUFFIX))
         .filter(proxy -> Owners.controls(database, proxy))
+        .filter(proxy ->
+            !engine.bypassesProxy(spec(declared).options())
+                || connections.leadsToProxy((DatabaseUser) declared.object(), proxy))
         .orElse(database);
   }
 

@@ -44,6 +44,18 @@ class ClientEndpointTest {
   }
 
   @Test
+  void eachFormOfTheAddressHasADirectEntry() {
+    assertThat(
+            new ClientEndpoint(TestManifests.set(PAIR), engine, Map.of())
+                .directEntries(new Login("app", Optional.of("secret"), "shop")))
+        .isEqualTo(
+            Map.of(
+                "direct-host", "db-readwrite.demo.svc",
+                "direct-port", "7000",
+                "direct-uri", "acme://app:secret@db-readwrite.demo.svc:7000/shop"));
+  }
+
+  @Test
   void aPluginWithoutAProfileGivesHostPortAndCredentialsOfTheFirstIndependentUnit() {
     Map<String, String> entries =
         new ClientEndpoint(TestManifests.set(), new AcmeEngine(), Map.of())

@@ -29,5 +29,33 @@ class PgbouncerFirstWriteIT extends FirstWrite {
                 .expect(0)
                 .out())
         .contains(VALUE);
+    String host = GrowthScenario.secret(cluster, secret, "direct-host");
+    assertThat(GrowthScenario.secret(cluster, secret, "direct-jdbc-url"))
+        .startsWith("jdbc:postgresql://" + host + ":5432/app");
+
+    assertThat(hostOfUser(cluster, "feed", "replication")).isEqualTo(host);
+    String pool = hostOfUser(cluster, "web", "createdb");
+    assertThat(pool).startsWith(SET + "-proxy");
+    assertThat(hostOfUser(cluster, "web", "replication")).as("an existing user").isEqualTo(pool);
+  }
+
+  /** The Secret's database is named after the option, which shows that the Secret is current. */
+  private static String hostOfUser(Cluster cluster, String name, String option) {
+    cluster.apply(
+        """
+        apiVersion: upm.syntropycloud.io/v1alpha1
+        kind: DatabaseUser
+        metadata: {name: %s}
+        spec: {unitSet: %s, database: %s, options: {%s: "true"}}
+        """
+            .formatted(name, SET, option, option));
+    String secret = name + "-connection";
+    cluster.await(
+        "the Secret " + secret,
+        () ->
+            cluster.is("DatabaseUser", name, "Ready")
+                && cluster.client.secrets().inNamespace(cluster.namespace).withName(secret).get() != null
+                && GrowthScenario.secret(cluster, secret, "database").equals(option));
+    return GrowthScenario.secret(cluster, secret, "host");
   }
 }

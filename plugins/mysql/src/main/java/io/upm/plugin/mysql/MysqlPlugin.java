@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql;
 
+import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
@@ -144,6 +145,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(MysqlConnection.profile(request));
+  }
+
+  @Override
+  public boolean bypassesProxy(Map<String, String> userOptions) {
+    return DeclaredUsers.isTrue(userOptions.get("replication"));
   }
 
   @Override

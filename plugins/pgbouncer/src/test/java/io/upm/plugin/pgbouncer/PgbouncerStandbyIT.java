@@ -9,6 +9,7 @@ import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.FollowedTopology.Phase;
 import io.upm.testkit.FollowedSamples;
+import io.upm.testkit.engine.ClientTools;
 import io.upm.testkit.engine.EngineBox;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.ProxyBench;
@@ -16,17 +17,23 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.Driver;
 
 /** Tests the real PgBouncers of a source and of its standby, through a switchover and fencing. */
+@Tag("client-tools")
 class PgbouncerStandbyIT {
   private static final int EAST = 5432;
   private static final int WEST = 5433;
@@ -97,6 +104,38 @@ class PgbouncerStandbyIT {
       follow(east, STANDBY, EAST, READY);
       awaitReads(east, eastBox);
     }
+  }
+
+  /** This is why a connection Secret has {@code direct-jdbc-url}. */
+  @Test
+  void flywayDisturbsPooledClientsUnlessItBypassesThePool() throws Exception {
+    run("psql -c 'GRANT CREATE ON DATABASE postgres TO app'");
+    try (var east = proxy(eastBox, "upm_pooler_east")) {
+      follow(east, PRIMARY, EAST, READY);
+      awaitReads(east, eastBox);
+
+      assertThat(pooledSchemasWhileMigrating(servers.address() + ":" + EAST, "billing")).containsExactly("public");
+      assertThat(pooledSchemasWhileMigrating("127.0.0.1:" + eastBox.port(), "stock")).contains("stock");
+    }
+  }
+
+  /** Returns the current schemas that a client of the pool has seen. */
+  private Set<String> pooledSchemasWhileMigrating(String address, String schema) throws Exception {
+    String url = "jdbc:postgresql://" + address + "/postgres";
+    var flyway = new FutureTask<>(() -> ClientTools.run("flyway", url, "app", "app", schema, "CREATE TABLE items (n int)"));
+    var seen = new HashSet<String>();
+    try (Connection client = connect(eastBox.port(), 20);
+        var query = client.prepareStatement("SELECT current_schema(), pg_sleep(0.001)")) {
+      Thread.ofPlatform().start(flyway);
+      while (!flyway.isDone()) {
+        try (var row = query.executeQuery()) {
+          row.next();
+          seen.add(row.getString(1));
+        }
+      }
+    }
+    flyway.get();
+    return seen;
   }
 
   /** After its server has restarted, a pooler is paused until one of its agent's next probes. */

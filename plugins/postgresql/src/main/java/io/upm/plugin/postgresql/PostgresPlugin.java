@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql;
 
+import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.standby.ReseedStandby;
@@ -126,6 +127,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(PostgresConnection.profile(request));
+  }
+
+  @Override
+  public boolean bypassesProxy(Map<String, String> userOptions) {
+    return DeclaredUsers.isTrue(userOptions.get("replication"));
   }
 
   @Override

@@ -5,10 +5,21 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.instance.Instance;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that the actions for declared users make before they contact the server. */
 public final class DeclaredUsers {
+  /** The pattern of an option that is on or off. */
+  public static final String BOOLEAN = "(?i)\\s*(true|false|yes|no|on|off)\\s*";
+
+  public static final String BOOLEAN_WORDS = "true or false";
+
   private DeclaredUsers() {}
+
+  /** Whether a {@link #BOOLEAN} option is given and on. */
+  public static boolean isTrue(@Nullable String option) {
+    return option != null && option.strip().matches("(?i)true|yes|on");
+  }
 
   /**
    * Refuses changes to UPM's system accounts.

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.LoginPassword;
-import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.WritableServer;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
@@ -13,6 +12,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import jakarta.validation.constraints.NotBlank;
@@ -29,8 +29,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a user, or sets the declared password and database privileges of an existing one. Global
- * privileges, table privileges and roles are not changed.
+ * Creates a user, or sets the declared password and privileges of an existing one. Undeclared
+ * global privileges, table privileges and roles are not changed.
  */
 public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
   /**
@@ -41,6 +41,7 @@ public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
    * @param passwordKey the key in the action's Secret
    * @param grants all of the user's database privileges
    * @param discardFormer whether to discard the secondary password
+   * @param options its global privileges
    */
   public record Parameters(
       @JsonPropertyDescription("User name.")
@@ -57,7 +58,8 @@ public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
                   + " privileges. Other database privileges are revoked.")
           List<Grant> grants,
       @JsonPropertyDescription("Whether to discard the previous password.")
-          @Nullable Boolean discardFormer) {
+          @Nullable Boolean discardFormer,
+      @JsonPropertyDescription("Any of replication, flushTables.") @Nullable Options options) {
     /**
      * Returns MySQL's privilege names by database pattern, as the server stores them.
      *
@@ -67,10 +69,13 @@ public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
     Map<String, Set<String>> privileges(boolean literal, boolean folded) {
       var all = new TreeMap<String, Set<String>>();
       for (Grant grant : grants) {
-        String name = folded ? grant.database().toLowerCase(Locale.ROOT) : grant.database();
-        String where = literal ? name : GrantChange.pattern(name);
-        Set<String> at = all.computeIfAbsent(where, key -> new TreeSet<>());
-        Privilege.expand(grant.privileges()).forEach(one -> at.add(one.sql()));
+        GrantedDatabases where = grant.databases(folded);
+        Set<String> at = all.computeIfAbsent(where.pattern(literal), key -> new TreeSet<>());
+        // The server uses only the most specific of the grants that match a database.
+        grants.stream()
+            .filter(other -> other.databases(folded).includes(where))
+            .flatMap(other -> Privilege.expand(other.privileges()).stream())
+            .forEach(one -> at.add(one.sql()));
       }
       return all;
     }
@@ -87,12 +92,27 @@ public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
    * @param privileges the privileges
    */
   public record Grant(
-      @JsonPropertyDescription("Name of the database, which doesn't have to exist yet.")
+      @JsonPropertyDescription("Name of the database, which doesn't have to exist yet. A final * matches any ending.")
           @NotNull
-          @Pattern(regexp = Sql.DATABASE, message = Sql.DATABASE_WORDS)
+          @Pattern(regexp = GrantedDatabases.RULE, message = GrantedDatabases.RULE_WORDS)
           String database,
       @JsonPropertyDescription("Privileges of the user in this database.") @NotEmpty
-          List<Privilege> privileges) {}
+          List<Privilege> privileges) {
+    GrantedDatabases databases(boolean folded) {
+      return new GrantedDatabases(folded ? database.toLowerCase(Locale.ROOT) : database);
+    }
+  }
+
+  /** The options that are specific to MySQL. */
+  public record Options(
+      @JsonPropertyDescription("Whether the user may read the binary log, and so the changes of all databases.")
+          @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
+          @FormField(advanced = true, choices = {"true", "false"})
+          @Nullable String replication,
+      @JsonPropertyDescription("Whether the user may take the global read lock, which blocks all writes.")
+          @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
+          @FormField(advanced = true, choices = {"true", "false"})
+          @Nullable String flushTables) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {

@@ -35,6 +35,18 @@ final class MysqlUserReconciler {
       WHERE CAST(grantee AS BINARY) = CONCAT(QUOTE(?), '@', QUOTE(?))\
       """;
 
+  private static final String GLOBAL_PRIVILEGES =
+      """
+      SELECT privilege_type AS privilege FROM information_schema.user_privileges
+      WHERE CAST(grantee AS BINARY) = CONCAT(QUOTE(?), '@', QUOTE(?))\
+      """;
+
+  private static final String HAS_ATTRIBUTE =
+      """
+      SELECT 1 FROM mysql.user WHERE user = ? AND host = ?
+        AND JSON_CONTAINS_PATH(user_attributes, 'one', CONCAT('$.metadata.', JSON_QUOTE(?)))\
+      """;
+
   /**
    * With partial revokes, database names in grants are not patterns. A server with case-insensitive
    * names stores them in lower case.
@@ -71,6 +83,9 @@ final class MysqlUserReconciler {
   }
 
   ActionResult apply(Password password) throws SQLException {
+    Map<String, String> rules = session.row(RULES).orElseThrow();
+    Map<String, Set<String>> desiredPrivileges =
+        desired.privileges("1".equals(rules.get("literal")), "1".equals(rules.get("folded")));
     Optional<Map<String, String>> account =
         session.rows(ACCOUNT, desired.name(), desired.host()).stream().findFirst();
     PasswordStep step = passwordStep(account.map(MysqlUserReconciler::stored), password);
@@ -84,7 +99,10 @@ final class MysqlUserReconciler {
       // This includes a password retained by an attempt whose result was lost.
       values.put(ProvisionDescriptor.FORMER_KEPT, "true");
     }
-    reconcileGrants();
+    reconcileGrants(desiredPrivileges);
+    for (GlobalPrivilege privilege : GlobalPrivilege.values()) {
+      reconcileGlobal(privilege);
+    }
     values.put("account", desired.name() + "@" + desired.host());
     return new ActionResult(
         "user %s@%s: %s"
@@ -145,12 +163,9 @@ final class MysqlUserReconciler {
   }
 
   /** Grants before it revokes, so that no statement is refused in between. */
-  private void reconcileGrants() throws SQLException {
+  private void reconcileGrants(Map<String, Set<String>> desiredPrivileges) throws SQLException {
     Map<String, Set<String>> current =
         GrantChange.parseCurrent(session.rows(PRIVILEGES, desired.name(), desired.host()));
-    Map<String, String> rules = session.row(RULES).orElseThrow();
-    Map<String, Set<String>> desiredPrivileges =
-        desired.privileges("1".equals(rules.get("literal")), "1".equals(rules.get("folded")));
     for (GrantChange change : GrantChange.between(current, desiredPrivileges)) {
       if (!change.granted().isEmpty()) {
         change("GRANT", change.pattern(), GrantChange.list(change.granted()), "TO");
@@ -159,6 +174,37 @@ final class MysqlUserReconciler {
         change("REVOKE", change.pattern(), GrantChange.list(change.revoked()), "FROM");
       }
     }
+  }
+
+  /** The mark is set first and removed last, so that an interruption leaves no unmarked grant. */
+  private void reconcileGlobal(GlobalPrivilege privilege) throws SQLException {
+    Optional<Boolean> declared = privilege.declaredIn(desired.options());
+    boolean marked = !session.rows(HAS_ATTRIBUTE, desired.name(), desired.host(), privilege.attribute()).isEmpty();
+    if (declared.isEmpty() && !marked) {
+      return;
+    }
+    boolean granted = declared.orElse(false);
+    if (granted && !marked) {
+      setAttribute(privilege.attribute(), "true");
+    }
+    long held =
+        session.rows(GLOBAL_PRIVILEGES, desired.name(), desired.host()).stream()
+            .filter(row -> privilege.names().contains(row.getOrDefault("privilege", "")))
+            .count();
+    if (held != (granted ? privilege.names().size() : 0)) {
+      String names = GrantChange.list(privilege.names());
+      String statement = granted ? "GRANT " + names + " ON *.* TO " : "REVOKE " + names + " ON *.* FROM ";
+      write(statement + "?@?", desired.name(), desired.host());
+      log.accept(statement + desired.name());
+      changes.add((granted ? "gains " : "loses ") + names);
+    }
+    if (!granted && marked) {
+      setAttribute(privilege.attribute(), "null");
+    }
+  }
+
+  private void setAttribute(String key, String json) throws SQLException {
+    write("ALTER USER ?@? ATTRIBUTE ?", desired.name(), desired.host(), "{\"%s\": %s}".formatted(key, json));
   }
 
   private void change(String verb, String pattern, String privileges, String preposition)
@@ -170,7 +216,7 @@ final class MysqlUserReconciler {
     log.accept("%s %s ON %s".formatted(verb, privileges, pattern));
     changes.add(
         "%s privileges in %s"
-            .formatted(verb.equals("GRANT") ? "gains" : "loses", pattern.replace("\\_", "_")));
+            .formatted(verb.equals("GRANT") ? "gains" : "loses", pattern.replace("\\_", "_").replace('%', '*')));
   }
 
   private void write(String sql, Object... arguments) throws SQLException {

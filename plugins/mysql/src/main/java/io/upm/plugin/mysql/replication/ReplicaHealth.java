@@ -46,6 +46,9 @@ record ReplicaHealth(
   private static final Set<Integer> CONFLICTS =
       Set.of(1007, 1008, 1032, 1050, 1051, 1054, 1060, 1061, 1062, 1091, 1146, 1396, 1452);
 
+  /** The source has log_bin_trust_function_creators, and the replica doesn't. */
+  private static final int UNTRUSTED_FUNCTION = 1418;
+
   private static final int UNREADABLE_RELAY_LOG = 13121;
 
   /** Limits the attempts if the source's own binary log is damaged. */
@@ -275,6 +278,10 @@ record ReplicaHealth(
           channel.isEmpty() ? "it does not replicate yet" : "it replicates from another source");
     }
     Channel present = channel.orElseThrow();
+    if (present.applierError().code() == UNTRUSTED_FUNCTION) {
+      return Optional.of(
+          "it refuses a function that the source accepted (error 1418): set log_bin_trust_function_creators to ON in spec.parameters");
+    }
     if (present.applierError().present()) {
       return Optional.of("its applier failed (error %d)".formatted(present.applierError().code()));
     }

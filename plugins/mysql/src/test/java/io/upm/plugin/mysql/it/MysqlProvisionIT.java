@@ -133,6 +133,42 @@ final class MysqlProvisionIT {
   }
 
   @Test
+  void givesAndRevokesDeclaredGlobalPrivilegesAndKeepsManualOnes() {
+    var both = new ApplyUser.Options(" True", "yes");
+    assertThat(userWith(both)).endsWith("gains REPLICATION CLIENT, REPLICATION SLAVE; gains FLUSH_TABLES");
+    String history = history();
+    userWith(both);
+    assertThat(history()).as("nothing was written").isEqualTo(history);
+    assertThatThrownBy(() -> asApp("ALTER USER 'app'@'%' ATTRIBUTE '{\"upm:REPLICATION\": null}'"))
+        .hasMessageContaining("Access denied");
+    secret.put("app", "second");
+    userWith(both);
+    user(true);
+    assertThat(unit.rows("SHOW GRANTS FOR app")).singleElement().asString().contains("USAGE");
+
+    unit.run("GRANT REPLICATION SLAVE ON *.* TO app");
+    assertThat(userWith(null)).endsWith("is up to date");
+    userWith(new ApplyUser.Options("false", null));
+    assertThat(unit.value("SHOW GRANTS FOR app")).contains("USAGE");
+  }
+
+  @Test
+  void overlappingGrantsAddUp() throws SQLException {
+    Grant[] grants = {
+      new Grant("shop_*", List.of(Privilege.CREATE)),
+      new Grant("shop_e*", List.of(Privilege.INSERT)),
+      new Grant("shop_eu", List.of(Privilege.SELECT))
+    };
+    userWith(null, grants);
+    assertThat(userWith(null, grants)).endsWith("is up to date");
+
+    asApp("CREATE DATABASE shop_eu");
+    asApp("CREATE TABLE shop_eu.t (id INT PRIMARY KEY)");
+    asApp("INSERT INTO shop_eu.t SELECT COUNT(*) FROM shop_eu.t");
+    assertThatThrownBy(() -> asApp("CREATE DATABASE shops")).hasMessageContaining("Access denied");
+  }
+
+  @Test
   void usersWhoseNamesDifferInCaseAreTwo() {
     database(null, null);
     unit.run("CREATE USER 'App'@'%'");
@@ -212,7 +248,7 @@ final class MysqlProvisionIT {
         () ->
             new ApplyUser()
                 .run(
-                    new ApplyUser.Parameters("replication", "%", "app", List.of(), null),
+                    new ApplyUser.Parameters("replication", "%", "app", List.of(), null, null),
                     new Context()),
         "user \"replication\" is a system account of the UnitSet");
     assertRefused(
@@ -274,13 +310,24 @@ final class MysqlProvisionIT {
                 privileges.length == 0
                     ? List.of()
                     : List.of(new Grant("shop_eu", List.of(privileges))),
-                discardFormer),
+                discardFormer, null),
             new Context());
+  }
+
+  private String userWith(ApplyUser.@Nullable Options options, Grant... grants) {
+    var declared = new ApplyUser.Parameters("app", "%", "app", List.of(grants), null, options);
+    return new ApplyUser().run(declared, new Context()).message();
+  }
+
+  private void asApp(String statement) throws SQLException {
+    try (MysqlSession session = unit.session("app", "first")) {
+      session.run(statement);
+    }
   }
 
   private ActionResult userFrom(String host) {
     return new ApplyUser()
-        .run(new ApplyUser.Parameters("app", host, "app", List.of(), null), new Context());
+        .run(new ApplyUser.Parameters("app", host, "app", List.of(), null, null), new Context());
   }
 
   /** Returns the GTIDs that the server has executed. */

@@ -279,7 +279,7 @@ final class MysqlReplicationIT {
   private String declareUser() {
     return new ApplyUser()
         .run(
-            new ApplyUser.Parameters("app", "%", "app", List.of(), null),
+            new ApplyUser.Parameters("app", "%", "app", List.of(), null, null),
             new MysqlUnitContext(a) {
               @Override
               public Optional<Password> secret(String key) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.provision.ApplyUser.Grant;
@@ -70,7 +71,7 @@ class GrantChangeTest {
                 new Grant("shop_eu", List.of(Privilege.SELECT)),
                 new Grant("shop_eu", List.of(Privilege.CREATE_VIEW)),
                 new Grant("all", List.of(Privilege.ALL, Privilege.SELECT))),
-            null);
+            null, null);
 
     assertThat(wanted.privileges(false, false).get("shop\\_eu"))
         .containsExactly("CREATE VIEW", "SELECT");
@@ -85,10 +86,23 @@ class GrantChangeTest {
   void databasesAreInLowerCaseWhereTheServerKeepsThemSo() {
     Parameters wanted =
         new Parameters(
-            "app", "%", "app", List.of(new Grant("Shop", List.of(Privilege.SELECT))), null);
+            "app", "%", "app", List.of(new Grant("Shop", List.of(Privilege.SELECT))), null, null);
 
     assertThat(wanted.privileges(false, true)).containsOnlyKeys("shop");
     assertThat(wanted.privileges(false, false)).containsOnlyKeys("Shop");
+  }
+
+  @Test
+  void aPrefixMatchesNoSystemDatabase() {
+    for (String name : List.of("m*", "MySQL*", "mysql_*", "s*", "perf*", "upm*", "upm_import_a*")) {
+      assertThatThrownBy(() -> new GrantedDatabases(name).pattern(/* literal= */ false))
+          .hasMessageContainingAll(name, "matches no system database");
+    }
+    assertThat(List.of("*", "a*b", "a**", "a%", "mysql")).noneMatch(name -> name.matches(GrantedDatabases.RULE));
+    var allowed = new GrantedDatabases("system_*");
+    assertThat(allowed.declared()).matches(GrantedDatabases.RULE);
+    assertThat(allowed.pattern(/* literal= */ false)).isEqualTo("system\\_%");
+    assertThatThrownBy(() -> allowed.pattern(/* literal= */ true)).hasMessageContaining("partial_revokes");
   }
 
   @Test

@@ -150,6 +150,13 @@ class MysqlReportTest {
   }
 
   @Test
+  void aReplicaThatRefusesAFunctionNamesTheParameter() {
+    model.server("c").applierError = new Channel.Error(1418, "unsafe routine", 5);
+
+    assertThat(report("c").problem()).contains("log_bin_trust_function_creators", "spec.parameters");
+  }
+
+  @Test
   void aReplicaThatFailsServesNoReads() {
     model.server("c").applierError = new Channel.Error(1062, "duplicate", 5);
 

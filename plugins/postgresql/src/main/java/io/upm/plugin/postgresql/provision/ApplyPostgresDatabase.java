@@ -39,9 +39,6 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
       FROM pg_database d WHERE datname = ?\
       """;
 
-  private static final String EXTENSION =
-      "SELECT installed_version FROM pg_available_extensions WHERE name = ?";
-
   /** Returns no row unless the owner may create the extension and all that it requires. */
   private static final String OWNER_IF_TRUSTED =
       """
@@ -62,7 +59,7 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
           @Pattern(regexp = DeclaredNames.DATABASE, message = DeclaredNames.DATABASE_WORDS)
           String name,
       @JsonPropertyDescription(
-              "Any of owner, schemas, extensions, connectionLimit, encoding, localeProvider, locale.")
+              "Any of owner, schemas, extensions, connectionLimit, encoding, localeProvider, locale, testExtensions, publications.")
           @Nullable Options options) {}
 
   /**
@@ -91,7 +88,14 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
       @JsonPropertyDescription("Locale of the database, which determines its collation. Immutable.")
           @Pattern(regexp = WORD, message = "the name of a locale, such as C or de-DE")
           @FormField(advanced = true)
-          @Nullable String locale) {}
+          @Nullable String locale,
+      @JsonPropertyDescription(
+              "Comma-separated extensions for template1. Each database that any client creates gets them, such as a test database.")
+          @FormField(advanced = true)
+          @Nullable String testExtensions,
+      @JsonPropertyDescription("Comma-separated publications of all tables, for change data capture.")
+          @FormField(advanced = true)
+          @Nullable String publications) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -114,15 +118,16 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
     String name = DeclaredNames.requireFits("name", declared.name());
     Options options =
         Objects.requireNonNullElse(
-            declared.options(), new Options(null, null, null, null, null, null, null));
+            declared.options(), new Options(null, null, null, null, null, null, null, null, null));
     List<String> schemas = DeclaredNames.parseList("options.schemas", options.schemas());
     List<String> extensions = DeclaredNames.parseList("options.extensions", options.extensions());
+    List<String> testExtensions = DeclaredNames.parseList("options.testExtensions", options.testExtensions());
+    List<String> publications = DeclaredNames.parseList("options.publications", options.publications());
     return PostgresProvisioning.onPrimary(
         context,
         server -> {
-          for (String extension : extensions) {
-            requireAvailableExtension(server.session(), extension);
-          }
+          requireAvailable(server.session(), "options.extensions", extensions);
+          requireAvailable(server.session(), "options.testExtensions", testExtensions);
           boolean created = server.session().rows(DATABASE_PROPERTIES, name).isEmpty();
           if (created) {
             create(server, name, options);
@@ -134,7 +139,11 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
           alter(server, name, options, found);
           createSchemasAndExtensions(server, name, schemas, extensions);
           GrantRoles.grantMissing(server, name);
-          return server.result("database " + name, created);
+          if (!testExtensions.isEmpty()) {
+            createSchemasAndExtensions(server, "template1", /* schemas= */ List.of(), testExtensions);
+          }
+          String warnings = DeclaredPublications.createMissing(server, name, publications);
+          return new ActionResult(server.result("database " + name, created).message() + warnings, Map.of());
         });
   }
 
@@ -238,9 +247,7 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         }
       }
       for (String extension : extensions) {
-        if (""
-            .equals(
-                requireAvailableExtension(databaseSession, extension).get("installed_version"))) {
+        if (databaseSession.rows("SELECT 1 FROM pg_extension WHERE extname = ?", extension).isEmpty()) {
           changes.add(createExtension(databaseSession, extension));
         }
       }
@@ -261,14 +268,13 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         .orElse(create);
   }
 
-  private static Map<String, String> requireAvailableExtension(PostgresSession session, String name)
+  private static void requireAvailable(PostgresSession session, String field, List<String> extensions)
       throws SQLException {
-    return session.rows(EXTENSION, name).stream()
-        .findFirst()
-        .orElseThrow(() ->
-            DeclaredNames.notAllowed(
-                "options.extensions",
-                name,
-                "extensions that the image has, as listed in pg_available_extensions"));
+    for (String name : extensions) {
+      if (session.rows("SELECT 1 FROM pg_available_extensions WHERE name = ?", name).isEmpty()) {
+        throw DeclaredNames.notAllowed(
+            field, name, "extensions that the image has, as listed in pg_available_extensions");
+      }
+    }
   }
 }

@@ -74,12 +74,12 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
           @FormField(advanced = true)
           @Nullable String usernameKey,
       @JsonPropertyDescription("Whether the user may create databases.")
-          @Pattern(regexp = RoleAttribute.VALUE, message = RoleAttribute.VALUE_WORDS)
+          @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
           @FormField(choices = {"true", "false"})
           @Nullable String createdb,
       @JsonPropertyDescription(
               "Whether the user may use replication connections and slots, and so read all data.")
-          @Pattern(regexp = RoleAttribute.VALUE, message = RoleAttribute.VALUE_WORDS)
+          @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
           @FormField(
               advanced = true,
               choices = {"true", "false"})

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.provision;
 
+import io.upm.plugin.kit.action.DeclaredUsers;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,6 @@ enum RoleAttribute {
   CREATEDB,
   REPLICATION;
 
-  static final String VALUE = "(?i)\\s*(true|false|yes|no|on|off)\\s*";
-  static final String VALUE_WORDS = "true or false";
-
   /** Returns the option's value, or empty if it is omitted. */
   Optional<Boolean> declaredIn(ApplyPostgresUser.Options options) {
     return parse(this == CREATEDB ? options.createdb() : options.replication());
@@ -27,6 +25,6 @@ enum RoleAttribute {
   }
 
   private static Optional<Boolean> parse(@Nullable String value) {
-    return Optional.ofNullable(value).map(text -> text.strip().matches("(?i)true|yes|on"));
+    return Optional.ofNullable(value).map(DeclaredUsers::isTrue);
   }
 }

@@ -250,7 +250,7 @@ class PostgresOwnerCodeIT {
       var schema =
           new ApplyPostgresDatabase.Parameters(
               "firing",
-              new ApplyPostgresDatabase.Options(null, "more", null, null, null, null, null));
+              new ApplyPostgresDatabase.Options(null, "more", null, null, null, null, null, null, null));
 
       copy("firing");
 
@@ -380,7 +380,7 @@ class PostgresOwnerCodeIT {
         new ApplyPostgresDatabase.Parameters(
             "awkward",
             new ApplyPostgresDatabase.Options(
-                null, "more", "citext, pg_buffercache", null, null, null, null)));
+                null, "more", "citext, pg_buffercache", null, null, null, null, null, null)));
 
     assertThat(unit.run("drop-user", new DropPostgresUser.Parameters("clerk")).message())
         .contains("no longer exists");

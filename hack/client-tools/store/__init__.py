@@ -1,0 +1,1 @@
+"""A Django application whose tests run in two databases at once."""

@@ -1,0 +1,57 @@
+package io.upm.testkit.engine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * Runs real client tools on this machine, through the program in {@code UPM_CLIENT_TOOLS}. Without
+ * that variable the test is skipped.
+ */
+public final class ClientTools {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  private ClientTools() {}
+
+  /**
+   * Returns the tool's output.
+   *
+   * @throws AssertionError with the output, if the tool fails or takes more than two minutes
+   */
+  public static String run(String... command) throws IOException, InterruptedException {
+    return runBeside(() -> {}, command);
+  }
+
+  /** Like {@link #run}, and repeats another client's work twice a second meanwhile. */
+  public static String runBeside(Runnable work, String... command)
+      throws IOException, InterruptedException {
+    String program = System.getenv().getOrDefault("UPM_CLIENT_TOOLS", "");
+    Assumptions.assumeFalse(program.isEmpty(), "UPM_CLIENT_TOOLS is not set");
+    var line = new ArrayList<>(List.of(command));
+    line.addFirst(program);
+    Path log = Files.createTempFile("client-tool", ".log");
+    var builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Process tool = builder.start();
+    try {
+      long start = System.nanoTime();
+      while (!tool.waitFor(INTERVAL) && System.nanoTime() - start < TIMEOUT.toNanos()) {
+        work.run();
+      }
+      if (tool.isAlive() || tool.exitValue() != 0) {
+        throw new AssertionError(
+            "%s %s:%n%s".formatted(command[0], tool.isAlive() ? "timed out" : "failed", Files.readString(log)));
+      }
+      return Files.readString(log);
+    } finally {
+      tool.descendants().forEach(ProcessHandle::destroyForcibly);
+      tool.destroyForcibly();
+      Files.delete(log);
+    }
+  }
+}
