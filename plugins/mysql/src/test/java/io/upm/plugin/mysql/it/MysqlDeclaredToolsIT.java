@@ -117,7 +117,7 @@ class MysqlDeclaredToolsIT {
 
     user("store", null, List.of(all("store"), all("test_store"), all("test_store_*")));
 
-    assertThat(ClientTools.run("django", settings)).contains("Ran 2 tests").doesNotContainIgnoringCase("error");
+    assertThat(ClientTools.run("django", settings)).contains("Ran 2 tests").doesNotContain("ERROR", "mysqldump:");
   }
 
   @Test
