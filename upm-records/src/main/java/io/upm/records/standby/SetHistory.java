@@ -55,7 +55,13 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
     return terms.stream().map(Term::folder).distinct().toList();
   }
 
-  public boolean crossesFolders() {
+  /**
+ * Whether the newest claim gives the primary role to another set. A new primary can read that
+ * before it has published its own claim, and must then record no gaps.
+ */
+public boolean endsInOtherSet() { return fencedBy.isPresent() || !terms.getLast().folder().equals(set); }
+
+public boolean crossesFolders() {
     return terms.stream().anyMatch(term -> !term.folder().equals(set));
   }
 

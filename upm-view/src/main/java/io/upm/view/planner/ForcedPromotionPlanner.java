@@ -62,8 +62,8 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
     if (!standby.hasStandbyTopology()) {
       throw new ViewException(
           ViewException.Kind.INVALID,
-          "%s is not a standby of another set. To promote one of its units, add --to UNIT."
-              .formatted(role.name()));
+          "%s is not a standby of another set.%s To promote one of its units, add --to UNIT."
+.formatted(role.name(), role.condition().map(one -> " It is the primary already. " + one.getMessage()).orElse("")));
     }
     if (role.until().isPresent() && effectiveUntil().isEmpty()) {
       throw new ViewException(

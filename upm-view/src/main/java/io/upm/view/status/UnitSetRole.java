@@ -81,7 +81,7 @@ public record UnitSetRole(UnitSet set) {
   /** Returns why a detached set can't take over from its previous source. */
   public Optional<String> takeoverObstacle() {
     return Optional.of(
-            "%s is %s its source, so it can't take over from that set. To make it a standby again, which sets its data aside, run: %s"
+            "%s is %s its source, so it can't take over from that set. If that set is lost, promote another standby, or restore its backup. To make it a standby again, which sets its data aside, run: %s"
                 .formatted(
                     name(),
                     isDetached() ? "detached from" : "being detached from",

@@ -64,6 +64,12 @@ public abstract class DrillScenario extends StandbyFixture {
     control(staging, "advance", "--until", beforeTheDrop.toString());
     assertThat(sql(staging, "SELECT id FROM %s;")).contains("7001", "7002");
 
+    staging.tool.runInProcess("standby detach", SET, "--until", "2020-01-01T00:00:00Z", "--yes", "--wait=false").expect(0);
+    staging.cluster.await("the advice", () -> staging.status(SET).contains("use upm standby attach"));
+    control(staging, "attach", "--yes");
+    assertThat(staging.replacedData()).isEmpty();
+
+    control(staging, "hold");
     control(staging, "resume");
     assertThat(sql(staging, "SELECT id FROM %s;")).contains("7001", "7002");
     staging.setStandbyOf(Map.of("source", source.folder()));

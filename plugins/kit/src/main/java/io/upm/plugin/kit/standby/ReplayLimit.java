@@ -68,7 +68,7 @@ public record ReplayLimit(Instant time, Kind kind) {
         backups.get().filter(isContinued).map(ended).min(Comparator.naturalOrder());
     if (earliest.isPresent()) {
       throw PluginException.user(
-          "spec.standbyOf.until: no backup of the source leads to %s. Set it to %s or later."
+          "spec.standbyOf.until: no backup of the source leads to %s. Set it to %s or later, as with upm standby detach --until. To cancel a detachment, use upm standby attach."
               .formatted(
                   limit.get().time, earliest.get().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1)));
     }
