@@ -1,5 +1,6 @@
 package io.upm.cli.topology;
 
+import io.upm.view.ViewException;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.BackupStore;
@@ -115,7 +116,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
           "Promote %s, and fence %s?".formatted(name, planner.standby().source()), promotion);
       limit.writes().forEach(runner::sendNewFields);
       if (planner.needsEcho()) {
-        awaitLimit(session, planner.effectiveUntil());
+        awaitLimit(session, planner);
       }
       promotion.writes().forEach(runner::send);
       return await(() -> session.awaitedPrimary(session.observe()), standby);
@@ -126,11 +127,14 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
    * An agent that gets the promotion first would stop at another commit, so this waits even with
    * {@code --wait=false}.
    */
-  private void awaitLimit(StandbySession session, Optional<Instant> until)
+  private void awaitLimit(StandbySession session, ForcedPromotionPlanner planner)
       throws InterruptedException {
     try {
-      session.await(now -> now.awaitedEcho(until));
-    } catch (CliException timeout) {
+      session.await(now -> now.awaitedEcho(planner.effectiveUntil())); } catch (ViewException refusal) {
+ if (refusal.kind() != ViewException.Kind.REFUSED) { throw refusal; }
+ session.runner().send(planner.limitReversal().orElseThrow(() -> refusal));
+ throw new CliException(ExitCodes.FAILURE, "%s already has commits after %s, so nothing was changed. Choose a later time, or omit --until.".formatted(name, planner.effectiveUntil().orElseThrow()));
+} catch (CliException timeout) {
       throw new CliException(
           ExitCodes.FAILURE,
           "%s was not promoted, because its units have not confirmed spec.standbyOf within --timeout. Repeat the command, or see: %s"

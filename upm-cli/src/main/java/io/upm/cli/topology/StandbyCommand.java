@@ -156,7 +156,7 @@ public final class StandbyCommand {
 
     @Override
     String result(StandbyObservation now) {
-      return "%s is a standby of %s.".formatted(name, now.source());
+      return "%s is a standby of %s.".formatted(name, now.source()) + describeData(now);
     }
   }
 
@@ -177,11 +177,7 @@ public final class StandbyCommand {
 
     @Override
     String result(StandbyObservation now) {
-      return name
-          + " is held."
-          + now.dataUntil()
-              .map(" It has its source's commits up to at least %s."::formatted)
-              .orElse("");
+      return name + " is held." + describeData(now);
     }
   }
 
@@ -234,4 +230,6 @@ public final class StandbyCommand {
   static Instant parseUntil(String text) {
     return StandbyControlPlanner.parseUntil(text, Instant.now());
   }
+
+private static String describeData(StandbyObservation now) { return now.dataUntil().map(" It has its source's commits up to at least %s."::formatted).orElse(""); }
 }

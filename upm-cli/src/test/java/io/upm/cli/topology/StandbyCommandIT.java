@@ -104,15 +104,15 @@ class StandbyCommandIT {
     for (String refused : List.of(PROMOTE, "standby hold orders", "standby resume orders")) {
       assertThat(run(refused).failure(1)).contains("detached", "upm standby attach orders");
     }
-    assertThat(isPromoted()).isFalse();
+    assertThat(run(PROMOTE).err()).contains("promote another standby");
+assertThat(isPromoted()).isFalse();
 
     user.types("y");
     var attach = start("standby attach orders");
     assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h", null, null, false));
     assertThat(attach).isNotDone();
     report(StandbyReasons.FOLLOWING, Liveness.ALIVE);
-    assertThat(attach.join().ok()).contains("is a standby of " + SOURCE);
-    assertThat(attach.join().err()).contains("set aside");
+    assertThat(attach.join().ok()).contains("is a standby of " + SOURCE, "up to at least " + TIME); assertThat(attach.join().err()).contains("set aside");
   }
 
   @Test
@@ -155,7 +155,15 @@ class StandbyCommandIT {
   }
 
   @Test
-  void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
+  void aRefusedTimeLeavesTheSpecAsItWas() {
+ echo(TIME, Target.PASSED);
+
+ assertThat(run(PROMOTE + " --until", TIME).failure(1)).contains("already has commits after");
+ assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h"));
+}
+
+@Test
+void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
     assertThat(run(PROMOTE + " --timeout 1s --until", TIME).failure(1))
         .contains("was not promoted");
     echo(TIME, Target.PASSED);
@@ -191,7 +199,7 @@ class StandbyCommandIT {
     assertThat(run("delete orders").err()).contains("is a standby of " + SOURCE);
     report(StandbyReasons.SOURCE, Liveness.UNKNOWN);
     assertThat(run("standby attach orders").failure(1)).contains("is not a standby");
-    assertThat(run("delete orders").err()).contains("has or had a standby");
+    assertThat(run("delete orders").err()).contains("has or had a standby"); assertThat(run(PROMOTE).failure(2)).contains("the primary already");
     assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h"));
   }
 

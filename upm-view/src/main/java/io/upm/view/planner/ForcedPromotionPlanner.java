@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.view.operation.Patches;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
@@ -35,7 +36,14 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
         .orElseGet(OperationPlan::new);
   }
 
-  /** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
+  /** Returns the write that takes back {@link #limit}, if that changes the spec. */
+public Optional<ObjectWrite> limitReversal() {
+ return standby.role().field().filter(_ -> until.isPresent() && !until.equals(standby.desiredUntil()))
+  .map(before -> JsonNodeFactory.instance.objectNode().put("hold", before.hold()).put("until", before.until()))
+  .map(fields -> ObjectWrite.merge(standby.set(), Patches.specField("standbyOf", fields)));
+}
+
+/** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
   public boolean needsEcho() {
     return !hasBegun() && effectiveUntil().or(standby::reportedUntil).isPresent();
   }

@@ -97,7 +97,7 @@ final class SourcePublisher {
       status.notice =
           Optional.of(
               heartbeats.stream().anyMatch(one -> one.set().equals(successor))
-                  ? "That set has not asked to take over. It does once it is ready, and its spec.standbyOf is removed."
+                  ? "That set has not asked to take over. It does once it is ready, and its spec.standbyOf is removed. To stay the primary, remove this set's spec.standbyOf."
                   : "That set is not a standby of this one. Correct or remove spec.standbyOf.");
       return;
     }
