@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.view.operation.Patches;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
@@ -35,7 +36,14 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
         .orElseGet(OperationPlan::new);
   }
 
-  /** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
+  /** Returns the write that takes back {@link #limit}, if that changes the spec. */
+public Optional<ObjectWrite> limitReversal() {
+ return standby.role().field().filter(_ -> until.isPresent() && !until.equals(standby.desiredUntil()))
+  .map(before -> JsonNodeFactory.instance.objectNode().put("hold", before.hold()).put("until", before.until()))
+  .map(fields -> ObjectWrite.merge(standby.set(), Patches.specField("standbyOf", fields)));
+}
+
+/** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
   public boolean needsEcho() {
     return !hasBegun() && effectiveUntil().or(standby::reportedUntil).isPresent();
   }
@@ -62,8 +70,8 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
     if (!standby.hasStandbyTopology()) {
       throw new ViewException(
           ViewException.Kind.INVALID,
-          "%s is not a standby of another set. To promote one of its units, add --to UNIT."
-              .formatted(role.name()));
+          "%s is not a standby of another set.%s To promote one of its units, add --to UNIT."
+.formatted(role.name(), role.condition().map(one -> " It is the primary already. " + one.getMessage()).orElse("")));
     }
     if (role.until().isPresent() && effectiveUntil().isEmpty()) {
       throw new ViewException(
