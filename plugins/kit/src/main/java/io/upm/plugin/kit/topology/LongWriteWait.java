@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public final class LongWriteWait {
   /** The fact with the start of the wait. {@link SourceWish#withoutAttempt} removes it. */
-  static final String SINCE = "longWriteSince";
+  public static final String SINCE = "longWriteSince";
 
   private static final Duration MAXIMUM = Duration.ofHours(1);
 

@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
+import io.upm.plugin.kit.topology.LongWriteWait;
+import java.time.Duration;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
@@ -12,20 +14,11 @@ import java.util.Optional;
  * A long statement in a writing transaction, which delays a switchover. Proxies would otherwise
  * hold all clients for their whole drain, and the shutdown would then roll it back.
  *
- * <p>Overlapping batch jobs never leave a gap. So after {@link #WAIT_FOR_GAP_SECONDS}, only the
- * transactions that were open when the wait began still count, and none after {@link
- * #MAX_WAIT_SECONDS}. All times are epoch seconds of the primary's clock.
+ * <p>{@link LongWriteWait} limits the wait. All times are epoch seconds of the primary's clock.
  */
 record LongWrite(int pid, long sessionStart, long transactionStart, long seenAt) {
 
-  /** Key of the fact with the time when the pending switchover first met a long write. */
-  static final String WAITING_SINCE = "longWriteSince";
-
-  /** Half of the time for which a node drain waits for a switchover. */
-  private static final long WAIT_FOR_GAP_SECONDS = 30;
-
-  /** Any user who may write could otherwise keep a set from being updated. */
-  private static final long MAX_WAIT_SECONDS = 3600;
+  
 
   /**
    * An index build may have no transaction ID, and a concurrent one has several transactions. A
@@ -56,24 +49,11 @@ record LongWrite(int pid, long sessionStart, long transactionStart, long seenAt)
 
   /** Returns empty if the switchover no longer waits for this write. */
   Optional<Decision> delaySwitchover(PostgresSituation situation, ReachableServer primary) {
-    Optional<Long> since = situation.memory().fact(WAITING_SINCE).map(Long::valueOf);
-    if (since.isEmpty()) {
-      return Optional.of(
-          new Decision.Remember(
-              situation.memory().with(WAITING_SINCE, Long.toString(seenAt)),
-              "the switchover waits for long writes on " + primary.name()));
-    }
-    long deadline =
-        since.get() + (transactionStart > since.get() ? WAIT_FOR_GAP_SECONDS : MAX_WAIT_SECONDS);
-    if (seenAt >= deadline) {
-      return Optional.empty();
-    }
     // Never advise a cancellation: if it hits the commit, that is acknowledged without a standby.
-    return Optional.of(
-        new Decision.WaitFor(
+    return LongWriteWait.decide(situation.memory(), Instant.ofEpochSecond(seenAt), Duration.ofSeconds(seenAt - transactionStart), new Decision.WaitFor(
             "session %d on %s has ended its long write. The switchover starts then, and clients are served meanwhile"
                 .formatted(pid, primary.name()),
-            Instant.ofEpochSecond(deadline),
+            Instant.MAX,
             situation.isManaged(primary)
                 ? "wait, or roll it back: upm run %s terminate-session session=%d@%d"
                     .formatted(primary.name(), pid, sessionStart)

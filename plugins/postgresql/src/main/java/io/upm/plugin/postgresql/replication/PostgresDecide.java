@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.replication;
 
+import io.upm.plugin.kit.topology.LongWriteWait;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
@@ -254,7 +255,7 @@ record PostgresDecide(PostgresSituation situation) {
     var preference = new SourceWish(situation.memory());
     String preferred = situation.preferredPrimary();
     if (preference.isContent(preferred, primary.name())) {
-      Memory settled = preference.settled(preferred).without(LongWrite.WAITING_SINCE);
+      Memory settled = preference.settled(preferred).without(LongWriteWait.SINCE);
       return settled.equals(situation.memory())
           ? Optional.empty()
           : Optional.of(new Remember(settled, primary.name() + " stays the primary"));
@@ -290,7 +291,7 @@ record PostgresDecide(PostgresSituation situation) {
         .or(() ->
             Optional.of(
                 new Remember(
-                    situation.memory().without(LongWrite.WAITING_SINCE).withIntent(intent),
+                    situation.memory().without(LongWriteWait.SINCE).withIntent(intent),
                     "a switchover to " + preferred + " is requested" + rollback)));
   }
 

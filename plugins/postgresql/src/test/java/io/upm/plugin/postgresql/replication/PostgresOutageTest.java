@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.replication;
 
+import io.upm.plugin.kit.topology.LongWriteWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.topology.ListedServer;
@@ -362,7 +363,7 @@ class PostgresOutageTest {
 
     longWrites.put("a", new LongWrite(8, 50, 2990, 3001));
     assertThat(decide()).isInstanceOf(Call.class);
-    assertThat(memory.fact(LongWrite.WAITING_SINCE)).isEmpty();
+    assertThat(memory.fact(LongWriteWait.SINCE)).isEmpty();
   }
 
   @Test
