@@ -98,12 +98,15 @@ jobs:
 
   selftest:
     needs: build
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.architecture == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         engine: [mysql, postgresql, redis, kafka, zookeeper, elasticsearch]
+        architecture: [amd64]
+        include:
+          - {engine: postgresql, architecture: arm64}
     steps:
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with: {name: release, path: "${{ runner.temp }}/release"}
@@ -115,12 +118,13 @@ jobs:
         working-directory: ${{ runner.temp }}
         run: |
           sudo sysctl -w vm.max_map_count=1048576
-          tar -C upm --strip-components=1 -xzf release/upm-*-linux-amd64.tar.gz
+          tar -C upm --strip-components=1 -xzf release/upm-*-linux-${{ matrix.architecture }}.tar.gz
           chmod +x upm/bin/versitygw
           echo "$PWD/upm/bin" >>"$GITHUB_PATH"
           for archive in release/images/*.tar; do kind load image-archive "$archive"; done
           helm install upm release/charts/upm-*.tgz --namespace upm-system --create-namespace --set replicas=1 --set hub.enabled=true --wait
       - name: Start an object store on the runner
+        if: matrix.architecture == 'amd64'
         working-directory: ${{ runner.temp }}
         run: |
           umask 077
@@ -138,7 +142,7 @@ jobs:
           spec: {bucket: backups, endpoint: "http://$address", secretRef: {name: s3-keys}}
           YAML
       - name: Test the engine's official image
-        run: upm selftest ${{ matrix.engine }} --store s3
+        run: upm selftest ${{ matrix.engine }} ${{ matrix.architecture == 'amd64' && '--store s3' || '' }}
       - name: Show the runtime's log
         if: failure()
         run: kubectl --namespace upm-system logs deployment/upm-runtime --tail=500

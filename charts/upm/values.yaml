@@ -140,6 +140,8 @@ link:
 protectedProjects:
   # Members of these Kubernetes groups are exempt too, so that they can work while the hub is down.
   exemptGroups: [system:masters, kubeadm:cluster-admins]
+  # So are these users: controllers of a managed cluster whose names don't start with "system:".
+  exemptUsers: [eks:vpc-resource-controller, eks:fargate-scheduler, eks:node-manager]
 
 # The REST API and web console.
 hub:

@@ -7,6 +7,8 @@ its namespace. The policies have no parameters and call nothing, so no missing o
 matches the old object, from which a request removes the label.
 */}}
 {{- $exempt := (.Values.protectedProjects).exemptGroups | default list | toJson }}
+{{- /* "helm upgrade --reuse-values" brings no new defaults from values.yaml. */}}
+{{- $exemptUsers := dig "exemptUsers" (list "eks:vpc-resource-controller" "eks:fargate-scheduler" "eks:node-manager") (.Values.protectedProjects | default dict) | toJson }}
 {{- range $part := list "contents" "label" }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -43,6 +45,8 @@ spec:
       expression: "!request.userInfo.username.startsWith('system:')"
     - name: not-exempt
       expression: {{ printf "!request.userInfo.?groups.orValue([]).exists(group, group in %s)" $exempt | quote }}
+    - name: not-an-exempt-user
+      expression: {{ printf "!(request.userInfo.username in %s)" $exemptUsers | quote }}
     - name: not-a-dry-run
       expression: "!request.?dryRun.orValue(false)"
     {{- if eq $part "contents" }}

@@ -66,6 +66,8 @@ abstract class ProtectionApiCases extends WithTickets {
       eventually(() ->
           assertThat(annotateAs("system:serviceaccount:shop:tool", STAFF).status()).isEqualTo(200));
       assertThat(annotateAs("carol", "kubeadm:cluster-admins", STAFF).status()).isEqualTo(200);
+      assertThat(annotateAs("eks:vpc-resource-controller", STAFF).status()).isEqualTo(200);
+      assertRefused(annotateAs("eks:carol", STAFF));
       assertRefused(annotateAs("carol", STAFF));
       assertRefused(annotateAs("upm:olivia"));
       assertRefused(annotateAs("upm:olivia", "upm:approved:shop"));

@@ -182,6 +182,15 @@ final class RunningControllers implements AutoCloseable {
     /** The topology state that tests want reported, by namespace. */
     static final Map<String, TopologyState> STATES = new ConcurrentHashMap<>();
 
+    /** The plugin's objection to a replacement of volumes, by namespace. */
+    static final Map<String, String> OBSTACLES = new ConcurrentHashMap<>();
+
+    @Override
+    public Optional<String> replacementObstacle(
+        String engine, String namespace, String name, String node) {
+      return Optional.ofNullable(OBSTACLES.get(namespace));
+    }
+
     @Override
     public Map<String, NodeFitness> fitness(String namespace) {
       return FITNESS.getOrDefault(namespace, Map.of());

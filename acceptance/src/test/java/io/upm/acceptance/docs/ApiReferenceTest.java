@@ -107,7 +107,7 @@ class ApiReferenceTest {
                 crd.path("spec").path("scope").asText().equals("Namespaced")
                     ? "in a namespace"
                     : "in the whole cluster",
-                names.path("plural").asText(),
+                crd.path("metadata").path("name").asText(),
                 names.path("shortNames").isEmpty()
                     ? ""
                     : " or `kubectl get %s`".formatted(names.path("shortNames").path(0).asText())));

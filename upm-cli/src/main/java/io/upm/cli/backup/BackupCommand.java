@@ -127,7 +127,7 @@ public final class BackupCommand extends BaseCommand {
             .await(
                 () -> Thread.sleep(POLL_INTERVAL),
                 waiting.timeout(),
-                "kubectl get backup " + backup,
+                "kubectl get backup.upm.syntropycloud.io " + backup,
                 () -> progress(runner.cluster().find(Backup.class, backup).orElseThrow(deleted)))
             .getStatus();
     if (status.phase() != BackupStatus.Phase.SUCCEEDED) {

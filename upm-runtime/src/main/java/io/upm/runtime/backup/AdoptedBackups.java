@@ -74,7 +74,7 @@ record AdoptedBackups(ScheduleView view) {
             isAdopted(backup) && isKept(backup) && Retention.recordedPeriod(backup).isEmpty())
         .findAny()
         .map(_ ->
-            "Some Backups of an earlier set don't expire, because their retention is unknown. To set it, run: kubectl annotate backups -n %s -l %s=%s --overwrite %s=PERIOD"
+            "Some Backups of an earlier set don't expire, because their retention is unknown. To set it, run: kubectl annotate backups.upm.syntropycloud.io -n %s -l %s=%s --overwrite %s=PERIOD"
                 .formatted(
                     schedule.getNamespace(),
                     Names.LABEL_BACKUP_SCHEDULE,

@@ -50,6 +50,9 @@ final class AppliedTopologyObjects implements TopologyObjects {
     /** Whether the object's last reconciliation observed the node's current engine process. */
     boolean hasObservedEngine(String kind, ObjectKey key, String node);
 
+    /** Returns empty if this process doesn't reconcile the object. */
+    Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key);
+
     /**
      * Returns the last reports of a namespace's objects. Several kinds may share an object name.
      */
@@ -140,6 +143,19 @@ final class AppliedTopologyObjects implements TopologyObjects {
   public Optional<String> successor(String engine, String namespace, String name, String node) {
     var key = new ObjectKey(namespace, name);
     return findManaged(engine, key).flatMap(managed -> successor(managed, key, node));
+  }
+
+  @Override
+  public Optional<String> replacementObstacle(
+      String engine, String namespace, String name, String node) {
+    var key = new ObjectKey(namespace, name);
+    ManagedTopology topology = findManaged(engine, key).map(ManagedObject::topology).orElse(null);
+    ReplacementCheck check =
+        topology == null ? null : cache.replacementCheck(topology.kind().name(), key).orElse(null);
+    if (topology == null || check == null) {
+      return Optional.of(ReplacementCheck.NOT_READY);
+    }
+    return check.findObstacle(topology, () -> find(topology, key).map(TopologyResource::new), node);
   }
 
   @Override

@@ -154,6 +154,10 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
     return reconciler != null && reconciler.hasObservedEngine(node);
   }
 
+  Optional<ReplacementCheck> replacementCheck(ObjectKey key) {
+    return Optional.ofNullable(reconcilers.get(key)).map(TopologyReconciler::replacementCheck);
+  }
+
   Optional<TopologyResource> find(ObjectKey key) {
     return Optional.ofNullable(
             informer.getIndexer().getByKey(Cache.namespaceKeyFunc(key.namespace(), key.name())))

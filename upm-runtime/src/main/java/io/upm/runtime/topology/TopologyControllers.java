@@ -75,6 +75,10 @@ final class TopologyControllers implements AutoCloseable {
     return Optional.ofNullable(controllers.get(kind)).flatMap(controller -> controller.find(key));
   }
 
+  Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
+    return Optional.ofNullable(controllers.get(kind)).flatMap(controller -> controller.replacementCheck(key));
+  }
+
   boolean hasObservedEngine(String kind, ObjectKey key, String node) {
     TopologyController controller = controllers.get(kind);
     return controller != null && controller.hasObservedEngine(key, node);

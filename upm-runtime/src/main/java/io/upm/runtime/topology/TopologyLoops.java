@@ -208,6 +208,11 @@ public final class TopologyLoops implements AutoCloseable {
     }
 
     @Override
+    public Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
+      return Optional.ofNullable(controllers).flatMap(current -> current.replacementCheck(kind, key));
+    }
+
+    @Override
     public boolean hasObservedEngine(String kind, ObjectKey key, String node) {
       TopologyControllers current = controllers;
       return current != null && current.hasObservedEngine(kind, key, node);

@@ -52,6 +52,13 @@ public interface TopologyObjects {
    */
   Optional<String> successor(String engine, String namespace, String name, String node);
 
+  /**
+   * Asks the plugin why a replica's volumes must not be deleted now. This queries the servers.
+   *
+   * @return empty only if the plugin has just agreed
+   */
+  Optional<String> replacementObstacle(String engine, String namespace, String name, String node);
+
   /** Calls the listener with namespace and name after each change of a topology object's status. */
   void onChange(java.util.function.BiConsumer<String, String> listener);
 

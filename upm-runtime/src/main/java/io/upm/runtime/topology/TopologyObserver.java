@@ -189,6 +189,24 @@ final class TopologyObserver {
     }
   }
 
+  /** Observes the nodes for a {@link ReplacementCheck}, and asks the plugin if they are ready. */
+  Optional<String> findReplacementObstacle(ReconcileContext context, String node) throws InterruptedException {
+    ManagedTopology topology = context.topology();
+    Memory memory = context.memory();
+    try {
+      Observation seen = observeNodes(topology, context.object(), memory, () -> false);
+      return callPlugin(
+          topology,
+          "replacementObstacle",
+          OBSERVE_TIMEOUT,
+          () ->
+              ReplacementCheck.findObstacleIn(topology.report(seen.spec(), seen.value(), memory), context.object().namespace())
+                  .or(() -> topology.replacementObstacle(seen.spec(), seen.value(), memory, node, seen.nodes())));
+    } finally {
+      closeSessions();
+    }
+  }
+
   private Observation observeNodes(
       ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier agentUpdate)
       throws InterruptedException {

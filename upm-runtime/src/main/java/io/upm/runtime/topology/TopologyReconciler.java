@@ -73,6 +73,7 @@ final class TopologyReconciler implements AutoCloseable {
   private final ReportRegistry.Subscription subscription;
   private final TopologyObserver observer;
   private final NodeActions actions;
+  private final ReplacementCheck replacementCheck;
   private final ClientPriority priority;
   private final FailoverRecorder failoverRecorder;
   private final Semaphore reconcileRequests = new Semaphore(0);
@@ -102,6 +103,7 @@ final class TopologyReconciler implements AutoCloseable {
     this.observer =
         new TopologyObserver(dependencies, new ExclusivePluginCalls(), subscription::follow);
     this.priority = new ClientPriority(dependencies.quiet(), key.namespace(), subscription);
+    this.replacementCheck = new ReplacementCheck(dependencies);
     this.actions = new NodeActions(dependencies);
     this.failoverRecorder =
         new FailoverRecorder(dependencies.caches().records(), dependencies.clock());
@@ -127,6 +129,10 @@ final class TopologyReconciler implements AutoCloseable {
     if (!statusWriter.isOwnWrite(object)) {
       requestReconcile();
     }
+  }
+
+  ReplacementCheck replacementCheck() {
+    return replacementCheck;
   }
 
   boolean hasNode(String node) {

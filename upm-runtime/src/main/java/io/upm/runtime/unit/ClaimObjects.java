@@ -13,6 +13,7 @@ import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.unit.pod.InheritedMetadata;
 import io.upm.runtime.validation.Sizes;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,7 @@ final class ClaimObjects {
     var growing = new TreeMap<String, PersistentVolumeClaim>();
     for (VolumeClaimTemplate template : unit.getSpec().volumeClaimTemplates()) {
       PersistentVolumeClaim claim = live.get(name(unit, template));
-      if (claim != null && grows(template.spec(), claim.getSpec())) {
+      if (claim != null && !UnboundClaims.awaitsData(claim) && grows(template.spec(), claim.getSpec())) {
         growing.put(claim.getMetadata().getName(), claim);
       }
     }
@@ -56,7 +57,7 @@ final class ClaimObjects {
   }
 
   /**
-   * Describes the first bound PVC whose capacity is below its template's request, if there is one.
+   * Describes the first bound PVC whose capacity is below its template's request, or whose expansion has failed.
    */
   static Optional<String> findUndersized(Unit unit, Map<String, PersistentVolumeClaim> live) {
     return unit.getSpec().volumeClaimTemplates().stream()
@@ -69,6 +70,10 @@ final class ClaimObjects {
 
   private static Optional<String> findUndersized(
       VolumeClaimTemplate template, PersistentVolumeClaim claim) {
+    Optional<FailedExpansion> failed = FailedExpansion.of(claim);
+    if (failed.isPresent()) {
+      return failed.map(FailedExpansion::describe);
+    }
     Quantity size = request(template.spec());
     Quantity capacity = capacity(claim);
     if (size == null || capacity == null || bytes(capacity).compareTo(bytes(size)) >= 0) {
@@ -93,11 +98,12 @@ final class ClaimObjects {
   private static String resizeStatus(PersistentVolumeClaim claim) {
     return claim.getStatus().getConditions().stream()
         .filter(condition -> "True".equals(condition.getStatus()))
+        // The condition Resizing stays while a later one has the error.
+        .min(Comparator.comparing(condition -> !condition.getType().endsWith("Error")))
         .map(condition ->
             ": "
                 + condition.getType()
                 + (condition.getMessage() == null ? "" : ", " + condition.getMessage()))
-        .findFirst()
         .orElse("");
   }
 
@@ -105,13 +111,18 @@ final class ClaimObjects {
     return Names.claim(unit.getMetadata().getName(), template.metadata().name());
   }
 
-  private static PersistentVolumeClaim claim(
+  static PersistentVolumeClaim claim(
       Unit unit,
       VolumeClaimTemplate template,
       @Nullable PersistentVolumeClaim live,
       boolean notExpandable) {
     var labels = new TreeMap<String, String>(template.metadata().labels());
     labels.putAll(InheritedMetadata.inheritedByClaims(unit));
+    // A restored Unit keeps this label, but its later PVCs are empty.
+    labels.remove(UnboundClaims.RESTORE_LABEL);
+    Optional.ofNullable(live)
+        .map(claim -> claim.getMetadata().getLabels().get(UnboundClaims.RESTORE_LABEL))
+        .ifPresent(restore -> labels.put(UnboundClaims.RESTORE_LABEL, restore));
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName(name(unit, template))
@@ -124,7 +135,7 @@ final class ClaimObjects {
             live == null
                 ? template.spec()
                 : withoutShrinking(
-                    withClassOf(live, template.spec()), live.getSpec(), notExpandable))
+                    withClassOf(live, template.spec()), live, notExpandable || UnboundClaims.awaitsData(live)))
         .build();
   }
 
@@ -160,9 +171,12 @@ final class ClaimObjects {
 
   /** Keeps the live size if someone expanded the PVC by hand, or if it can't be expanded. */
   private static PersistentVolumeClaimSpec withoutShrinking(
-      PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live, boolean notExpandable) {
-    Quantity current = request(live);
-    if (request(template) == null || current == null || (grows(template, live) && !notExpandable)) {
+      PersistentVolumeClaimSpec template, PersistentVolumeClaim live, boolean notExpandable) {
+    Quantity current = request(live.getSpec());
+    if (request(template) == null
+        || current == null
+        || (grows(template, live.getSpec()) && !notExpandable)
+        || FailedExpansion.of(live).filter(failed -> failed.canRetryWith(template)).isPresent()) {
       return template;
     }
     return new PersistentVolumeClaimSpecBuilder(template)
@@ -172,7 +186,7 @@ final class ClaimObjects {
         .build();
   }
 
-  private static boolean grows(PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live) {
+  static boolean grows(PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live) {
     Quantity size = request(template);
     Quantity current = request(live);
     return size != null && current != null && bytes(current).compareTo(bytes(size)) < 0;
@@ -184,7 +198,13 @@ final class ClaimObjects {
     return size == null ? BigDecimal.ZERO : bytes(size);
   }
 
-  private static @Nullable Quantity request(PersistentVolumeClaimSpec spec) {
+  /** Returns the bytes of a PVC's volume, or 0 if it has none. */
+  static long capacityBytes(PersistentVolumeClaim claim) {
+    Quantity capacity = capacity(claim);
+    return capacity == null ? 0 : bytes(capacity).longValue();
+  }
+
+  static @Nullable Quantity request(PersistentVolumeClaimSpec spec) {
     return spec.getResources() == null || spec.getResources().getRequests() == null
         ? null
         : spec.getResources().getRequests().get(STORAGE);

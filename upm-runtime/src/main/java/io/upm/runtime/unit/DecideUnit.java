@@ -191,7 +191,7 @@ public final class DecideUnit {
     var live = new TreeMap<>(view.children().claims());
     live.keySet().removeAll(UnboundClaims.obsolete(view));
     return ClaimObjects.claims(unit, live, view.placement().notExpandableClaims().keySet()).stream()
-        .map(claim -> UnitIds.annotate(view, claim))
+        .map(claim -> UnitIds.annotate(view, VolumePolicy.withExpansions(view, claim)))
         .toList();
   }
 

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  *
  * <p>Kubernetes doesn't allow changes to an unbound PVC, so it is recreated. That loses no data,
  * because it has no volume. A PVC that someone else created is left alone, because they may have
- * prepared a volume for it.
+ * prepared a volume for it. So is one that another tool may be filling.
  */
 final class UnboundClaims {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -24,7 +24,23 @@ final class UnboundClaims {
   /** The field manager that binds a PVC to its volume. */
   private static final String BINDER = "kube-controller-manager";
 
+  /** Velero puts this label on every object that it restores. */
+  static final String RESTORE_LABEL = "velero.io/restore-name";
+
   private UnboundClaims() {}
+
+  /**
+   * Whether the PVC waits for a volume with data, such as a snapshot's. Its field managers don't
+   * show that, because Velero restores those of the original.
+   */
+  static boolean awaitsData(PersistentVolumeClaim live) {
+    PersistentVolumeClaimSpec spec = live.getSpec();
+    return isUnbound(live)
+        && (spec.getSelector() != null
+            || spec.getDataSource() != null
+            || spec.getDataSourceRef() != null
+            || live.getMetadata().getLabels().containsKey(RESTORE_LABEL));
+  }
 
   /** Returns the names of the Unit's PVCs that have to be recreated. */
   static Set<String> obsolete(UnitView view) {
@@ -52,10 +68,16 @@ final class UnboundClaims {
   private static boolean isObsolete(PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
     return isUnbound(live)
         && isOurs(live)
-        && (hasOtherStorageClass(desired, live)
+        && !awaitsData(live)
+        && differs(desired, live);
+  }
+
+  /** Whether the PVC has another size or StorageClass than its template. */
+  static boolean differs(PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
+    return hasOtherStorageClass(desired, live)
             || ClaimObjects.requestedBytes(desired)
                     .compareTo(ClaimObjects.requestedBytes(live.getSpec()))
-                != 0);
+                != 0;
   }
 
   private static boolean isUnbound(PersistentVolumeClaim live) {
@@ -87,7 +109,8 @@ final class UnboundClaims {
         : !name.equals(live.getSpec().getStorageClassName());
   }
 
-  private static JsonNode spec(ManagedFieldsEntry entry) {
+  /** Returns the fields of the spec that a manager owns. */
+  static JsonNode spec(ManagedFieldsEntry entry) {
     return MAPPER.valueToTree(entry.getFieldsV1()).path("f:spec");
   }
 }

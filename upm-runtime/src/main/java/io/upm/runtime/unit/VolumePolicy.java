@@ -23,6 +23,7 @@ import java.util.Optional;
 public final class VolumePolicy {
   private static final int DEFAULT_MIN_FREE_PERCENT = 20;
   private static final int DEFAULT_STEP_PERCENT = 25;
+  private static final int MAX_STEP_DOUBLINGS = 3;
   private static final int MAX_USED_PERCENT_AFTER_SHRINKING = 80;
   private static final long GIB = 1L << 30;
   private static final String USAGE_UNKNOWN = "UsageUnknown";
@@ -31,34 +32,55 @@ public final class VolumePolicy {
 
   /** Returns the size that a PVC should grow to, regardless of the limit. */
   static Optional<String> neededSize(UnitView view, String claimName) {
-    return policy(view.unit())
-        .filter(policy -> policy.growUpTo() != null)
-        .flatMap(policy ->
-            view.unit().getSpec().volumeClaimTemplates().stream()
-                .filter(template -> ClaimObjects.name(view.unit(), template).equals(claimName))
-                .findFirst()
-                .flatMap(template -> diskSpace(view, template))
-                .flatMap(space -> neededSize(policy, space)));
+    PersistentVolumeClaim live = view.children().claims().get(claimName);
+    if (live == null) {
+      return Optional.empty();
+    }
+    var recent = new RecentExpansions(live, view.now());
+    return growthPolicy(view)
+        .flatMap(policy -> diskSpaceOfPvc(view, claimName).flatMap(space -> neededSize(policy, space, recent)));
   }
 
   /**
-   * The result follows the file system's size, so it stays the same until an expansion has taken
+   * The result follows the file system's size, so it doesn't rise until an expansion has taken
    * effect.
    */
-  static Optional<String> neededSize(StoragePolicySpec policy, DiskSpace space) {
+  private static Optional<String> neededSize(StoragePolicySpec policy, DiskSpace space, RecentExpansions recent) {
     long percent = space.sizeBytes() / 100;
-    return space.freeBytes()
-            < percent
-                * Objects.requireNonNullElse(policy.minFreePercent(), DEFAULT_MIN_FREE_PERCENT)
-        ? Optional.of(
-            Math.ceilDiv(
-                    percent
-                        * (100
-                            + Objects.requireNonNullElse(
-                                policy.stepPercent(), DEFAULT_STEP_PERCENT)),
-                    GIB)
-                + "Gi")
+    int minFree = Objects.requireNonNullElse(policy.minFreePercent(), DEFAULT_MIN_FREE_PERCENT);
+    int doublings = (int) Math.min(recent.countCompleted(space.sizeBytes()), MAX_STEP_DOUBLINGS);
+    int step = Objects.requireNonNullElse(policy.stepPercent(), DEFAULT_STEP_PERCENT << doublings);
+    return space.freeBytes() < percent * minFree
+        ? Optional.of(Math.ceilDiv(percent * (100 + step), GIB) + "Gi")
         : Optional.empty();
+  }
+
+  /** Adds its {@link RecentExpansions} to a desired PVC that grows automatically. */
+  static PersistentVolumeClaim withExpansions(UnitView view, PersistentVolumeClaim desired) {
+    String name = desired.getMetadata().getName();
+    PersistentVolumeClaim live = view.children().claims().get(name);
+    if (live == null || growthPolicy(view).isEmpty()) {
+      return desired;
+    }
+    var recent = new RecentExpansions(live, view.now());
+    String value =
+        ClaimObjects.grows(desired.getSpec(), live.getSpec())
+            ? recent.withAnother(diskSpaceOfPvc(view, name).map(DiskSpace::sizeBytes).orElse(0L))
+            : recent.annotation();
+    return value.isEmpty()
+        ? desired
+        : desired.edit().editMetadata().addToAnnotations(RecentExpansions.ANNOTATION, value).endMetadata().build();
+  }
+
+  private static Optional<StoragePolicySpec> growthPolicy(UnitView view) {
+    return policy(view.unit()).filter(policy -> policy.growUpTo() != null);
+  }
+
+  private static Optional<DiskSpace> diskSpaceOfPvc(UnitView view, String claimName) {
+    return view.unit().getSpec().volumeClaimTemplates().stream()
+        .filter(template -> ClaimObjects.name(view.unit(), template).equals(claimName))
+        .findFirst()
+        .flatMap(template -> diskSpace(view, template));
   }
 
   /**
@@ -80,6 +102,12 @@ public final class VolumePolicy {
       UnitView view, VolumeClaimTemplate template, PersistentVolumeClaim live) {
     String name = live.getMetadata().getName();
     BigDecimal desired = ClaimObjects.requestedBytes(template.spec());
+    if (UnboundClaims.awaitsData(live) && UnboundClaims.differs(template.spec(), live)) {
+      return not(
+          "AwaitingData",
+          "PVC %1$s has another size or storage class than the spec. It is kept, because another tool may be filling it. If none is, run: kubectl delete pvc %1$s -n %2$s"
+              .formatted(name, view.unit().getMetadata().getNamespace()));
+    }
     Optional<StoragePolicySpec> policy = policy(view.unit());
     if (policy.filter(StoragePolicySpec::replaces).isPresent()
         && needsReplacement(template, live)) {
@@ -107,7 +135,9 @@ public final class VolumePolicy {
 
   private static Optional<DesiredCondition> findObstacleToShrinking(
       UnitView view, VolumeClaimTemplate template, PersistentVolumeClaim live) {
-    if (!shrinks(template, live)) {
+    long desired = ClaimObjects.requestedBytes(template.spec()).longValue();
+    // A volume may be larger than its request, and its replacement need not be.
+    if (!shrinks(template, live) && (ClaimObjects.capacityBytes(live) <= desired || sharesFileSystem(view, template))) {
       return Optional.empty();
     }
     String name = live.getMetadata().getName();
@@ -130,7 +160,6 @@ public final class VolumePolicy {
                   .formatted(name));
     }
     long used = space.get().sizeBytes() - space.get().freeBytes();
-    long desired = ClaimObjects.requestedBytes(template.spec()).longValue();
     return used > desired / 100 * MAX_USED_PERCENT_AFTER_SHRINKING
         ? not(
             "TooSmall",
@@ -139,15 +168,25 @@ public final class VolumePolicy {
         : Optional.empty();
   }
 
-  /** Whether only a new PVC can match the template. */
-  public static boolean needsReplacement(VolumeClaimTemplate template, PersistentVolumeClaim live) {
-    return shrinks(template, live) || hasOtherClass(template, live);
+  /** Returns the PVC that a Unit gets once its current one is deleted. */
+  public static PersistentVolumeClaim replacementOf(Unit unit, VolumeClaimTemplate template) {
+    return ClaimObjects.claim(unit, template, /* live= */ null, /* notExpandable= */ false);
   }
 
+  /** Whether only a new PVC can match the template. */
+  public static boolean needsReplacement(VolumeClaimTemplate template, PersistentVolumeClaim live) {
+    return !UnboundClaims.awaitsData(live) && (shrinks(template, live) || hasOtherClass(template, live));
+  }
+
+  /** A request that the volume never reached doesn't count. */
   private static boolean shrinks(VolumeClaimTemplate template, PersistentVolumeClaim live) {
-    return ClaimObjects.requestedBytes(template.spec())
-            .compareTo(ClaimObjects.requestedBytes(live.getSpec()))
-        < 0;
+    BigDecimal desired = ClaimObjects.requestedBytes(template.spec());
+    return desired.compareTo(ClaimObjects.requestedBytes(live.getSpec())) < 0
+        && (ClaimObjects.capacity(live) == null || desired.longValue() < ClaimObjects.capacityBytes(live));
+  }
+
+  private static boolean sharesFileSystem(UnitView view, VolumeClaimTemplate template) {
+    return reportedSpace(view, template).isPresent() && diskSpace(view, template).isEmpty();
   }
 
   /** A template without a class accepts any. */
@@ -163,8 +202,7 @@ public final class VolumePolicy {
   private static Optional<DiskSpace> diskSpace(UnitView view, VolumeClaimTemplate template) {
     long capacity =
         Optional.ofNullable(view.children().claims().get(ClaimObjects.name(view.unit(), template)))
-            .map(ClaimObjects::capacity)
-            .map(size -> size.getNumericalAmount().longValue())
+            .map(ClaimObjects::capacityBytes)
             .orElse(0L);
     return reportedSpace(view, template).filter(space -> space.sizeBytes() / 2 <= capacity);
   }

@@ -72,7 +72,7 @@ final class SetActor {
     decision.removed().ifPresent(this::remove);
     decision
         .replacedVolumes()
-        .flatMap(unit -> new VolumeReplacer(client).replace(unit, view))
+        .flatMap(unit -> new VolumeReplacer(client, topologies).replace(unit, view))
         .ifPresent(failures::add);
     return failures;
   }

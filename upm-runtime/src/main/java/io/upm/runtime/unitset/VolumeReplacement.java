@@ -69,6 +69,9 @@ record VolumeReplacement(Optional<Unit> now, RollingOrder.Rollout rollout) {
   }
 
   private static Optional<String> findObstacle(ObservedSet view, SetPlan plan) {
+    if (view.standbyRole().isStandby()) {
+      return Optional.of("this standby is promoted");
+    }
     if (view.units().size() != plan.spec().units()) {
       return Optional.of("the set is scaled");
     }

@@ -310,6 +310,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public boolean refillsEmptyUnits(String mode) {
+    return mode.equals("pair");
+  }
+
+  @Override
   public boolean announcesOnePort(String mode) {
     return mode.equals("quorum");
   }

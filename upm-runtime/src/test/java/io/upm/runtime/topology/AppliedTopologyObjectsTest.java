@@ -13,13 +13,16 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
+import io.upm.spi.topology.TopologyReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +54,11 @@ final class AppliedTopologyObjectsTest {
     @Override
     public Optional<TopologyResource> find(String kind, ObjectKey key) {
       return known;
+    }
+
+    @Override
+    public Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
+      return Optional.empty();
     }
 
     @Override
@@ -185,5 +193,12 @@ final class AppliedTopologyObjectsTest {
 
   private static Map<String, Object> node(String name) {
     return Map.of("name", name, "host", "127.0.0.1", "port", 1);
+  }
+
+  @Test
+  void aFencedNodeBlocksAReplacementOfVolumes() {
+    var fenced = new NodeReport("demo-2", "None", true, "", OptionalLong.empty(), "", Optional.empty(), Map.of());
+    assertThat(ReplacementCheck.findObstacleIn(new TopologyReport(List.of(fenced), true, ""), "shop").orElseThrow())
+        .endsWith("upm unfence demo-2 -n shop");
   }
 }

@@ -59,6 +59,29 @@ final class TopologyObjectsIT extends TopologyScene {
   }
 
   @Test
+  void onlyThePluginsConsentAllowsAReplacementOfVolumes() {
+    String[] nodes = {"demo-0", "demo-1", "demo-2"};
+    units(nodes);
+    assertThat(obstacle("demo-1")).as("without a topology").isNotEmpty();
+    create("demo", "keep demo-2", nodes);
+    awaitReady("demo");
+    assertThat(obstacle("demo-0")).as("the primary").isNotEmpty();
+    assertThat(obstacle("demo-1")).isEmpty();
+    assertThat(obstacle("demo-2")).isEqualTo("It has the last copy.");
+
+    edit("demo", spec("fail about demo-1", nodes));
+    awaitReady("demo");
+    assertThat(obstacle("demo-1")).startsWith("It is unknown whether");
+
+    annotate("demo", "compose-operator/skip.reconcile", "true");
+    await().untilAsserted(() -> assertThat(obstacle("demo-2")).contains("is paused"));
+  }
+
+  private String obstacle(String node) {
+    return loops.objects().replacementObstacle("toy", api.namespace(), "demo", node).orElse("");
+  }
+
+  @Test
   void makesTheObjectOfAUnitSet() {
     units("demo-0", "demo-1");
     Service set = api.client().resource(unitSet("demo")).create();

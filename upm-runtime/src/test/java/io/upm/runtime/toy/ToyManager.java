@@ -105,6 +105,14 @@ public final class ToyManager implements TopologyManager<ToySpec, ToyManager.Obs
         follows(spec).stream().map(name -> writes(nodes.report(name))).toList());
   }
 
+  @Override
+  public Optional<String> replacementObstacle(ToySpec spec, Observed observed, Memory memory, String node, Nodes nodes) {
+    if (spec.misbehave().equals("fail about " + node)) {
+      throw new IllegalStateException("as the spec says");
+    }
+    return Optional.of("It has the last copy.").filter(_ -> spec.misbehave().equals("keep " + node));
+  }
+
   private static String writes(Reading<FollowedTopology> other) {
     return other.value().stream()
         .flatMap(topology -> topology.report().nodes().stream())

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.TypedLocalObjectReference;
+import io.fabric8.kubernetes.api.model.TypedObjectReference;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,25 @@ class UnboundClaimsTest {
     views.runPod();
 
     assertThat(isObsolete(spec("other", "1Gi"))).isFalse();
+  }
+
+  @Test
+  void areLeftToAToolThatFillsThem() {
+    live.getSpec().setDataSource(new TypedLocalObjectReference());
+    assertThat(isObsolete(spec("other", "1Gi"))).isFalse();
+    live.getSpec().setDataSource(null);
+    live.getSpec().setDataSourceRef(new TypedObjectReference());
+    assertThat(isObsolete(spec("other", "1Gi"))).isFalse();
+    live.getSpec().setDataSourceRef(null);
+    live.getMetadata().setLabels(Map.of("velero.io/restore-name", "shop"));
+    assertThat(isObsolete(spec("other", "1Gi"))).isFalse();
+    assertThat(views.decide().claims().getFirst().getMetadata().getLabels()).containsKey("velero.io/restore-name");
+  }
+
+  @Test
+  void aNewPvcOfARestoredUnitDoesNotCountAsRestored() {
+    views.unit.getMetadata().getLabels().put("velero.io/restore-name", "shop");
+    assertThat(views.decide().claims().getFirst().getMetadata().getLabels()).doesNotContainKey("velero.io/restore-name");
   }
 
   private boolean isObsolete(PersistentVolumeClaimSpec wanted) {

@@ -2,12 +2,14 @@ package io.upm.runtime.unit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
-import io.upm.api.StoragePolicySpec;
 import io.upm.runtime.agent.ContainerFindings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,15 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VolumePolicyTest {
   @Test
   void aVolumeGrowsByOneStepOfItsFileSystem() {
-    var policy = new StoragePolicySpec("1Ti", null, null, null);
-    assertThat(
-            VolumePolicy.neededSize(policy, new ContainerFindings.DiskSpace(100L << 30, 21L << 30)))
-        .isEmpty();
-    assertThat(
-            VolumePolicy.neededSize(policy, new ContainerFindings.DiskSpace(100L << 30, 19L << 30)))
-        .contains("125Gi");
-    assertThat(VolumePolicy.neededSize(policy, new ContainerFindings.DiskSpace(100L << 30, 0)))
-        .contains("125Gi");
+    UnitViews views = withPvc("100Gi", "standard");
+    views.unit.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_STORAGE_POLICY, "{\"growUpTo\":\"1Ti\"}"));
+    reportSpace(views, 100, 21);
+    assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).isEmpty();
+    reportSpace(views, 100, 19);
+    assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).contains("125Gi");
   }
 
   @Test
@@ -53,11 +52,65 @@ class VolumePolicyTest {
   void aVolumeShrinksOnlyIfItsDataAreKnownToFit(
       String storageClass, long fileSystemGiB, long usedGiB, String message) {
     UnitViews views = withPvc("200Gi", storageClass);
-    var space =
-        new ContainerFindings.DiskSpace(fileSystemGiB << 30, (fileSystemGiB - usedGiB) << 30);
-    views.agentReports(new ContainerFindings(List.of(), Optional.empty(), Map.of("data", space)));
+    reportSpace(views, fileSystemGiB, fileSystemGiB - usedGiB);
 
     assertThat(VolumePolicy.condition(views.view()).orElseThrow().message()).contains(message);
+  }
+
+  @Test
+  void aFailedExpansionNamesTheErrorAndNeedsNoReplacement() {
+    UnitViews views = withPvc("200Ti", "standard");
+    pvc(views).setStatus(new PersistentVolumeClaimStatusBuilder()
+        .addToCapacity("storage", new Quantity("50Gi"))
+        .addNewCondition().withType("Resizing").withStatus("True").endCondition()
+        .addNewCondition().withType("ControllerResizeError").withStatus("True").withMessage("too large").endCondition()
+        .build());
+    reportSpace(views, 50, 40);
+
+    assertThat(VolumeSizeCondition.of(views.view(), List.of()).message()).contains("too large", "Kubernetes 1.34");
+    assertThat(views.decide().claims().getFirst().getSpec().getResources().getRequests())
+        .as("an older API server would refuse a lower request")
+        .containsEntry("storage", new Quantity("200Ti"));
+  }
+
+  @Test
+  void dataThatOutgrewTheirRequestDoNotMoveToAnotherClass() {
+    UnitViews views = withPvc("100Gi", "slow");
+    pvc(views).getStatus().setCapacity(Map.of("storage", new Quantity("500Gi")));
+    reportSpace(views, 500, 300);
+    assertThat(VolumePolicy.condition(views.view()).orElseThrow().reason()).isEqualTo("TooSmall");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, null, 125Gi 188Gi 376Gi 1128Gi", "25, null, 125Gi 157Gi 197Gi 247Gi", "1, 25, 125Gi 157Gi 197Gi 247Gi"})
+  void theDefaultStepDoublesWithEachExpansionOfADay(int hoursApart, String step, String expected) {
+    UnitViews views = withPvc("100Gi", "standard");
+    views.unit.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_STORAGE_POLICY, "{\"growUpTo\":\"9Ti\",\"stepPercent\":%s}".formatted(step)));
+    long gibibytes = 100;
+    for (String size : expected.split(" ", -1)) {
+      reportSpace(views, gibibytes, 1);
+      assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).contains(size);
+
+      Map<String, Quantity> storage = Map.of("storage", new Quantity(size));
+      views.unit.getSpec().volumeClaimTemplates().getFirst().spec().getResources().setRequests(storage);
+      for (int reconciliation = 0; reconciliation < 2; reconciliation++) {
+        views.claims = Map.of("solo-0-data", views.decide().claims().getFirst().edit().withStatus(pvc(views).getStatus()).build());
+      }
+      pvc(views).getStatus().setCapacity(storage);
+      assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).as("until the file system has grown").contains(size);
+
+      gibibytes = Long.parseLong(size.replace("Gi", ""));
+      views.now = views.now.plus(Duration.ofHours(hoursApart));
+    }
+  }
+
+  private static PersistentVolumeClaim pvc(UnitViews views) {
+    return views.claims.values().iterator().next();
+  }
+
+  private static void reportSpace(UnitViews views, long sizeGiB, long freeGiB) {
+    var space = new ContainerFindings.DiskSpace(sizeGiB << 30, freeGiB << 30);
+    views.agentReports(new ContainerFindings(List.of(), Optional.empty(), Map.of("data", space)));
   }
 
   /** The Unit's template asks for 100Gi of the class "standard". */

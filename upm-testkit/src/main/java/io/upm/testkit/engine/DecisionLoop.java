@@ -269,6 +269,16 @@ public abstract class DecisionLoop<S extends Record> {
         currentSpec, typed.observe(currentSpec, nodes(typed.endpoints(currentSpec))), memory);
   }
 
+  /** Asks the manager, with a fresh observation, why a node's volumes must not be deleted. */
+  public final Optional<String> askBeforeReplacing(String node) {
+    return askBeforeReplacing(manager, spec(), node);
+  }
+
+  private <O> Optional<String> askBeforeReplacing(TopologyManager<S, O> typed, S currentSpec, String node) {
+    Nodes nodes = nodes(typed.endpoints(currentSpec));
+    return typed.replacementObstacle(currentSpec, typed.observe(currentSpec, nodes), memory, node, nodes);
+  }
+
   private void recordAction(String what, String reason) {
     journal.add(what);
     appendToLog(what + ": " + reason);

@@ -129,9 +129,9 @@ public enum Hint {
           + " delete pod SELF"),
   RETRY_RESTORE(
       "Fix the cause, and then retry the restore: WHERE delete grpccall --selector upm.io/restores=SELF"),
-  BACKUPS("To list the backups that you can restore, run: WHERE get backups"),
+  BACKUPS("To list the backups that you can restore, run: WHERE get backups.upm.syntropycloud.io"),
   SCHEDULE(
-      "Fix the cause of the failure. To list the backups, run: WHERE get backups."
+      "Fix the cause of the failure. To list the backups, run: WHERE get backups.upm.syntropycloud.io."
           + " To change the schedule's settings, run: EDIT"),
   NODE(
       "Bring the Kubernetes node back. Move the Pod to another node only if its node is"

@@ -88,7 +88,13 @@ public final class ProblemFinder {
     }
 
     private static String reference(String kind, String name) {
-      return kind.toLowerCase(Locale.ROOT) + " " + name;
+      return resourceOf(kind) + " " + name;
+    }
+
+    /** Other operators have the kinds Backup and Database too. */
+    private static String resourceOf(String kind) {
+      boolean isAmbiguous = kind.equals("Backup") || kind.equals("Database");
+      return kind.toLowerCase(Locale.ROOT) + (isAmbiguous ? ".upm.syntropycloud.io" : "");
     }
 
     public String displayName() {
@@ -97,7 +103,7 @@ public final class ProblemFinder {
 
     /** Returns the resource type in kubectl's syntax. */
     String resource() {
-      return kind.toLowerCase(Locale.ROOT);
+      return resourceOf(kind);
     }
   }
 

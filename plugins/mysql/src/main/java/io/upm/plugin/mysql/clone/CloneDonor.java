@@ -10,6 +10,7 @@ import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
@@ -39,7 +40,10 @@ public record CloneDonor(
    * @throws PluginException of kind USER if it is not another unit of the set
    */
   public static CloneDonor find(String name, ActionContext context) {
-    Instance instance = context.instance();
+    return find(name, context.instance(), context.accounts());
+  }
+
+  static CloneDonor find(String name, Instance instance, Accounts accounts) {
     Peer peer =
         instance.peers().stream()
             .filter(one -> !one.unit().equals(instance.identity().unit()))
@@ -48,8 +52,8 @@ public record CloneDonor(
             .orElseThrow(() -> Place.wrong("donor", name, "one of " + others(instance)));
     return new CloneDonor(
         name,
-        MysqlLogin.at(peer, MysqlEngine.REPLICATION, instance, context.accounts()),
-        MysqlLogin.at(peer, MysqlEngine.ADMIN, instance, context.accounts()),
+        MysqlLogin.at(peer, MysqlEngine.REPLICATION, instance, accounts),
+        MysqlLogin.at(peer, MysqlEngine.ADMIN, instance, accounts),
         instance.version());
   }
 
@@ -83,7 +87,11 @@ public record CloneDonor(
                     .formatted(login.user(), unit, login.user())
                 + " source");
       }
-      return LocalClone.bytes(session);
+      Optional<String> table = LocalClone.findUncopiedTable(session);
+      if (table.isPresent()) {
+        throw PluginException.user(CloneRules.describeUncopied(table.get()));
+      }
+      return LocalClone.tablespaceBytes(session);
     } catch (SQLException e) {
       throw PluginException.retryable(
           "unit %s can't be queried: %s".formatted(unit, MysqlFailure.describe(e)), e);

@@ -105,4 +105,10 @@ public final class CloneRules {
               + " ALTER TABLE … ENGINE=InnoDB");
     }
   }
+
+  /** Says what a table that {@link #NOT_COPIED} has found means for a replicated set. */
+  static String describeUncopied(String table) {
+    return "No unit can be re-cloned, because table %s doesn't use InnoDB. Convert it on the source with ALTER TABLE … ENGINE=InnoDB."
+        .formatted(table);
+  }
 }

@@ -30,9 +30,17 @@ public final class LocalClone {
    * @throws PluginException of kind USER if some tables would not be copied
    */
   public static long bytes(MysqlSession session) throws SQLException {
-    CloneRules.checkEngines(
-        session.row(CloneRules.NOT_COPIED).map(row -> row.get("found")).orElse(""));
-    return bytes(session, CloneRules.BYTES);
+    CloneRules.checkEngines(findUncopiedTable(session).orElse(""));
+    return tablespaceBytes(session);
+  }
+
+  /** Returns the first table that a clone would leave empty, with its engine. */
+  static Optional<String> findUncopiedTable(MysqlSession session) throws SQLException {
+    return session.row(CloneRules.NOT_COPIED).map(row -> row.get("found")).filter(table -> !table.isEmpty());
+  }
+
+  static long tablespaceBytes(MysqlSession session) throws SQLException {
+    return queryBytes(session, CloneRules.BYTES);
   }
 
   /**
@@ -53,7 +61,7 @@ public final class LocalClone {
           },
           () -> {
             watcher.within(LocalMysql.TIMEOUT);
-            progress.accept(bytes(watcher, PROGRESS));
+            progress.accept(queryBytes(watcher, PROGRESS));
           });
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
@@ -68,7 +76,7 @@ public final class LocalClone {
     }
   }
 
-  private static long bytes(MysqlSession session, String sql) throws SQLException {
+  private static long queryBytes(MysqlSession session, String sql) throws SQLException {
     return Long.parseLong(session.row(sql).orElseThrow().get("bytes"));
   }
 
@@ -78,11 +86,11 @@ public final class LocalClone {
    */
   public static Optional<String> findObstacle(
       MysqlSession session, long volumeBytes, long freeBytes) throws SQLException {
-    String table = session.row(CloneRules.NOT_COPIED).map(row -> row.get("found")).orElse("");
+    String table = findUncopiedTable(session).orElse("");
     if (!table.isEmpty()) {
       return Optional.of("table %s doesn't use InnoDB".formatted(table));
     }
-    long bytes = bytes(session, CloneRules.BYTES);
+    long bytes = tablespaceBytes(session);
     // A node's shared disk is often fuller than that, and still has plenty of space.
     long reserve = Math.min(volumeBytes / 4, 10 * bytes);
     return freeBytes - bytes < Math.max(reserve, CloneRules.MIN_RESERVE)

@@ -14,6 +14,7 @@ import io.upm.plugin.mysql.activity.MysqlActivity;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.clone.ClonePrecheck;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.live.LiveVariables;
@@ -57,6 +58,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final HeldStart start;
   private final BackgroundWork archiver;
   private final PeriodicAdvice diskSpace;
+  private final PeriodicAdvice tableEngines;
   private final LoginWatch logins;
   private final StandbyAgent standby;
   private final SuperuserWatch superuser;
@@ -71,6 +73,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     this.standby = standby;
     this.archiver = archiver;
     this.diskSpace = new PeriodicAdvice(context.clock());
+    this.tableEngines = new PeriodicAdvice(context.clock());
     this.start = start;
     this.superuser = new SuperuserWatch(context.accounts(), context.clock());
     this.accounts = context.accounts();
@@ -107,6 +110,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   public Map<String, String> control(Instance instance, Map<String, String> request) {
     return standby
         .control(instance, request)
+        .or(() -> ClonePrecheck.answer(instance, accounts, request))
         .orElseGet(() -> EngineLifecycle.super.control(instance, request));
   }
 
@@ -206,6 +210,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     health = metrics.onProbe(instance, archiver.onProbe(instance, health));
     if (instance.peers().size() > 1 && MysqlEngine.sharesData(instance.mode())) {
       health = diskSpace.addTo(health, MysqlDataLayout.of(instance).exchange()::recloneAdvice);
+      health = tableEngines.addTo(health, () -> ClonePrecheck.advice(instance, accounts));
     }
     Health refreshed = superuser.reconcile(instance, certificate.refresh(instance, health));
     return logins
@@ -262,6 +267,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     standby.close();
     archiver.close();
     diskSpace.close();
+    tableEngines.close();
     superuser.close();
     probe.close();
     metrics.close();

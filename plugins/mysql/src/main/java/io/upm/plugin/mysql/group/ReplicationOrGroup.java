@@ -143,4 +143,11 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
   public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
     return replication.reusesObservationAfter(remembered, before);
   }
+
+  @Override
+  public Optional<String> replacementObstacle(MysqlReplicationSpec spec, Record observed, Memory memory, String node, Nodes nodes) {
+    return observed instanceof MysqlObservation servers
+        ? replication.replacementObstacle(spec, servers, memory, node, nodes)
+        : Optional.of("The volumes of a replication group can't be replaced.");
+  }
 }

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.replication;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.clone.ClonePrecheck;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Replica;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.SecretRef;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Service;
@@ -145,5 +146,11 @@ public final class MysqlReplication
   public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
     return before.intent().filter(intent -> intent.kind().equals(MysqlSwitchover.KIND)).isPresent()
         && !remembered.memory().source().equals(before.source());
+  }
+
+  /** Complete binary logs don't count, because they may be purged while the unit replays them. */
+  @Override
+  public Optional<String> replacementObstacle(MysqlReplicationSpec spec, MysqlObservation observed, Memory memory, String node, Nodes nodes) {
+    return ClonePrecheck.ask(nodes, node, memory.source().orElseThrow());
   }
 }

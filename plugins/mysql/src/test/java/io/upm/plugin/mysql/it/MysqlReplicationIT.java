@@ -6,21 +6,27 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.group.ReplicationOrGroup;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
+import io.upm.spi.topology.Nodes;
 import io.upm.testkit.DataSafety;
+import io.upm.testkit.ForwardingNodes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +79,40 @@ final class MysqlReplicationIT {
         .startsWith("remember db-0", "open-for-writes db-0", "follow db-1")
         .contains("semi-sync-replica db-1")
         .containsSubsequence("follow db-2", "semi-sync-replica db-2");
+  }
+
+  @Test
+  void keepsTheVolumesOfAReplicaThatCouldNotBeRecloned() {
+    assertThat(loop.askBeforeReplacing("db-2").orElseThrow()).as("without an agent").startsWith("It is unknown whether db-2 can be re-cloned.");
+    assertThat(replacementObstacle()).isEmpty();
+
+    a.run("CREATE TABLE shop.searchindex (n INT PRIMARY KEY) ENGINE=MyISAM");
+    String message = "table shop.searchindex (MyISAM) doesn't use InnoDB";
+    assertThat(replacementObstacle()).contains(message).doesNotContain("logical-backup");
+    Instance withPeers = CloneUnitIT.context(a, a, a.instance().version()).instance();
+    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(a.lifecycle().probe(withPeers).toString()).contains(message));
+
+    a.run("ALTER TABLE shop.searchindex ENGINE=InnoDB");
+    assertThat(replacementObstacle()).isEmpty();
+  }
+
+  /** Asks the plugin's own manager about db-2, whose lifecycle answers as in an agent. */
+  private String replacementObstacle() {
+    var manager = new ReplicationOrGroup();
+    Nodes live = loop.nodes(manager.endpoints(spec));
+    var nodes =
+        new ForwardingNodes() {
+          @Override
+          public Nodes own() {
+            return live;
+          }
+
+          @Override
+          public Map<String, String> control(Node node, Map<String, String> request) {
+            return c.lifecycle().control(CloneUnitIT.context(a, c, c.instance().version()).instance(), request);
+          }
+        };
+    return manager.replacementObstacle(spec, manager.observe(spec, live), loop.memory(), "db-2", nodes).orElse("");
   }
 
   @Test

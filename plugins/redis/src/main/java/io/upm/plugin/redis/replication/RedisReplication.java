@@ -4,12 +4,15 @@ import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ClientServices;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.client.RedisInfo;
+import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Monitor;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Replica;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.SecretRef;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Source;
 import io.upm.plugin.redis.replication.RedisSituation.Facts;
 import io.upm.spi.Problem;
+import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;
@@ -187,5 +190,26 @@ public final class RedisReplication
 
   private static boolean isUnit(SetView set, String name) {
     return set.units().stream().anyMatch(unit -> unit.name().equals(name));
+  }
+
+  /** A full sync needs a snapshot of the source, which fails without memory for a fork. */
+  @Override
+  public Optional<String> replacementObstacle(RedisReplicationSpec spec, RedisObservation observed, Memory memory, String node, Nodes nodes) {
+    String source = memory.source().orElseThrow();
+    Credential credential = nodes.credential(RedisLogins.MANAGEMENT);
+    RedisInfo info =
+        nodes.on(
+            source,
+            RedisObserve.TIMEOUT,
+            server -> {
+              try (RedisSession session = RedisLogins.session(server, credential, RedisObserve.REPLY_TIMEOUT)) {
+                return session.info();
+              }
+            });
+    return info.is("rdb_last_bgsave_status", "ok")
+        ? Optional.empty()
+        : Optional.of(
+            "The last snapshot of source %s failed, so a full sync may fail too. Fix the cause in its log, such as too little memory or disk space, and run BGSAVE on it."
+                .formatted(source));
   }
 }

@@ -2,11 +2,16 @@ package io.upm.plugin.redis.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.testkit.DataSafety;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,6 +39,7 @@ final class RedisReplicationIT {
                   .hasMessageContaining("READONLY"));
       loop.settle();
       assertThat(loop.memory().source()).contains("db-0");
+      keepVolumesWhileSnapshotsFail(loop, first);
 
       try (RedisWriter writer = new RedisWriter(units)) {
         writer.awaitMore();
@@ -113,5 +119,19 @@ final class RedisReplicationIT {
   private static String taken(RedisSession stale) throws RedisFailure {
     stale.call("SET", "stale", "1");
     return stale.call("WAIT", "1", "100");
+  }
+
+  private static void keepVolumesWhileSnapshotsFail(RedisLoop loop, RedisUnit source) throws IOException {
+    assertThat(loop.askBeforeReplacing("db-2")).isEmpty();
+    // No snapshot can be renamed to a directory.
+    Path snapshot = RedisDataLayout.of(source.instance()).server().resolve(RedisDataLayout.SNAPSHOT);
+    Files.deleteIfExists(snapshot);
+    Files.createDirectory(snapshot);
+    source.call("BGSAVE", "SCHEDULE");
+    await().until(() -> loop.askBeforeReplacing("db-2").orElse("").contains("run BGSAVE"));
+
+    Files.delete(snapshot);
+    source.call("BGSAVE", "SCHEDULE");
+    await().until(() -> loop.askBeforeReplacing("db-2").isEmpty());
   }
 }
