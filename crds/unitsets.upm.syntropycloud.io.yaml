@@ -2644,7 +2644,7 @@ spec:
                     minimum: 5.0
                     type: integer
                   stepPercent:
-                    description: By which percentage a volume grows at a time. Defaults to 25.
+                    description: "By which percentage a volume grows at a time. Defaults to 25, doubled for each expansion in the last 24 hours, up to 200."
                     maximum: 100.0
                     minimum: 10.0
                     type: integer
