@@ -40,7 +40,10 @@ class PvcChangesIT extends WithControllers {
   @Test
   void keepsAPvcThatVeleroIsFilling() {
     scene.cluster().kubelet().breaks("acme:1.2.3");
-    scene.cluster().apply("db", ONE_UNIT);
+    String original = createStorageClass();
+    HasMetadata mapped =
+        create("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAME-mapped}, provisioner: test.upm.io, volumeBindingMode: WaitForFirstConsumer}");
+    scene.cluster().apply("db", ONE_UNIT, original);
     PersistentVolumeClaim saved = await().atMost(SOON).until(() -> pvc(0), pvc -> pvc != null);
     scene.cluster().set("db").delete();
     await().atMost(SOON).until(() -> scene.names(Pod.class).isEmpty() && scene.names(Unit.class).isEmpty());
@@ -49,12 +52,12 @@ class PvcChangesIT extends WithControllers {
 
     String originalManagers = TestManifests.SERIALIZATION.asJson(Map.of("metadata", Map.of("managedFields", saved.getMetadata().getManagedFields())));
     saved.getMetadata().setResourceVersion(null);
-    saved.getSpec().setStorageClassName("mapped");
+    saved.getSpec().setStorageClassName(mapped.getMetadata().getName());
     saved.getSpec().setSelector(new LabelSelectorBuilder().addToMatchLabels("velero.io/dynamic-pv-restore", "x").build());
     PersistentVolumeClaim restored = client().resource(saved).create();
     client().resource(restored).patch(PatchContext.of(PatchType.JSON_MERGE), originalManagers);
-    assertThat(pvc(0).getMetadata().getManagedFields()).extracting(entry -> entry.getManager()).containsOnly("upm-unit");
-    scene.cluster().apply("db", ONE_UNIT, "spec/storages/0/size=20Gi");
+    assertThat(pvc(0).getMetadata().getManagedFields()).extracting(entry -> entry.getManager()).isSubsetOf("upm-unit", "kube-controller-manager");
+    scene.cluster().apply("db", ONE_UNIT, original, "spec/storages/0/size=20Gi");
 
     await().atMost(SOON).until(() -> scene.names(Pod.class).contains("db-0"));
     await().during(QUIET).untilAsserted(() -> assertThat(uid(0)).isEqualTo(restored.getMetadata().getUid()));

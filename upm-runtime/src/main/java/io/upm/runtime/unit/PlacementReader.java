@@ -90,8 +90,13 @@ final class PlacementReader {
   /** Returns the PVCs that bind without a Pod and aren't bound yet. */
   private List<String> unboundClaims(Unit unit, Map<String, PersistentVolumeClaim> claims) {
     return unit.getSpec().volumeClaimTemplates().stream()
-        .filter(template ->
-            storageClassOf(template.spec()).filter(PlacementReader::bindsImmediately).isPresent())
+        .filter(template -> {
+          // A restored PVC may have another class, which binds only once there is a Pod.
+          PersistentVolumeClaim live = claims.get(ClaimObjects.name(unit, template));
+          return storageClassOf(live != null && UnboundClaims.awaitsData(live) ? live.getSpec() : template.spec())
+              .filter(PlacementReader::bindsImmediately)
+              .isPresent();
+        })
         .map(template -> ClaimObjects.name(unit, template))
         .filter(name -> isPending(claims.get(name)))
         .toList();
