@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.testkit.DataSafety;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ class PostgresReplicationIT {
                       "64MB",
                       "max_connections",
                       "40")));
+      units.forEach(unit -> PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters())));
       units.parallelStream().forEach(PostgresUnit::start);
       loop.settle();
       loop.primary().sql("CREATE TABLE t (id int)");
