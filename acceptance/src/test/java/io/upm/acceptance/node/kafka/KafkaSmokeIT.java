@@ -31,6 +31,11 @@ class KafkaSmokeIT extends SmokeScenario {
   }
 
   @Override
+  protected String manifestWithDefaultTimeouts() throws IOException {
+    return KafkaSet.example("");
+  }
+
+  @Override
   public KafkaLedger client(Cluster cluster) {
     return new KafkaLedger(new KafkaClients(KafkaSet.addresses(cluster), "admin", "change-me-1"));
   }

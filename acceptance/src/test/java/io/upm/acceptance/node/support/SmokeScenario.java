@@ -40,15 +40,19 @@ public abstract class SmokeScenario {
       done
       """;
 
-  /**
-   * Suspends the agent, so that it can't restart the engine, and kills all but it and process 1.
-   */
-  private static final String KILL_ENGINE_FOR_GOOD =
+  /** Says whether the agent is suspended, so that it can't restart a killed engine. */
+  enum AgentSignal {
+    STOP,
+    CONT
+  }
+
+  /** Sends the agent a signal, and kills all but it and process 1. */
+  private static final String KILL_ENGINE =
       """
       for pid in $(pidof java); do
         if grep -q agent.args /proc/$pid/cmdline; then agent=$pid; fi
       done
-      kill -STOP "$agent" || exit
+      kill -%s "$agent" || exit
       cd /proc
       for pid in [0-9]*; do
         case $pid in 1 | "$$" | "$agent") ;; *) kill -KILL "$pid" ;; esac
@@ -57,8 +61,8 @@ public abstract class SmokeScenario {
       """;
 
   public final String setName;
-  private final String engine;
-  private final String topologyKind;
+  final String engine;
+  final String topologyKind;
 
   /**
    * @param engine the name of the plugin, which is also the name of the database's container
@@ -73,6 +77,11 @@ public abstract class SmokeScenario {
 
   /** Returns the example, which has three units. */
   public abstract String manifest() throws IOException;
+
+  /** Returns the example without longer timeouts that only the tests have. */
+  protected String manifestWithDefaultTimeouts() throws IOException {
+    return manifest();
+  }
 
   /** Returns the engine's client, set up as an application would set it up. */
   public abstract Ledger client(Cluster cluster);
@@ -114,8 +123,7 @@ public abstract class SmokeScenario {
         String primary = primary(cluster);
         checkActivity(cluster, primary);
         long lastBeforeKill = writer.newest();
-        assertThat(cluster.exec(primary, engine, "/bin/sh", "-c", KILL_ENGINE_FOR_GOOD))
-            .contains("The engine is killed.");
+        killEngine(cluster, primary, AgentSignal.STOP);
         cluster.await(
             "another unit takes over from " + primary,
             () -> {
@@ -140,8 +148,13 @@ public abstract class SmokeScenario {
     }
   }
 
+  void killEngine(Cluster cluster, String pod, AgentSignal signal) {
+    assertThat(cluster.exec(pod, engine, "/bin/sh", "-c", KILL_ENGINE.formatted(signal)))
+        .contains("The engine is killed.");
+  }
+
   /** Waits for replication too, because a failover needs replicas that are in sync. */
-  private void awaitReady(Cluster cluster) {
+  void awaitReady(Cluster cluster) {
     cluster.awaitReady(setName, UNITS);
     cluster.await(
         "%s %s is ready".formatted(topologyKind, setName),
@@ -152,7 +165,7 @@ public abstract class SmokeScenario {
                 .isPresent());
   }
 
-  private static void awaitMoreWrites(Cluster cluster, NumberedWriter writer, String when) {
+  static void awaitMoreWrites(Cluster cluster, NumberedWriter writer, String when) {
     int target = writer.acknowledgedSoFar() + MIN_WRITES;
     try {
       cluster.await(
