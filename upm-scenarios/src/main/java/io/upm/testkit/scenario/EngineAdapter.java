@@ -96,6 +96,21 @@ public interface EngineAdapter {
     return Applicability.notApplicable("The adapter has no awkward data.");
   }
 
+  /** Returns the other clients that run during the walk of scenario 13c. */
+  default Applicability<Bystanders> bystanders() {
+    return Applicability.notApplicable("The adapter has no bystanders.");
+  }
+
+  /** Returns the name of the action that takes a logical backup. The walk runs it on the primary. */
+  default Applicability<String> dumpAction() {
+    return Applicability.notApplicable("The engine has no logical backup.");
+  }
+
+  /** Returns whether the manifest's mode supports {@code spec.storagePolicy.allowReplacement}. */
+  default boolean replacesVolumes() {
+    return false;
+  }
+
   /** Returns the size to which a set can shrink after the writer has written to three units. */
   default int minimumUnitsWithData() {
     return replication().value().map(Replication::minimumUnits).orElse(1);
@@ -114,6 +129,14 @@ public interface EngineAdapter {
      */
     List<String> fingerprint(ScenarioSet set) throws Exception;
   }
+
+  /**
+   * Lists an engine's bystanders.
+   *
+   * @param parameters what they need in {@code spec.parameters}
+   * @param starters are called in this order
+   */
+  record Bystanders(Map<String, String> parameters, List<Bystander.Starter> starters) {}
 
   /** A connection that writes ids. */
   interface IdWriter extends AutoCloseable {

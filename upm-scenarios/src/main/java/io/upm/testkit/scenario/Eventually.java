@@ -13,7 +13,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Waits for conditions. An exception counts as "not yet", except for a {@link DataSafetyError}. */
 final class Eventually {
-  private static final Duration TIMEOUT =
+  static final Duration TIMEOUT =
       Duration.ofSeconds(Long.getLong("upm.scenarios.timeoutSeconds", 240));
   private static final Duration POLL_INTERVAL = Duration.ofMillis(700);
 
@@ -30,10 +30,14 @@ final class Eventually {
   }
 
   static void passes(String expectation, DataSafety.Check check) {
+    passes(expectation, TIMEOUT, check);
+  }
+
+  static void passes(String expectation, Duration timeout, DataSafety.Check check) {
     var lastFailure = new AtomicReference<Throwable>();
     try {
       Awaitility.await()
-          .atMost(TIMEOUT)
+          .atMost(timeout)
           .pollDelay(Duration.ZERO)
           .pollInterval(POLL_INTERVAL)
           .pollInSameThread()
@@ -53,7 +57,7 @@ final class Eventually {
     } catch (ConditionTimeoutException e) {
       throw new ConditionTimeoutException(
           "Waited %d s until %s. The last result was: %s"
-              .formatted(TIMEOUT.toSeconds(), expectation, lastFailure.get()),
+              .formatted(timeout.toSeconds(), expectation, lastFailure.get()),
           e);
     }
   }

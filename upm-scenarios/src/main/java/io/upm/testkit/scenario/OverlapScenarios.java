@@ -40,12 +40,31 @@ interface OverlapScenarios {
           "No write is lost, and a Ready set accepts writes. Each operation ends, or is refused with advice that works. The newest backup restores.")
   @Order(200)
   default void randomOverlapsLoseNothingAndEnd(ScenarioRun run) throws Exception {
+    walk(run, OverlapWalk.NO_BYSTANDERS, List.of());
+  }
+
+  @Scenario(
+      id = "13c",
+      action = "does the same beside other clients, and also dumps the primary and replaces the volumes",
+      result =
+          "The same as in 13b. A consumer misses nothing unnoticed, and no backup blocks a writer behind another client. Each operation ends, or names the stopped consumer that it waits for.",
+      needs = Prerequisite.BYSTANDERS)
+  @Order(210)
+  default void plannedWorkHarmsNoBystander(ScenarioRun run) throws Exception {
+    // Even the shortest walk has the two operations that 13b lacks.
+    walk(
+        run,
+        run.engine.bystanders().require(),
+        List.of(WalkStep.parse("dump+backup+1"), WalkStep.parse("volume-replacement+backup+5")));
+  }
+
+  private static void walk(ScenarioRun run, EngineAdapter.Bystanders bystanders, List<WalkStep> opening) throws Exception {
     var settings = WalkSettings.from(System.getenv());
     run.deleteAllSets();
     var walk =
-        new OverlapWalk(run, run.engine.replication().value().isPresent() ? settings.units() : 1);
+        new OverlapWalk(run, run.engine.replication().value().isPresent() ? settings.units() : 1, bystanders);
     if (settings.steps().isEmpty()) {
-      walk.walkRandomly(settings.seed(), settings.duration());
+      walk.walkRandomly(opening, settings.seed(), settings.duration());
     } else {
       walk.replay(settings.steps());
     }

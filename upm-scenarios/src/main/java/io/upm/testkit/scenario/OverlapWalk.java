@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -31,9 +32,11 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Both operations of a step must end, and the set must become healthy with every acknowledged
  * write. An operation may be refused, or fail because of the other. It must then succeed alone, at
  * the latest after the command that its refusal advises. The newest backup is restored after every
- * few steps, and at the end.
+ * few steps, and at the end. Each {@link Bystander} must be unharmed after each step.
  */
 final class OverlapWalk {
+  static final EngineAdapter.Bystanders NO_BYSTANDERS = new EngineAdapter.Bystanders(Map.of(), List.of());
+
   /** How long a stopped set stays so for an operation that may be waiting for it. */
   private static final Duration STOPPED_FOR = Duration.ofSeconds(10);
 
@@ -44,6 +47,8 @@ final class OverlapWalk {
   private final ScenarioSet set;
   private final WalkClient client;
   private final WalkCommands commands;
+  private final List<Bystander.Starter> starters;
+  private final WalkBystanders bystanders;
   private final List<WalkStep> taken = new ArrayList<>();
   private final ExecutorService users =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("scenario-user").factory());
@@ -55,11 +60,22 @@ final class OverlapWalk {
   private volatile Set<Long> backedUp = Set.of();
 
   OverlapWalk(ScenarioRun run, int units) throws IOException {
+    this(run, units, NO_BYSTANDERS);
+  }
+
+  OverlapWalk(ScenarioRun run, int units, EngineAdapter.Bystanders others) throws IOException {
     this.run = run;
     this.units = units;
     set = run.defineSet("walk", units);
+    starters = others.starters();
+    bystanders = new WalkBystanders(run, set, this::print);
+    others.parameters().forEach(set.manifest::setParameter);
+    if (hasBystanders()) {
+      // A retained PVC would bring its old storage class back in a later scale-out.
+      set.manifest.setField("persistentVolumeClaimRetentionPolicy", Map.of("whenScaled", "Delete"));
+    }
     if (run.engine.backupAction().value().isPresent()) {
-      new ScenarioBackups(run, "walk").turnOnFor(set);
+      new ScenarioBackups(run, WalkCommands.BACKUP_STORE).turnOnFor(set);
     }
     set.create();
     set.verifyHealthyWithAllData();
@@ -67,38 +83,54 @@ final class OverlapWalk {
     commands = new WalkCommands(run, set, client);
   }
 
-  void walkRandomly(long seed, Duration duration) throws Exception {
+  /** Takes all opening steps, and then random ones until the duration is over. */
+  void walkRandomly(List<WalkStep> opening, long seed, Duration duration) throws Exception {
     Instant end = Instant.now().plus(duration);
     walk(
         "The walk with UPM_WALK_SEED=" + seed,
         () -> {
-          Iterator<WalkStep> steps = WalkStep.random(seed, commands.supported()).iterator();
-          do {
-            take(steps.next());
-          } while (Instant.now().isBefore(end));
-        });
-  }
-
-  void replay(List<WalkStep> steps) throws Exception {
-    walk(
-        "The walk",
-        () -> {
-          for (WalkStep step : steps) {
-            if (commands.supported().containsAll(step.operations())) {
+          takeApplicable(opening);
+          Iterator<WalkStep> steps = WalkStep.random(seed, supported()).iterator();
+          while (taken.isEmpty() || Instant.now().isBefore(end)) {
+            WalkStep step = steps.next();
+            if (!step.isContradictory()) {
               take(step);
-            } else {
-              print("skips %s, which doesn't apply to this set.".formatted(step));
             }
           }
         });
   }
 
+  void replay(List<WalkStep> steps) throws Exception {
+    walk("The walk", () -> takeApplicable(steps));
+  }
+
+  private void takeApplicable(List<WalkStep> steps) throws Exception {
+    for (WalkStep step : steps) {
+      if (supported().containsAll(step.operations()) && !step.isContradictory()) {
+        take(step);
+      } else {
+        print("skips %s, which doesn't apply to this set.".formatted(step));
+      }
+    }
+  }
+
+  private Set<WalkOperation> supported() {
+    return commands.supported().stream()
+        .filter(operation -> hasBystanders() || !operation.isOnlyWithBystanders())
+        .collect(Collectors.toSet());
+  }
+
+  private boolean hasBystanders() {
+    return !starters.isEmpty();
+  }
+
   private void walk(String title, DataSafety.Check steps) throws Exception {
-    try (client) {
+    try (client; bystanders) {
       settle();
       if (run.engine.backupAction().value().isPresent()) {
         performAlone(WalkOperation.BACKUP);
       }
+      bystanders.start(starters);
       steps.run();
       verifyRestore();
       client.violation().ifPresent(Assertions::fail);
@@ -126,13 +158,16 @@ final class OverlapWalk {
     }
     taken.add(step);
     print("step %d: %s".formatted(taken.size(), step));
+    bystanders.beforeStep(step);
     List<WalkOperation> unsuccessful = overlap(step);
+    bystanders.resumeAll();
     settle();
     restoreSize();
     for (WalkOperation operation : unsuccessful) {
       performAlone(operation);
     }
     step.operations().forEach(commands::verifyEffect);
+    bystanders.verify();
   }
 
   /** Returns the operations that were refused or failed. */
@@ -259,8 +294,21 @@ final class OverlapWalk {
   }
 
   private void await(String expectation, BooleanSupplier condition) {
-    Eventually.holds(expectation, () -> client.violation().isPresent() || condition.getAsBoolean());
+    Eventually.passes(
+        expectation,
+        deadline(),
+        () -> {
+          bystanders.resumeThoseNamedInStatus();
+          assertThat(client.violation().isPresent() || condition.getAsBoolean()).isTrue();
+        });
     client.violation().ifPresent(Assertions::fail);
+  }
+
+  private Duration deadline() {
+    if (!taken.isEmpty() && taken.getLast().operations().contains(WalkOperation.VOLUME_REPLACEMENT)) {
+      return WalkVolumes.DEADLINE;
+    }
+    return hasBystanders() ? WalkCommands.DEADLINE_WITH_BYSTANDERS : Eventually.TIMEOUT;
   }
 
   private static void awaitAtMost(Future<?> result, Duration limit) throws InterruptedException {

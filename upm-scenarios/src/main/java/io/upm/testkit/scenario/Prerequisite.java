@@ -15,7 +15,8 @@ enum Prerequisite {
   LOAD,
   FILE_DAMAGE,
   PARAMETERS,
-  AWKWARD_DATA;
+  AWKWARD_DATA,
+  BYSTANDERS;
 
   /** Returns the adapter's reason for the first prerequisite that it lacks. */
   static Optional<String> skipReason(Scenario scenario, EngineAdapter engine) {
@@ -36,6 +37,7 @@ enum Prerequisite {
       case LOAD -> engine.heavyLoad();
       case FILE_DAMAGE -> engine.fileDamage();
       case AWKWARD_DATA -> engine.awkwardData();
+      case BYSTANDERS -> engine.bystanders();
       case PARAMETERS -> engine.parameterSamples();
     };
   }

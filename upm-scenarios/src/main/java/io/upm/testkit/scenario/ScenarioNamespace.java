@@ -1,5 +1,7 @@
 package io.upm.testkit.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -16,6 +18,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -133,9 +136,17 @@ final class ScenarioNamespace implements AutoCloseable {
 
   /** Waits until a Backup or GrpcCall has ended, and returns its status. */
   JsonNode awaitEnd(String kind, String object) {
-    Eventually.holds(
+    return awaitEnd(kind, object, Eventually.TIMEOUT);
+  }
+
+  JsonNode awaitEnd(String kind, String object, Duration timeout) {
+    Eventually.passes(
         "%s %s ends".formatted(kind, object),
-        () -> get(kind, object).at("/status/phase").asText().matches("Succeeded|Failed"));
+        timeout,
+        () -> {
+          JsonNode status = get(kind, object).path("status");
+          assertThat(status.path("phase").asText()).as("%s", status).isIn("Succeeded", "Failed");
+        });
     return get(kind, object).path("status");
   }
 

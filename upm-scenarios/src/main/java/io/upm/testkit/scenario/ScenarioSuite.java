@@ -3,6 +3,7 @@ package io.upm.testkit.scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -45,6 +46,17 @@ public abstract class ScenarioSuite
           "The backup scenarios need a bucket. Set UPM_SCENARIO_BUCKET to a properties file with endpoint, bucket, accessKey and secretKey.");
     }
     return BackupBucket.read(Path.of(file));
+  }
+
+  /**
+   * Returns two storage classes, between which the walk moves the volumes. By default {@code
+   * UPM_WALK_STORAGE_CLASSES} names them. Without two, the walk replaces no volumes.
+   */
+  protected List<String> storageClasses() {
+    return Stream.of(System.getenv().getOrDefault("UPM_WALK_STORAGE_CLASSES", "").split("[,\\s]+", -1))
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /**

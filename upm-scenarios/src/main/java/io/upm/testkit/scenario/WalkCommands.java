@@ -1,5 +1,9 @@
 package io.upm.testkit.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +18,11 @@ import java.util.stream.Stream;
  * and throws if it was refused or failed.
  */
 final class WalkCommands {
+  static final String BACKUP_STORE = "walk";
+
+  /** An operation may wait minutes for a gap between the bystanders' statements. */
+  static final Duration DEADLINE_WITH_BYSTANDERS = Eventually.TIMEOUT.multipliedBy(2);
+
   private final ScenarioRun run;
   private final ScenarioSet set;
   private final WalkClient client;
@@ -46,6 +55,8 @@ final class WalkCommands {
       case PARAMETER_CHANGE -> engine.parameterSamples().value().isPresent();
       case PASSWORD_ROTATION -> engine.administrator().value().isPresent();
       case CERTIFICATE_ROTATION -> certificateSecret().isPresent();
+      case DUMP -> supports(WalkOperation.BACKUP) && engine.dumpAction().value().isPresent();
+      case VOLUME_REPLACEMENT -> new WalkVolumes(run, set).canBeReplaced(units);
     };
   }
 
@@ -69,6 +80,8 @@ final class WalkCommands {
       case CERTIFICATE_ROTATION -> rotateCertificate();
       case PRIMARY_POD_LOSS -> set.faults().killPodIfRunning(primary);
       case REPLICA_POD_LOSS -> set.faults().killPodIfRunning(replica);
+      case DUMP -> dump(primary);
+      case VOLUME_REPLACEMENT -> new WalkVolumes(run, set).replace();
     }
   }
 
@@ -109,6 +122,16 @@ final class WalkCommands {
           Eventually.passes(
               "the %s is in force on %s".formatted(operation, unit), () -> effect.run(set, unit)));
     }
+  }
+
+  /** {@code upm backup} would choose a replica, where no writer could be blocked. */
+  private void dump(String unit) {
+    String name = "dump-" + UUID.randomUUID().toString().substring(0, 8);
+    String action = run.engine.dumpAction().require();
+    run.namespace.apply(
+        "Backup", name, Map.of("spec", Map.of("unit", unit, "type", set.type(), "action", action, "store", BACKUP_STORE)));
+    JsonNode status = run.namespace.awaitEnd("Backup", name, DEADLINE_WITH_BYSTANDERS);
+    assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Succeeded");
   }
 
   private void toggleParameters() {

@@ -19,7 +19,9 @@ enum WalkOperation {
   PASSWORD_ROTATION,
   CERTIFICATE_ROTATION,
   PRIMARY_POD_LOSS,
-  REPLICA_POD_LOSS;
+  REPLICA_POD_LOSS,
+  DUMP,
+  VOLUME_REPLACEMENT;
 
   static WalkOperation parse(String text) {
     return Stream.of(values())
@@ -35,6 +37,11 @@ enum WalkOperation {
   /** Whether the set stays in this state until the user starts it again. */
   boolean lastsUntilStarted() {
     return this == HIBERNATION || this == REPLICA_STOP;
+  }
+
+  /** These take minutes, so the short walk without bystanders omits them. */
+  boolean isOnlyWithBystanders() {
+    return this == DUMP || this == VOLUME_REPLACEMENT;
   }
 
   @Override

@@ -17,6 +17,7 @@ record WalkStep(WalkOperation first, WalkOperation second, int delaySeconds) {
   /** The longest delay lets a set stop completely before the second operation. */
   static final int LONGEST_DELAY = 90;
 
+  private static final int MIN_DELAY_WITH_STOPPED_CONSUMERS = 5;
   private static final List<Integer> DELAYS = List.of(0, 1, 2, 5, 10);
 
   /**
@@ -58,6 +59,29 @@ record WalkStep(WalkOperation first, WalkOperation second, int delaySeconds) {
 
   List<WalkOperation> operations() {
     return List.of(first, second);
+  }
+
+  /** Replacement needs three units, and a dump needs the unit that it names. */
+  boolean isContradictory() {
+    return operations().contains(WalkOperation.SCALE_IN)
+        && (operations().contains(WalkOperation.VOLUME_REPLACEMENT) || operations().contains(WalkOperation.DUMP));
+  }
+
+  /** The delay also decides whether consumers stop, so that a replay stops them too. */
+  Bystander.Step forBystanders() {
+    var traits = EnumSet.noneOf(Bystander.Trait.class);
+    if (delaySeconds >= MIN_DELAY_WITH_STOPPED_CONSUMERS) {
+      traits.add(Bystander.Trait.STOPPED_CONSUMERS);
+    }
+    for (WalkOperation operation : operations()) {
+      switch (operation) {
+        case PRIMARY_POD_LOSS, REPLICA_POD_LOSS -> traits.add(Bystander.Trait.CRASH);
+        case BACKUP, DUMP, LOG_ARCHIVING -> traits.add(Bystander.Trait.BACKUP);
+        case VOLUME_REPLACEMENT -> traits.add(Bystander.Trait.NEW_VOLUMES);
+        default -> {}
+      }
+    }
+    return new Bystander.Step(traits);
   }
 
   @Override

@@ -41,6 +41,15 @@ class WalkStepTest {
         .hasMessageContainingAll("reboot", "restart");
   }
 
+  @Test
+  void theTextOfAStepDecidesWhatBystandersExpect() {
+    assertThat(WalkStep.parse("restart+switchover+2").forBystanders().traits()).isEmpty();
+    assertThat(WalkStep.parse("dump+primary-pod-loss+0").forBystanders().traits())
+        .containsOnly(Bystander.Trait.BACKUP, Bystander.Trait.CRASH);
+    assertThat(WalkStep.parse("restart+volume-replacement+5").forBystanders().traits())
+        .containsOnly(Bystander.Trait.NEW_VOLUMES, Bystander.Trait.STOPPED_CONSUMERS);
+  }
+
   private static List<WalkStep> steps(long seed, int count) {
     return WalkStep.random(seed, Set.of(WalkOperation.values())).limit(count).toList();
   }

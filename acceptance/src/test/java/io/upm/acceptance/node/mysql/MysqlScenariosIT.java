@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.acceptance.node.support.AwkwardScripts;
+import io.upm.acceptance.node.support.BatchWriters;
 import io.upm.acceptance.node.support.DatabaseClient;
 import io.upm.acceptance.node.support.Ledger;
+import io.upm.acceptance.node.support.LongReport;
 import io.upm.acceptance.node.support.MysqlLedger;
 import io.upm.acceptance.node.support.SqlScenarios;
 import io.upm.testkit.scenario.Applicability;
@@ -120,6 +122,21 @@ class MysqlScenariosIT extends SqlScenarios {
   public Applicability<UnitOperation> logArchiving() {
     return Applicability.of((set, _) ->
         operate(set, "backup", set.name(), "--action", "binlog-backup").requireSuccess());
+  }
+
+  @Override
+  public Applicability<Bystanders> bystanders() {
+    return Applicability.of(
+        new Bystanders(
+            Map.of(),
+            List.of(
+                set -> new BinlogCdcReader(application(set), set::replicas, set::address).start(),
+                set -> new LongReport(application(set)),
+                set -> new BatchWriters(application(set)))));
+  }
+
+  private static MysqlApplication application(ScenarioSet set) {
+    return new MysqlApplication(set::readWriteAddress, "provision", () -> set.password("provision"));
   }
 
   @Override

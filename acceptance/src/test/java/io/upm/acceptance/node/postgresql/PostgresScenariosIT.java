@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.acceptance.node.support.AwkwardScripts;
+import io.upm.acceptance.node.support.BatchWriters;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.Ledger;
+import io.upm.acceptance.node.support.LongReport;
 import io.upm.acceptance.node.support.PostgresLedger;
 import io.upm.acceptance.node.support.SqlScenarios;
 import io.upm.testkit.scenario.Applicability;
@@ -124,6 +126,21 @@ class PostgresScenariosIT extends SqlScenarios {
   @Override
   public Applicability<UnitOperation> logArchiving() {
     return Applicability.of(sql("SELECT pg_switch_wal()"));
+  }
+
+  @Override
+  public Applicability<Bystanders> bystanders() {
+    return Applicability.of(
+        new Bystanders(
+            Map.of("wal_level", "logical"),
+            List.of(
+                set -> new LogicalSlotReader(application(set)).start(),
+                set -> new LongReport(application(set)),
+                set -> new BatchWriters(application(set)))));
+  }
+
+  private static PostgresApplication application(ScenarioSet set) {
+    return new PostgresApplication(set::readWriteAddress, () -> set.password("postgres"));
   }
 
   @Override

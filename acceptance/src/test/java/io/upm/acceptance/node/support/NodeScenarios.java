@@ -105,6 +105,12 @@ public abstract class NodeScenarios extends ScenarioSuite {
   }
 
   @Override
+  protected List<String> storageClasses() {
+    List<String> chosen = super.storageClasses();
+    return chosen.isEmpty() ? List.of("standard", "host-path") : chosen;
+  }
+
+  @Override
   protected List<Path> toolDirectories() {
     return List.of(
         Path.of("..").toAbsolutePath().normalize(),

@@ -42,6 +42,16 @@ public abstract class SqlScenarios extends NodeScenarios {
   }
 
   @Override
+  public Applicability<String> dumpAction() {
+    return Applicability.of("logical-backup");
+  }
+
+  @Override
+  public boolean replacesVolumes() {
+    return true;
+  }
+
+  @Override
   public Applicability<Declaration> declaration() {
     return Applicability.of(
         new Declaration(
