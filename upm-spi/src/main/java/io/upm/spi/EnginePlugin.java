@@ -11,6 +11,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
@@ -198,6 +199,14 @@ public interface EnginePlugin {
   }
 
   /**
+   * Returns whether a declared user with these options connects to the engine itself, even if the
+   * set has a proxy. A reader of the replication stream does.
+   */
+  default boolean bypassesProxy(Map<String, String> userOptions) {
+    return false;
+  }
+
+  /**
    * Describes the engine's own client for {@code upm connect}; empty if it has none. The command
    * line tool calls this on the user's machine, so it must not read the instance's files.
    *
@@ -272,5 +281,13 @@ public interface EnginePlugin {
   /** Whether sets in this mode implement the {@link io.upm.spi.topology.StandbyProtocol}. Pure. */
   default boolean supportsStandby(String mode) {
     return false;
+  }
+
+  /**
+   * Runtime side: returns the parameter defaults that were introduced after the plugin's first
+   * release, oldest first. A later entry overrides an earlier one.
+   */
+  default List<RevisedDefault> revisedDefaults() {
+    return List.of();
   }
 }

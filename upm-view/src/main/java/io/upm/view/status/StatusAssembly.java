@@ -7,6 +7,7 @@ import io.upm.api.BackupStoreStatus;
 import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.RunningVersion;
@@ -14,6 +15,7 @@ import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpmResource;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
@@ -161,6 +163,13 @@ public final class StatusAssembly {
             .collect(Collectors.joining("; ")));
   }
 
+  /** Returns what a change of the primary would lose, or has left behind. */
+  public static Optional<String> pluginWarning(GenericKubernetesResource topology) {
+    return Conditions.find(Fields.conditions(topology), TopologyCondition.WARNING)
+        .filter(condition -> Conditions.TRUE.equals(condition.getStatus()))
+        .map(condition -> Fields.text(condition.getMessage()));
+  }
+
   /** Fencing is intentional and not a problem, but users may forget about it. */
   private static String fencedNotice(GenericKubernetesResource topology, String node) {
     return Hint.UNFENCE.render(ProblemFinder.Subject.of(topology), Map.of("NAME", node));
@@ -234,13 +243,23 @@ public final class StatusAssembly {
                         .contains(role.getReason()))
                 .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
             snapshot.set().map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning),
+            snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).findFirst(),
             storeRules(),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),
+            snapshot.set().flatMap(StatusAssembly::outdatedDefaults),
             snapshot.set().flatMap(WaitingRollout::ofDeletion),
             snapshot.set().flatMap(WaitingRollout::message))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private static Optional<String> outdatedDefaults(UnitSet set) {
+    return Optional.of(DefaultsAdoption.outdated(set))
+        .filter(names -> !names.isEmpty())
+        .map(names ->
+            "The set lacks these newer defaults: %s. To review and adopt them, run: upm adopt-defaults %s -n %s"
+                .formatted(String.join(", ", names), set.getMetadata().getName(), set.getMetadata().getNamespace()));
   }
 
   private Optional<String> storeRules() {

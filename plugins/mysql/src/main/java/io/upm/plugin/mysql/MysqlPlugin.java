@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql;
 
+import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
@@ -26,6 +27,7 @@ import io.upm.plugin.mysql.backup.pitr.MysqlDiscardBackup;
 import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
+import io.upm.plugin.mysql.config.MysqlRevisedDefaults;
 import io.upm.plugin.mysql.config.UnsupportedOptions;
 import io.upm.plugin.mysql.engine.BinlogTruncation;
 import io.upm.plugin.mysql.engine.DataReplacement;
@@ -54,6 +56,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
@@ -125,6 +128,11 @@ public final class MysqlPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return MysqlRevisedDefaults.ALL;
+  }
+
+  @Override
   public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
     return Optional.of(
         new BackupProfile(FullBackup.NAME, BinlogBackup.NAME, BinlogArchiver.VARIABLES));
@@ -144,6 +152,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(MysqlConnection.profile(request));
+  }
+
+  @Override
+  public boolean bypassesProxy(Map<String, String> userOptions) {
+    return DeclaredUsers.isTrue(userOptions.get("replication"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql;
 
+import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.standby.ReseedStandby;
@@ -20,6 +21,7 @@ import io.upm.plugin.postgresql.backup.PostgresRestore;
 import io.upm.plugin.postgresql.backup.VerifyBase;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
+import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.engine.PostgresLifecycle;
 import io.upm.plugin.postgresql.importing.PostgresImporter;
 import io.upm.plugin.postgresql.live.PostgresSetVariable;
@@ -48,6 +50,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
@@ -108,6 +111,11 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return PostgresRevisedDefaults.ALL;
+  }
+
+  @Override
   public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
     return Optional.of(new BackupProfile(BaseBackups.METHOD, "", ArchiveSettings.namesOfNewSets()));
   }
@@ -126,6 +134,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(PostgresConnection.profile(request));
+  }
+
+  @Override
+  public boolean bypassesProxy(Map<String, String> userOptions) {
+    return DeclaredUsers.isTrue(userOptions.get("replication"));
   }
 
   @Override

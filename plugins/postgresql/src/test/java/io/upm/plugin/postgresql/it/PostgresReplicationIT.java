@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.testkit.DataSafety;
 import java.nio.file.Path;
@@ -51,6 +53,7 @@ class PostgresReplicationIT {
                       "64MB",
                       "max_connections",
                       "40")));
+      units.forEach(unit -> PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters())));
       units.parallelStream().forEach(PostgresUnit::start);
       loop.settle();
       loop.primary().sql("CREATE TABLE t (id int)");
@@ -119,7 +122,10 @@ class PostgresReplicationIT {
         loop.settleWaiting("session %s on pg-0 has ended its long write".formatted(pid)).unblock();
     assertThat(loop.memory().intent()).isEmpty();
 
-    old.sql(advice.substring(advice.indexOf("SELECT")));
+    assertThat(advice).contains("upm run pg-0 terminate-session session=" + pid + "@");
+    old.run(
+        "terminate-session",
+        new SessionAction.Parameters(advice.substring(advice.indexOf('=') + 1)));
     assertThat(write).failsWithin(PostgresUnit.PATIENCE);
     loop.settle();
     loop.follow(PostgresLoop.set(units));
