@@ -21,7 +21,8 @@ public record StoragePolicySpec(
         @Nullable Integer minFreePercent,
     @Min(10)
         @Max(100)
-        @JsonPropertyDescription("By which percentage a volume grows at a time. Defaults to 25, doubled for each expansion in the last 24 hours, up to 200.")
+        @JsonPropertyDescription(
+            "By which percentage a volume grows at a time. Defaults to 25, doubled for each expansion in the last 24 hours, up to 200.")
         @Nullable Integer stepPercent,
     @JsonPropertyDescription(
             "If true, a replicated set with at least three units can get smaller volumes or another storage class. UPM deletes the PVCs of one replica at a time, and re-clones it.")

@@ -42,25 +42,39 @@ class PvcChangesIT extends WithControllers {
     scene.cluster().kubelet().breaks("acme:1.2.3");
     String original = createStorageClass();
     HasMetadata mapped =
-        create("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAME-mapped}, provisioner: test.upm.io, volumeBindingMode: WaitForFirstConsumer}");
+        create(
+            "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAME-mapped}, provisioner: test.upm.io, volumeBindingMode: WaitForFirstConsumer}");
     scene.cluster().apply("db", ONE_UNIT, original);
     PersistentVolumeClaim saved = await().atMost(SOON).until(() -> pvc(0), pvc -> pvc != null);
     scene.cluster().set("db").delete();
-    await().atMost(SOON).until(() -> scene.names(Pod.class).isEmpty() && scene.names(Unit.class).isEmpty());
+    await()
+        .atMost(SOON)
+        .until(() -> scene.names(Pod.class).isEmpty() && scene.names(Unit.class).isEmpty());
     client().resource(saved).delete();
     await().atMost(SOON).until(() -> scene.names(PersistentVolumeClaim.class).isEmpty());
 
-    String originalManagers = TestManifests.SERIALIZATION.asJson(Map.of("metadata", Map.of("managedFields", saved.getMetadata().getManagedFields())));
+    String originalManagers =
+        TestManifests.SERIALIZATION.asJson(
+            Map.of("metadata", Map.of("managedFields", saved.getMetadata().getManagedFields())));
     saved.getMetadata().setResourceVersion(null);
     saved.getSpec().setStorageClassName(mapped.getMetadata().getName());
-    saved.getSpec().setSelector(new LabelSelectorBuilder().addToMatchLabels("velero.io/dynamic-pv-restore", "x").build());
+    saved
+        .getSpec()
+        .setSelector(
+            new LabelSelectorBuilder()
+                .addToMatchLabels("velero.io/dynamic-pv-restore", "x")
+                .build());
     PersistentVolumeClaim restored = client().resource(saved).create();
     client().resource(restored).patch(PatchContext.of(PatchType.JSON_MERGE), originalManagers);
-    assertThat(pvc(0).getMetadata().getManagedFields()).extracting(entry -> entry.getManager()).isSubsetOf("upm-unit", "kube-controller-manager");
+    assertThat(pvc(0).getMetadata().getManagedFields())
+        .extracting(entry -> entry.getManager())
+        .isSubsetOf("upm-unit", "kube-controller-manager");
     scene.cluster().apply("db", ONE_UNIT, original, "spec/storages/0/size=20Gi");
 
     await().atMost(SOON).until(() -> scene.names(Pod.class).contains("db-0"));
-    await().during(QUIET).untilAsserted(() -> assertThat(uid(0)).isEqualTo(restored.getMetadata().getUid()));
+    await()
+        .during(QUIET)
+        .untilAsserted(() -> assertThat(uid(0)).isEqualTo(restored.getMetadata().getUid()));
     awaitSized("another tool may be filling it");
   }
 
@@ -99,7 +113,8 @@ class PvcChangesIT extends WithControllers {
     String namespace = scene.cluster().namespace();
     String topology = "spec/topology={mode: pair}";
     String policy = "spec/storagePolicy={allowReplacement: true}";
-    NoTopologies.STATES.put(namespace, new TopologyState(true, "", "db-0", Set.of("db-0", "db-1", "db-2"), Set.of()));
+    NoTopologies.STATES.put(
+        namespace, new TopologyState(true, "", "db-0", Set.of("db-0", "db-1", "db-2"), Set.of()));
     NoTopologies.OBSTACLES.put(namespace, "A table can't be cloned.");
     scene.cluster().apply("db", topology, policy);
     scene.awaitReady("db", 3);
@@ -115,7 +130,8 @@ class PvcChangesIT extends WithControllers {
     awaitRefusal("exceeded quota: storage", before);
 
     // The old PVC frees its share of this quota.
-    create("{apiVersion: v1, kind: ResourceQuota, metadata: {name: total, namespace: NAME}, spec: {hard: {requests.storage: 30Gi}}}");
+    create(
+        "{apiVersion: v1, kind: ResourceQuota, metadata: {name: total, namespace: NAME}, spec: {hard: {requests.storage: 30Gi}}}");
     client().resource(quota).delete();
     awaitRefusal("The volumes of db-2 are not replaced yet. A table can't be cloned.", before);
 
@@ -130,16 +146,24 @@ class PvcChangesIT extends WithControllers {
   }
 
   private void awaitSized(String message) {
-    await().atMost(SOON).untilAsserted(() -> assertThat(scene.condition(Unit.class, "db-0", "VolumesSized")).contains(message));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(scene.condition(Unit.class, "db-0", "VolumesSized")).contains(message));
   }
 
   private void awaitRequest(String size) {
-    await().atMost(SOON).untilAsserted(() -> assertThat(pvc(0).getSpec().getResources().getRequests()).containsEntry("storage", new Quantity(size)));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(pvc(0).getSpec().getResources().getRequests())
+                .containsEntry("storage", new Quantity(size)));
   }
 
   /** Returns the change of a manifest that selects the class. */
   private String createStorageClass() {
-    create("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAME}, provisioner: test.upm.io, allowVolumeExpansion: true}");
+    create(
+        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAME}, provisioner: test.upm.io, allowVolumeExpansion: true}");
     return "spec/storages/0/storageClassName=" + scene.cluster().namespace();
   }
 

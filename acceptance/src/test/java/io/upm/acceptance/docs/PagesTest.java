@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the checks of the documentation that need no cluster. */
 class PagesTest {
   private static final Pattern LINK = Pattern.compile("]\\(([^):]+)\\)");
-  private static final Pattern COMMAND = Pattern.compile("(?m)(?:^ +|`)(?:\\./)?upm ([a-z][a-z-]*)\\b");
+  private static final Pattern COMMAND =
+      Pattern.compile("(?m)(?:^ +|`)(?:\\./)?upm ([a-z][a-z-]*)\\b");
 
   /** The subcommands of the {@code ./upm} script and of the CLI. */
   private static final Set<String> COMMANDS =

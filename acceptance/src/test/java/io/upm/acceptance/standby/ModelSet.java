@@ -51,7 +51,6 @@ final class ModelSet {
   Instant clientsStopped = Instant.EPOCH;
   boolean wasForced;
 
-
   boolean needsBackup = true;
   boolean isDeleted;
 

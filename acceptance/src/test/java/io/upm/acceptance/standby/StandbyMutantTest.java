@@ -19,9 +19,7 @@ class StandbyMutantTest {
 
   @Test
   void findsASwitchoverThatPromotesACopy() throws ReflectiveOperationException {
-    assertThat(
-            firstViolation(
-                new MutantLoader("isFor"), StandbyEvent.COPY_MANIFEST))
+    assertThat(firstViolation(new MutantLoader("isFor"), StandbyEvent.COPY_MANIFEST))
         .startsWith(StandbyInvariants.ONLY_ON_REQUEST);
   }
 

@@ -39,7 +39,10 @@ public final class AdoptDefaultsCommand extends BaseCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
   private String name;
 
-  @Parameters(index = "1..*", paramLabel = "DEFAULT", description = "The defaults to adopt. Default: all that upm status lists.")
+  @Parameters(
+      index = "1..*",
+      paramLabel = "DEFAULT",
+      description = "The defaults to adopt. Default: all that upm status lists.")
   private List<String> selected = List.of();
 
   @Option(names = "--dry-run", description = "Shows the plan, and changes nothing.")
@@ -55,10 +58,15 @@ public final class AdoptDefaultsCommand extends BaseCommand {
         change.print(name + " reports no outdated defaults.");
         return ExitCodes.OK;
       }
-      Set<String> names = selected.isEmpty() ? outdated : DefaultsAdoption.parse(String.join(",", selected));
+      Set<String> names =
+          selected.isEmpty() ? outdated : DefaultsAdoption.parse(String.join(",", selected));
       OperationPlan plan = change.planner(set).adoptDefaults(names);
       change.print(name + " lacks these defaults:");
-      DefaultsAdoption.condition(set).orElseThrow().getMessage().lines().forEach(line -> change.print("  " + Printable.line(line)));
+      DefaultsAdoption.condition(set)
+          .orElseThrow()
+          .getMessage()
+          .lines()
+          .forEach(line -> change.print("  " + Printable.line(line)));
       change.print("To be adopted: " + String.join(", ", names));
       change.runner().preview(plan);
       if (dryRun) {
@@ -69,7 +77,10 @@ public final class AdoptDefaultsCommand extends BaseCommand {
       // An annotation changes no generation, so only the condition shows that it was seen.
       return change.awaitUnlessHeld(
           set.getMetadata().getName(),
-          now -> now.set().stream().flatMap(one -> DefaultsAdoption.outdated(one).stream()).noneMatch(names::contains));
+          now ->
+              now.set().stream()
+                  .flatMap(one -> DefaultsAdoption.outdated(one).stream())
+                  .noneMatch(names::contains));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.upm.cli.topology;
 
-import io.upm.view.ViewException;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.BackupStore;
@@ -10,6 +9,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
+import io.upm.view.ViewException;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.planner.ForcedPromotionPlanner;
@@ -130,11 +130,17 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
   private void awaitLimit(StandbySession session, ForcedPromotionPlanner planner)
       throws InterruptedException {
     try {
-      session.await(now -> now.awaitedEcho(planner.effectiveUntil())); } catch (ViewException refusal) {
- if (refusal.kind() != ViewException.Kind.REFUSED) { throw refusal; }
- session.runner().send(planner.limitReversal().orElseThrow(() -> refusal));
- throw new CliException(ExitCodes.FAILURE, "%s already has commits after %s, so nothing was changed. Choose a later time, or omit --until.".formatted(name, planner.effectiveUntil().orElseThrow()));
-} catch (CliException timeout) {
+      session.await(now -> now.awaitedEcho(planner.effectiveUntil()));
+    } catch (ViewException refusal) {
+      if (refusal.kind() != ViewException.Kind.REFUSED) {
+        throw refusal;
+      }
+      session.runner().send(planner.limitReversal().orElseThrow(() -> refusal));
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s already has commits after %s, so nothing was changed. Choose a later time, or omit --until."
+              .formatted(name, planner.effectiveUntil().orElseThrow()));
+    } catch (CliException timeout) {
       throw new CliException(
           ExitCodes.FAILURE,
           "%s was not promoted, because its units have not confirmed spec.standbyOf within --timeout. Repeat the command, or see: %s"

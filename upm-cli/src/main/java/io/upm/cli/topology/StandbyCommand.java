@@ -231,5 +231,9 @@ public final class StandbyCommand {
     return StandbyControlPlanner.parseUntil(text, Instant.now());
   }
 
-private static String describeData(StandbyObservation now) { return now.dataUntil().map(" It has its source's commits up to at least %s."::formatted).orElse(""); }
+  private static String describeData(StandbyObservation now) {
+    return now.dataUntil()
+        .map(" It has its source's commits up to at least %s."::formatted)
+        .orElse("");
+  }
 }

@@ -48,14 +48,33 @@ class StatusOutputTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"running, True, DEGRADED", "unknown, True, DEGRADED", "unknown, False, DOWN", "crashed, True, DOWN"})
-  void aRoutedPrimaryThatFailsItsProbeIsDownOnlyIfItDoesNotRun(String process, String nodeReady, Severity expected) {
+  @CsvSource({
+    "running, True, DEGRADED",
+    "unknown, True, DEGRADED",
+    "unknown, False, DOWN",
+    "crashed, True, DOWN"
+  })
+  void aRoutedPrimaryThatFailsItsProbeIsDownOnlyIfItDoesNotRun(
+      String process, String nodeReady, Severity expected) {
     Snapshot snapshot = Snapshots.incident("blocked-failover");
-    String status = "{phase: Running, processState: %s, nodeReady: '%s'}".formatted(process, nodeReady);
-    snapshot.units().forEach(unit -> unit.setStatus(Serialization.unmarshal("---\n" + status, UnitStatus.class)));
-    snapshot.set().orElseThrow().setStatus(Serialization.unmarshal("units: 3\nreadyUnits: 0", UnitSetStatus.class));
-    snapshot.slices().getFirst().setEndpoints(
-        List.of(Serialization.unmarshal("targetRef: {name: orders-0}\nconditions: {ready: true, serving: false}", Endpoint.class)));
+    String status =
+        "{phase: Running, processState: %s, nodeReady: '%s'}".formatted(process, nodeReady);
+    snapshot
+        .units()
+        .forEach(
+            unit -> unit.setStatus(Serialization.unmarshal("---\n" + status, UnitStatus.class)));
+    snapshot
+        .set()
+        .orElseThrow()
+        .setStatus(Serialization.unmarshal("units: 3\nreadyUnits: 0", UnitSetStatus.class));
+    snapshot
+        .slices()
+        .getFirst()
+        .setEndpoints(
+            List.of(
+                Serialization.unmarshal(
+                    "targetRef: {name: orders-0}\nconditions: {ready: true, serving: false}",
+                    Endpoint.class)));
 
     assertThat(Severity.of(StatusAssembly.assemble(snapshot))).isEqualTo(expected);
   }

@@ -105,14 +105,15 @@ class StandbyCommandIT {
       assertThat(run(refused).failure(1)).contains("detached", "upm standby attach orders");
     }
     assertThat(run(PROMOTE).err()).contains("promote another standby");
-assertThat(isPromoted()).isFalse();
+    assertThat(isPromoted()).isFalse();
 
     user.types("y");
     var attach = start("standby attach orders");
     assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h", null, null, false));
     assertThat(attach).isNotDone();
     report(StandbyReasons.FOLLOWING, Liveness.ALIVE);
-    assertThat(attach.join().ok()).contains("is a standby of " + SOURCE, "up to at least " + TIME); assertThat(attach.join().err()).contains("set aside");
+    assertThat(attach.join().ok()).contains("is a standby of " + SOURCE, "up to at least " + TIME);
+    assertThat(attach.join().err()).contains("set aside");
   }
 
   @Test
@@ -156,14 +157,14 @@ assertThat(isPromoted()).isFalse();
 
   @Test
   void aRefusedTimeLeavesTheSpecAsItWas() {
- echo(TIME, Target.PASSED);
+    echo(TIME, Target.PASSED);
 
- assertThat(run(PROMOTE + " --until", TIME).failure(1)).contains("already has commits after");
- assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h"));
-}
+    assertThat(run(PROMOTE + " --until", TIME).failure(1)).contains("already has commits after");
+    assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h"));
+  }
 
-@Test
-void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
+  @Test
+  void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
     assertThat(run(PROMOTE + " --timeout 1s --until", TIME).failure(1))
         .contains("was not promoted");
     echo(TIME, Target.PASSED);
@@ -199,7 +200,8 @@ void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
     assertThat(run("delete orders").err()).contains("is a standby of " + SOURCE);
     report(StandbyReasons.SOURCE, Liveness.UNKNOWN);
     assertThat(run("standby attach orders").failure(1)).contains("is not a standby");
-    assertThat(run("delete orders").err()).contains("has or had a standby"); assertThat(run(PROMOTE).failure(2)).contains("the primary already");
+    assertThat(run("delete orders").err()).contains("has or had a standby");
+    assertThat(run(PROMOTE).failure(2)).contains("the primary already");
     assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h"));
   }
 

@@ -17,7 +17,8 @@ import java.util.function.Function;
  * @param fencedBy the set whose forced promotion has ended the last term
  * @param drills the periods in which these folders got data that an attachment has discarded
  */
-public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy, List<Term> drills) {
+public record SetHistory(
+    String set, List<Term> terms, Optional<String> fencedBy, List<Term> drills) {
   /** The parameter of a restore action that names {@link #set}. */
   public static final String PARAMETER = "history";
 
@@ -37,7 +38,8 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
 
   /** Returns the history of a set that has always been the primary. */
   public static SetHistory alone(String set) {
-    return new SetHistory(set, List.of(new Term(set, Instant.MIN, Instant.MAX)), Optional.empty(), List.of());
+    return new SetHistory(
+        set, List.of(new Term(set, Instant.MIN, Instant.MAX)), Optional.empty(), List.of());
   }
 
   /**
@@ -56,12 +58,14 @@ public record SetHistory(String set, List<Term> terms, Optional<String> fencedBy
   }
 
   /**
- * Whether the newest claim gives the primary role to another set. A new primary can read that
- * before it has published its own claim, and must then record no gaps.
- */
-public boolean endsInOtherSet() { return fencedBy.isPresent() || !terms.getLast().folder().equals(set); }
+   * Whether the newest claim gives the primary role to another set. A new primary can read that
+   * before it has published its own claim, and must then record no gaps.
+   */
+  public boolean endsInOtherSet() {
+    return fencedBy.isPresent() || !terms.getLast().folder().equals(set);
+  }
 
-public boolean crossesFolders() {
+  public boolean crossesFolders() {
     return terms.stream().anyMatch(term -> !term.folder().equals(set));
   }
 
@@ -73,7 +77,8 @@ public boolean crossesFolders() {
   /** Whether what a folder got at a time is left over from a drill that has ended. */
   public boolean isFromDrill(String folder, Instant time) {
     return drills.stream()
-        .anyMatch(one -> one.folder().equals(folder) && one.includes(time) && time.isBefore(one.until()));
+        .anyMatch(
+            one -> one.folder().equals(folder) && one.includes(time) && time.isBefore(one.until()));
   }
 
   /** Whether what a folder got at a time belongs to the history. */
@@ -100,6 +105,8 @@ public boolean crossesFolders() {
   public boolean leadsTo(Instant target, String folder, Instant backup) {
     Term term = termAt(target);
     return includes(folder, backup)
-        || (term.folder().equals(folder) && term.equals(termAt(backup)) && !isFromDrill(folder, backup));
+        || (term.folder().equals(folder)
+            && term.equals(termAt(backup))
+            && !isFromDrill(folder, backup));
   }
 }

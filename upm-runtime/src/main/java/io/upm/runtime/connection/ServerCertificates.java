@@ -110,9 +110,12 @@ public final class ServerCertificates {
             .findGenerated(set, name)
             .orElseGet(() ->
                 secrets.create(
-                    GeneratedSecrets.build(set, name, CONTENT, newRoot(verify || isVerified(set)))));
+                    GeneratedSecrets.build(
+                        set, name, CONTENT, newRoot(verify || isVerified(set)))));
     Map<String, String> added =
-        verify && !live.getData().containsKey(VERIFY_PEERS) ? Map.of(VERIFY_PEERS, "true") : Map.of();
+        verify && !live.getData().containsKey(VERIFY_PEERS)
+            ? Map.of(VERIFY_PEERS, "true")
+            : Map.of();
     secrets.extend(live, added, List.of(Owners.reference(set)));
     return added.isEmpty() ? live : client.resource(live).require();
   }

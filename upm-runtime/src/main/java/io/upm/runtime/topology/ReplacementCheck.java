@@ -40,20 +40,27 @@ final class ReplacementCheck {
    */
   synchronized Optional<String> findObstacle(
       ManagedTopology topology, Supplier<Optional<TopologyResource>> reader, String node) {
-    if (lastRefusal != null && lastRefusal.node().equals(node) && dependencies.clock().instant().isBefore(lastRefusal.retryAt())) {
+    if (lastRefusal != null
+        && lastRefusal.node().equals(node)
+        && dependencies.clock().instant().isBefore(lastRefusal.retryAt())) {
       return Optional.of(lastRefusal.message());
     }
     TopologyResource object = reader.get().orElse(null);
     if (object == null || !isSteadyReplica(object, node)) {
       return Optional.of(NOT_READY);
     }
-    Optional<String> obstacle = ask(new ReconcileContext(object, topology, MemoryFields.read(object.status())), node);
+    Optional<String> obstacle =
+        ask(new ReconcileContext(object, topology, MemoryFields.read(object.status())), node);
     if (obstacle.isPresent()) {
-      lastRefusal = new Refusal(node, obstacle.get(), dependencies.clock().instant().plus(RETRY_INTERVAL));
+      lastRefusal =
+          new Refusal(node, obstacle.get(), dependencies.clock().instant().plus(RETRY_INTERVAL));
       return obstacle;
     }
     // A failover or switchover may have begun while the plugin was asked.
-    return reader.get().filter(now -> now.generation() == object.generation() && isSteadyReplica(now, node)).isPresent()
+    return reader
+            .get()
+            .filter(now -> now.generation() == object.generation() && isSteadyReplica(now, node))
+            .isPresent()
         ? Optional.empty()
         : Optional.of(NOT_READY);
   }
@@ -73,9 +80,12 @@ final class ReplacementCheck {
               .formatted(pause.get(), context.topology().kind().name(), context.object().name()));
     }
     try {
-      return new TopologyObserver(dependencies, pluginCalls, names -> Map.of()).findReplacementObstacle(context, node);
+      return new TopologyObserver(dependencies, pluginCalls, names -> Map.of())
+          .findReplacementObstacle(context, node);
     } catch (InvalidSpecException | PluginException | PluginFault | PluginDrainedException e) {
-      return Optional.of("It is unknown whether the unit can be re-cloned, so the check is repeated: " + e.getMessage());
+      return Optional.of(
+          "It is unknown whether the unit can be re-cloned, so the check is repeated: "
+              + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.of(NOT_READY);
@@ -90,6 +100,8 @@ final class ReplacementCheck {
     return report.nodes().stream()
         .filter(node -> node.role().equals("None"))
         .findFirst()
-        .map(node -> "Unit %1$s doesn't replicate. If it is fenced, run: upm unfence %1$s -n %2$s".formatted(node.name(), namespace));
+        .map(node ->
+            "Unit %1$s doesn't replicate. If it is fenced, run: upm unfence %1$s -n %2$s"
+                .formatted(node.name(), namespace));
   }
 }

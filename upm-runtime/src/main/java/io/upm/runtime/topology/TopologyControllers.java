@@ -76,7 +76,8 @@ final class TopologyControllers implements AutoCloseable {
   }
 
   Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
-    return Optional.ofNullable(controllers.get(kind)).flatMap(controller -> controller.replacementCheck(key));
+    return Optional.ofNullable(controllers.get(kind))
+        .flatMap(controller -> controller.replacementCheck(key));
   }
 
   boolean hasObservedEngine(String kind, ObjectKey key, String node) {

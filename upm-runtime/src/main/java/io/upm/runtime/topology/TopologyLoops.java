@@ -209,7 +209,8 @@ public final class TopologyLoops implements AutoCloseable {
 
     @Override
     public Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
-      return Optional.ofNullable(controllers).flatMap(current -> current.replacementCheck(kind, key));
+      return Optional.ofNullable(controllers)
+          .flatMap(current -> current.replacementCheck(kind, key));
     }
 
     @Override

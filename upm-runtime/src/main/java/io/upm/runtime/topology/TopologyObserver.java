@@ -190,7 +190,8 @@ final class TopologyObserver {
   }
 
   /** Observes the nodes for a {@link ReplacementCheck}, and asks the plugin if they are ready. */
-  Optional<String> findReplacementObstacle(ReconcileContext context, String node) throws InterruptedException {
+  Optional<String> findReplacementObstacle(ReconcileContext context, String node)
+      throws InterruptedException {
     ManagedTopology topology = context.topology();
     Memory memory = context.memory();
     try {
@@ -200,8 +201,12 @@ final class TopologyObserver {
           "replacementObstacle",
           OBSERVE_TIMEOUT,
           () ->
-              ReplacementCheck.findObstacleIn(topology.report(seen.spec(), seen.value(), memory), context.object().namespace())
-                  .or(() -> topology.replacementObstacle(seen.spec(), seen.value(), memory, node, seen.nodes())));
+              ReplacementCheck.findObstacleIn(
+                      topology.report(seen.spec(), seen.value(), memory),
+                      context.object().namespace())
+                  .or(() ->
+                      topology.replacementObstacle(
+                          seen.spec(), seen.value(), memory, node, seen.nodes())));
     } finally {
       closeSessions();
     }

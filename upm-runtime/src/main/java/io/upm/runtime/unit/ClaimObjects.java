@@ -49,7 +49,9 @@ final class ClaimObjects {
     var growing = new TreeMap<String, PersistentVolumeClaim>();
     for (VolumeClaimTemplate template : unit.getSpec().volumeClaimTemplates()) {
       PersistentVolumeClaim claim = live.get(name(unit, template));
-      if (claim != null && !UnboundClaims.awaitsData(claim) && grows(template.spec(), claim.getSpec())) {
+      if (claim != null
+          && !UnboundClaims.awaitsData(claim)
+          && grows(template.spec(), claim.getSpec())) {
         growing.put(claim.getMetadata().getName(), claim);
       }
     }
@@ -57,7 +59,8 @@ final class ClaimObjects {
   }
 
   /**
-   * Describes the first bound PVC whose capacity is below its template's request, or whose expansion has failed.
+   * Describes the first bound PVC whose capacity is below its template's request, or whose
+   * expansion has failed.
    */
   static Optional<String> findUndersized(Unit unit, Map<String, PersistentVolumeClaim> live) {
     return unit.getSpec().volumeClaimTemplates().stream()
@@ -135,7 +138,9 @@ final class ClaimObjects {
             live == null
                 ? template.spec()
                 : withoutShrinking(
-                    withClassOf(live, template.spec()), live, notExpandable || UnboundClaims.awaitsData(live)))
+                    withClassOf(live, template.spec()),
+                    live,
+                    notExpandable || UnboundClaims.awaitsData(live)))
         .build();
   }
 

@@ -12,7 +12,8 @@ import java.util.Optional;
  * An expansion that the storage driver has refused. Kubernetes 1.34 allows a retry with a lower
  * request, which must still exceed the volume's capacity.
  */
-record FailedExpansion(PersistentVolumeClaim claim, Quantity capacity, Quantity request, String error) {
+record FailedExpansion(
+    PersistentVolumeClaim claim, Quantity capacity, Quantity request, String error) {
   static Optional<FailedExpansion> of(PersistentVolumeClaim claim) {
     Quantity capacity = ClaimObjects.capacity(claim);
     Quantity request = ClaimObjects.request(claim.getSpec());
@@ -20,9 +21,15 @@ record FailedExpansion(PersistentVolumeClaim claim, Quantity capacity, Quantity 
       return Optional.empty();
     }
     return claim.getStatus().getConditions().stream()
-        .filter(one -> "ControllerResizeError".equals(one.getType()) && "True".equals(one.getStatus()))
+        .filter(
+            one -> "ControllerResizeError".equals(one.getType()) && "True".equals(one.getStatus()))
         .findFirst()
-        .map(one -> new FailedExpansion(claim, capacity, request, Objects.requireNonNullElse(one.getMessage(), one.getType())));
+        .map(one ->
+            new FailedExpansion(
+                claim,
+                capacity,
+                request,
+                Objects.requireNonNullElse(one.getMessage(), one.getType())));
   }
 
   /** Whether the request may be lowered to the template's. A refused write would block the Pod. */
@@ -36,7 +43,12 @@ record FailedExpansion(PersistentVolumeClaim claim, Quantity capacity, Quantity 
 
   String describe() {
     return "PVC %s can't be expanded from %s to %s: %s. %s"
-        .formatted(claim.getMetadata().getName(), Sizes.text(capacity), Sizes.text(request), error, advice());
+        .formatted(
+            claim.getMetadata().getName(),
+            Sizes.text(capacity),
+            Sizes.text(request),
+            error,
+            advice());
   }
 
   private String advice() {
@@ -54,6 +66,7 @@ record FailedExpansion(PersistentVolumeClaim claim, Quantity capacity, Quantity 
   private boolean wasRequestedByHand() {
     return claim.getMetadata().getManagedFields().stream()
         .filter(entry -> !DecideUnit.FIELD_MANAGER.equals(entry.getManager()))
-        .anyMatch(entry -> UnboundClaims.spec(entry).at("/f:resources/f:requests").has("f:storage"));
+        .anyMatch(
+            entry -> UnboundClaims.spec(entry).at("/f:resources/f:requests").has("f:storage"));
   }
 }

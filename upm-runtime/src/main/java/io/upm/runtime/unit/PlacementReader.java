@@ -93,7 +93,8 @@ final class PlacementReader {
         .filter(template -> {
           // A restored PVC may have another class, which binds only once there is a Pod.
           PersistentVolumeClaim live = claims.get(ClaimObjects.name(unit, template));
-          return storageClassOf(live != null && UnboundClaims.awaitsData(live) ? live.getSpec() : template.spec())
+          return storageClassOf(
+                  live != null && UnboundClaims.awaitsData(live) ? live.getSpec() : template.spec())
               .filter(PlacementReader::bindsImmediately)
               .isPresent();
         })

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A PVC's expansions of the last 24 hours, which it has as an annotation. Clouds limit their number:
- * EBS allows four. Has no side effects.
+ * A PVC's expansions of the last 24 hours, which it has as an annotation. Clouds limit their
+ * number: EBS allows four. Has no side effects.
  */
 record RecentExpansions(PersistentVolumeClaim claim, Instant now) {
   /** Each entry has the previous size in bytes, and the Unix time: {@code BYTES@SECONDS}. */
@@ -29,7 +29,8 @@ record RecentExpansions(PersistentVolumeClaim claim, Instant now) {
   /** Returns the annotation's value with an expansion that starts now. */
   String withAnother(long fileSystemBytes) {
     var added = new Expansion(Math.max(fileSystemBytes, ClaimObjects.capacityBytes(claim)), now);
-    return Stream.concat(read().filter(one -> one.fromBytes() != added.fromBytes()), Stream.of(added))
+    return Stream.concat(
+            read().filter(one -> one.fromBytes() != added.fromBytes()), Stream.of(added))
         .map(one -> one.fromBytes() + "@" + one.at().getEpochSecond())
         .collect(Collectors.joining(","));
   }
@@ -42,7 +43,10 @@ record RecentExpansions(PersistentVolumeClaim claim, Instant now) {
     return ENTRY
         .matcher(annotation())
         .results()
-        .map(entry -> new Expansion(Long.parseLong(entry.group(1)), Instant.ofEpochSecond(Long.parseLong(entry.group(2)))))
+        .map(entry ->
+            new Expansion(
+                Long.parseLong(entry.group(1)),
+                Instant.ofEpochSecond(Long.parseLong(entry.group(2)))))
         .filter(expansion -> expansion.at().plus(PERIOD).isAfter(now));
   }
 }

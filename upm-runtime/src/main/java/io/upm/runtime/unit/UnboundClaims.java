@@ -66,18 +66,15 @@ final class UnboundClaims {
   }
 
   private static boolean isObsolete(PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
-    return isUnbound(live)
-        && isOurs(live)
-        && !awaitsData(live)
-        && differs(desired, live);
+    return isUnbound(live) && isOurs(live) && !awaitsData(live) && differs(desired, live);
   }
 
   /** Whether the PVC has another size or StorageClass than its template. */
   static boolean differs(PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
     return hasOtherStorageClass(desired, live)
-            || ClaimObjects.requestedBytes(desired)
-                    .compareTo(ClaimObjects.requestedBytes(live.getSpec()))
-                != 0;
+        || ClaimObjects.requestedBytes(desired)
+                .compareTo(ClaimObjects.requestedBytes(live.getSpec()))
+            != 0;
   }
 
   private static boolean isUnbound(PersistentVolumeClaim live) {

@@ -38,14 +38,16 @@ public final class VolumePolicy {
     }
     var recent = new RecentExpansions(live, view.now());
     return growthPolicy(view)
-        .flatMap(policy -> diskSpaceOfPvc(view, claimName).flatMap(space -> neededSize(policy, space, recent)));
+        .flatMap(policy ->
+            diskSpaceOfPvc(view, claimName).flatMap(space -> neededSize(policy, space, recent)));
   }
 
   /**
    * The result follows the file system's size, so it doesn't rise until an expansion has taken
    * effect.
    */
-  private static Optional<String> neededSize(StoragePolicySpec policy, DiskSpace space, RecentExpansions recent) {
+  private static Optional<String> neededSize(
+      StoragePolicySpec policy, DiskSpace space, RecentExpansions recent) {
     long percent = space.sizeBytes() / 100;
     int minFree = Objects.requireNonNullElse(policy.minFreePercent(), DEFAULT_MIN_FREE_PERCENT);
     int doublings = (int) Math.min(recent.countCompleted(space.sizeBytes()), MAX_STEP_DOUBLINGS);
@@ -69,7 +71,12 @@ public final class VolumePolicy {
             : recent.annotation();
     return value.isEmpty()
         ? desired
-        : desired.edit().editMetadata().addToAnnotations(RecentExpansions.ANNOTATION, value).endMetadata().build();
+        : desired
+            .edit()
+            .editMetadata()
+            .addToAnnotations(RecentExpansions.ANNOTATION, value)
+            .endMetadata()
+            .build();
   }
 
   private static Optional<StoragePolicySpec> growthPolicy(UnitView view) {
@@ -137,7 +144,8 @@ public final class VolumePolicy {
       UnitView view, VolumeClaimTemplate template, PersistentVolumeClaim live) {
     long desired = ClaimObjects.requestedBytes(template.spec()).longValue();
     // A volume may be larger than its request, and its replacement need not be.
-    if (!shrinks(template, live) && (ClaimObjects.capacityBytes(live) <= desired || sharesFileSystem(view, template))) {
+    if (!shrinks(template, live)
+        && (ClaimObjects.capacityBytes(live) <= desired || sharesFileSystem(view, template))) {
       return Optional.empty();
     }
     String name = live.getMetadata().getName();
@@ -175,14 +183,16 @@ public final class VolumePolicy {
 
   /** Whether only a new PVC can match the template. */
   public static boolean needsReplacement(VolumeClaimTemplate template, PersistentVolumeClaim live) {
-    return !UnboundClaims.awaitsData(live) && (shrinks(template, live) || hasOtherClass(template, live));
+    return !UnboundClaims.awaitsData(live)
+        && (shrinks(template, live) || hasOtherClass(template, live));
   }
 
   /** A request that the volume never reached doesn't count. */
   private static boolean shrinks(VolumeClaimTemplate template, PersistentVolumeClaim live) {
     BigDecimal desired = ClaimObjects.requestedBytes(template.spec());
     return desired.compareTo(ClaimObjects.requestedBytes(live.getSpec())) < 0
-        && (ClaimObjects.capacity(live) == null || desired.longValue() < ClaimObjects.capacityBytes(live));
+        && (ClaimObjects.capacity(live) == null
+            || desired.longValue() < ClaimObjects.capacityBytes(live));
   }
 
   private static boolean sharesFileSystem(UnitView view, VolumeClaimTemplate template) {

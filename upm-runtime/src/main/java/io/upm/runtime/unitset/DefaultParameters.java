@@ -31,14 +31,18 @@ record DefaultParameters(List<Revision> revisions) {
   /** A record only grows, so the longest one is the newest. */
   static DefaultParameters recordedOn(List<Unit> units) {
     return units.stream()
-        .flatMap(unit -> JsonAnnotations.read(unit, Names.ANNOTATION_DEFAULT_PARAMETERS, DefaultParameters.class).stream())
+        .flatMap(unit ->
+            JsonAnnotations.read(unit, Names.ANNOTATION_DEFAULT_PARAMETERS, DefaultParameters.class)
+                .stream())
         .max(Comparator.comparingInt(one -> one.revisions().size()))
         .orElse(new DefaultParameters(List.of()));
   }
 
   void recordOn(Unit unit) {
     if (!revisions.isEmpty()) {
-      unit.getMetadata().getAnnotations().put(Names.ANNOTATION_DEFAULT_PARAMETERS, JsonAnnotations.write(this));
+      unit.getMetadata()
+          .getAnnotations()
+          .put(Names.ANNOTATION_DEFAULT_PARAMETERS, JsonAnnotations.write(this));
     }
   }
 
@@ -47,7 +51,8 @@ record DefaultParameters(List<Revision> revisions) {
   }
 
   DefaultParameters with(Stream<RevisedDefault> adopted) {
-    Stream<Revision> added = adopted.filter(one -> !has(one)).map(one -> new Revision(one.name(), one.parameters()));
+    Stream<Revision> added =
+        adopted.filter(one -> !has(one)).map(one -> new Revision(one.name(), one.parameters()));
     return new DefaultParameters(Stream.concat(revisions.stream(), added).toList());
   }
 

@@ -104,7 +104,8 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
         .forEach(row -> outdated.put(row.title, row.description));
     DefaultParameters recorded = DefaultParameters.recordedOn(units);
     offered()
-        .filter(row -> !recorded.has(row) && (gets(row.name()) || !omittedOf(row.parameters()).isEmpty()))
+        .filter(row ->
+            !recorded.has(row) && (gets(row.name()) || !omittedOf(row.parameters()).isEmpty()))
         .forEach(row -> outdated.put(row.name(), describe(row)));
     return outdated.isEmpty()
         ? Optional.empty()
@@ -120,14 +121,20 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
   /** An unknown name doesn't halt the set, because its plugin may have been rolled back. */
   Optional<String> unknownNamesNote() {
     List<String> known =
-        Stream.concat(Stream.of(RuntimeDefault.values()).map(row -> row.title), offered().map(RevisedDefault::name)).toList();
+        Stream.concat(
+                Stream.of(RuntimeDefault.values()).map(row -> row.title),
+                offered().map(RevisedDefault::name))
+            .toList();
     Set<String> unknown = DefaultsAdoption.requested(set);
     known.forEach(unknown::remove);
     return unknown.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "\"%s\" in the annotation %s is ignored: use any of %s"
-                .formatted(String.join(",", unknown), Names.ANNOTATION_ADOPT_DEFAULTS, String.join(", ", known)));
+                .formatted(
+                    String.join(",", unknown),
+                    Names.ANNOTATION_ADOPT_DEFAULTS,
+                    String.join(", ", known)));
   }
 
   private boolean matters(RuntimeDefault row, boolean unverified) {
@@ -138,7 +145,8 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
       case ZONE_SPREAD ->
           !has(row)
               && units.size() > 1
-              && units.stream().anyMatch(unit -> unit.getStatus() != null && unit.getStatus().zone() != null);
+              && units.stream()
+                  .anyMatch(unit -> unit.getStatus() != null && unit.getStatus().zone() != null);
       case VERIFY_PEERS -> unverified;
     };
   }
@@ -146,9 +154,15 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
   private String describe(RevisedDefault row) {
     String values =
         omittedOf(row.parameters()).entrySet().stream()
-            .map(one -> one.getKey() + "=" + one.getValue().asText() + (needsRestart(one.getKey()) ? " (after a restart)" : ""))
+            .map(one ->
+                one.getKey()
+                    + "="
+                    + one.getValue().asText()
+                    + (needsRestart(one.getKey()) ? " (after a restart)" : ""))
             .collect(Collectors.joining(", "));
-    return values.isEmpty() ? row.description() : "%s It sets %s.".formatted(row.description(), values);
+    return values.isEmpty()
+        ? row.description()
+        : "%s It sets %s.".formatted(row.description(), values);
   }
 
   private boolean needsRestart(String name) {
@@ -158,7 +172,8 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
   /** Returns the values of the parameters that the engine has, and that the spec doesn't set. */
   private SortedMap<String, JsonNode> omittedOf(Map<String, String> values) {
     var known = new TreeMap<String, JsonNode>();
-    values.forEach((name, value) -> findParameter(name).ifPresent(_ -> known.put(name, TextNode.valueOf(value))));
+    values.forEach((name, value) ->
+        findParameter(name).ifPresent(_ -> known.put(name, TextNode.valueOf(value))));
     Map<String, JsonNode> own = set.getSpec().parameters();
     SortedMap<String, JsonNode> omitted = ParameterValues.merged(known, own);
     omitted.keySet().removeAll(own.keySet());

@@ -73,7 +73,8 @@ final class SetObserver {
             topology,
             () -> references.defaultsOfRetainedVolume(stored, engine));
     defaults = references.withStoreIdentity(stored, defaults, units);
-    UnitSet set = new DefaultsTable(SetDefaulting.apply(stored, defaults), engine, units).effectiveSet();
+    UnitSet set =
+        new DefaultsTable(SetDefaulting.apply(stored, defaults), engine, units).effectiveSet();
     ObservedSet.References referenced = references.read(set, defaults, engine);
     return new ObservedSet(
         referenced.backup().applyTo(set, engine),

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out a {@link VolumeReplacement}, if Kubernetes would accept the new PVCs and the plugin
- * can refill them. It reads the PVCs again, because a stale cache must not
- * cost a second unit its data.
+ * can refill them. It reads the PVCs again, because a stale cache must not cost a second unit its
+ * data.
  */
 record VolumeReplacer(KubernetesClient client, TopologyObjects topologies) {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeReplacer.class);
@@ -39,13 +39,20 @@ record VolumeReplacer(KubernetesClient client, TopologyObjects topologies) {
         unit.getSpec().volumeClaimTemplates().stream()
             .flatMap(template -> findObstacleToCreating(unit, template).stream())
             .findFirst()
-            .or(() -> topologies.replacementObstacle(view.set().getSpec().type(), namespace, view.set().getMetadata().getName(), name));
+            .or(() ->
+                topologies.replacementObstacle(
+                    view.set().getSpec().type(),
+                    namespace,
+                    view.set().getMetadata().getName(),
+                    name));
     if (obstacle.isPresent()) {
-      return Optional.of("The volumes of %s are not replaced yet. %s".formatted(name, obstacle.get()));
+      return Optional.of(
+          "The volumes of %s are not replaced yet. %s".formatted(name, obstacle.get()));
     }
     // The plugin's answer may have taken a while.
     for (HasMetadata object : findObjectsToDelete(unit, view)) {
-      LOG.info("deleting {} {} to replace volumes", object.getKind(), object.getMetadata().getName());
+      LOG.info(
+          "deleting {} {} to replace volumes", object.getKind(), object.getMetadata().getName());
       client.resource(object).delete();
     }
     return Optional.empty();
@@ -68,7 +75,9 @@ record VolumeReplacer(KubernetesClient client, TopologyObjects topologies) {
     if (pod == null
         || pod.isMarkedForDeletion()
         || !isOutdated
-        || !view.units().stream().filter(other -> !other.equals(unit)).allMatch(this::hasReportedVolumes)) {
+        || !view.units().stream()
+            .filter(other -> !other.equals(unit))
+            .allMatch(this::hasReportedVolumes)) {
       return List.of();
     }
     objects.add(pod);
@@ -80,7 +89,9 @@ record VolumeReplacer(KubernetesClient client, TopologyObjects topologies) {
     String storageClass = template.spec().getStorageClassName();
     if (storageClass != null
         && client.storage().v1().storageClasses().withName(storageClass).get() == null) {
-      return Optional.of("The StorageClass %s doesn't exist. Create it, or correct the spec.".formatted(storageClass));
+      return Optional.of(
+          "The StorageClass %s doesn't exist. Create it, or correct the spec."
+              .formatted(storageClass));
     }
     PersistentVolumeClaim next = VolumePolicy.replacementOf(unit, template);
     String name = next.getMetadata().getName();
@@ -94,7 +105,9 @@ record VolumeReplacer(KubernetesClient client, TopologyObjects topologies) {
             .isPresent();
     return writes.failures().stream()
         .filter(refusal -> !refusal.contains("support dry run"))
-        .filter(refusal -> !refusal.contains("exceeded quota") || (changesClass && refusal.contains(storageClass + ".storageclass.")))
+        .filter(refusal ->
+            !refusal.contains("exceeded quota")
+                || (changesClass && refusal.contains(storageClass + ".storageclass.")))
         .findFirst();
   }
 

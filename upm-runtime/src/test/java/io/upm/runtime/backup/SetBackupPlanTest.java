@@ -229,7 +229,8 @@ class SetBackupPlanTest {
     Function<List<Unit>, List<String>> variables =
         units -> {
           UnitSet set =
-              new DefaultsTable(set("backup: {store: s3}"), Optional.of(engine), units).effectiveSet();
+              new DefaultsTable(set("backup: {store: s3}"), Optional.of(engine), units)
+                  .effectiveSet();
           return resolve(set, Optional.of(STORE), Optional.of(KEYS))
               .applyTo(set, Optional.of(engine))
               .getSpec()

@@ -197,8 +197,12 @@ final class AppliedTopologyObjectsTest {
 
   @Test
   void aFencedNodeBlocksAReplacementOfVolumes() {
-    var fenced = new NodeReport("demo-2", "None", true, "", OptionalLong.empty(), "", Optional.empty(), Map.of());
-    assertThat(ReplacementCheck.findObstacleIn(new TopologyReport(List.of(fenced), true, ""), "shop").orElseThrow())
+    var fenced =
+        new NodeReport(
+            "demo-2", "None", true, "", OptionalLong.empty(), "", Optional.empty(), Map.of());
+    assertThat(
+            ReplacementCheck.findObstacleIn(new TopologyReport(List.of(fenced), true, ""), "shop")
+                .orElseThrow())
         .endsWith("upm unfence demo-2 -n shop");
   }
 }

@@ -106,11 +106,13 @@ public final class ToyManager implements TopologyManager<ToySpec, ToyManager.Obs
   }
 
   @Override
-  public Optional<String> replacementObstacle(ToySpec spec, Observed observed, Memory memory, String node, Nodes nodes) {
+  public Optional<String> replacementObstacle(
+      ToySpec spec, Observed observed, Memory memory, String node, Nodes nodes) {
     if (spec.misbehave().equals("fail about " + node)) {
       throw new IllegalStateException("as the spec says");
     }
-    return Optional.of("It has the last copy.").filter(_ -> spec.misbehave().equals("keep " + node));
+    return Optional.of("It has the last copy.")
+        .filter(_ -> spec.misbehave().equals("keep " + node));
   }
 
   private static String writes(Reading<FollowedTopology> other) {

@@ -84,13 +84,15 @@ class UnboundClaimsTest {
     live.getSpec().setDataSourceRef(null);
     live.getMetadata().setLabels(Map.of("velero.io/restore-name", "shop"));
     assertThat(isObsolete(spec("other", "1Gi"))).isFalse();
-    assertThat(views.decide().claims().getFirst().getMetadata().getLabels()).containsKey("velero.io/restore-name");
+    assertThat(views.decide().claims().getFirst().getMetadata().getLabels())
+        .containsKey("velero.io/restore-name");
   }
 
   @Test
   void aNewPvcOfARestoredUnitDoesNotCountAsRestored() {
     views.unit.getMetadata().getLabels().put("velero.io/restore-name", "shop");
-    assertThat(views.decide().claims().getFirst().getMetadata().getLabels()).doesNotContainKey("velero.io/restore-name");
+    assertThat(views.decide().claims().getFirst().getMetadata().getLabels())
+        .doesNotContainKey("velero.io/restore-name");
   }
 
   private boolean isObsolete(PersistentVolumeClaimSpec wanted) {

@@ -21,7 +21,10 @@ class VolumePolicyTest {
   @Test
   void aVolumeGrowsByOneStepOfItsFileSystem() {
     UnitViews views = withPvc("100Gi", "standard");
-    views.unit.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_STORAGE_POLICY, "{\"growUpTo\":\"1Ti\"}"));
+    views
+        .unit
+        .getMetadata()
+        .setAnnotations(Map.of(Names.ANNOTATION_STORAGE_POLICY, "{\"growUpTo\":\"1Ti\"}"));
     reportSpace(views, 100, 21);
     assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).isEmpty();
     reportSpace(views, 100, 19);
@@ -60,14 +63,24 @@ class VolumePolicyTest {
   @Test
   void aFailedExpansionNamesTheErrorAndNeedsNoReplacement() {
     UnitViews views = withPvc("200Ti", "standard");
-    pvc(views).setStatus(new PersistentVolumeClaimStatusBuilder()
-        .addToCapacity("storage", new Quantity("50Gi"))
-        .addNewCondition().withType("Resizing").withStatus("True").endCondition()
-        .addNewCondition().withType("ControllerResizeError").withStatus("True").withMessage("too large").endCondition()
-        .build());
+    pvc(views)
+        .setStatus(
+            new PersistentVolumeClaimStatusBuilder()
+                .addToCapacity("storage", new Quantity("50Gi"))
+                .addNewCondition()
+                .withType("Resizing")
+                .withStatus("True")
+                .endCondition()
+                .addNewCondition()
+                .withType("ControllerResizeError")
+                .withStatus("True")
+                .withMessage("too large")
+                .endCondition()
+                .build());
     reportSpace(views, 50, 40);
 
-    assertThat(VolumeSizeCondition.of(views.view(), List.of()).message()).contains("too large", "Kubernetes 1.34");
+    assertThat(VolumeSizeCondition.of(views.view(), List.of()).message())
+        .contains("too large", "Kubernetes 1.34");
     assertThat(views.decide().claims().getFirst().getSpec().getResources().getRequests())
         .as("an older API server would refuse a lower request")
         .containsEntry("storage", new Quantity("200Ti"));
@@ -82,22 +95,50 @@ class VolumePolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, null, 125Gi 188Gi 376Gi 1128Gi", "25, null, 125Gi 157Gi 197Gi 247Gi", "1, 25, 125Gi 157Gi 197Gi 247Gi"})
+  @CsvSource({
+    "1, null, 125Gi 188Gi 376Gi 1128Gi",
+    "25, null, 125Gi 157Gi 197Gi 247Gi",
+    "1, 25, 125Gi 157Gi 197Gi 247Gi"
+  })
   void theDefaultStepDoublesWithEachExpansionOfADay(int hoursApart, String step, String expected) {
     UnitViews views = withPvc("100Gi", "standard");
-    views.unit.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_STORAGE_POLICY, "{\"growUpTo\":\"9Ti\",\"stepPercent\":%s}".formatted(step)));
+    views
+        .unit
+        .getMetadata()
+        .setAnnotations(
+            Map.of(
+                Names.ANNOTATION_STORAGE_POLICY,
+                "{\"growUpTo\":\"9Ti\",\"stepPercent\":%s}".formatted(step)));
     long gibibytes = 100;
     for (String size : expected.split(" ", -1)) {
       reportSpace(views, gibibytes, 1);
       assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).contains(size);
 
       Map<String, Quantity> storage = Map.of("storage", new Quantity(size));
-      views.unit.getSpec().volumeClaimTemplates().getFirst().spec().getResources().setRequests(storage);
+      views
+          .unit
+          .getSpec()
+          .volumeClaimTemplates()
+          .getFirst()
+          .spec()
+          .getResources()
+          .setRequests(storage);
       for (int reconciliation = 0; reconciliation < 2; reconciliation++) {
-        views.claims = Map.of("solo-0-data", views.decide().claims().getFirst().edit().withStatus(pvc(views).getStatus()).build());
+        views.claims =
+            Map.of(
+                "solo-0-data",
+                views
+                    .decide()
+                    .claims()
+                    .getFirst()
+                    .edit()
+                    .withStatus(pvc(views).getStatus())
+                    .build());
       }
       pvc(views).getStatus().setCapacity(storage);
-      assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data")).as("until the file system has grown").contains(size);
+      assertThat(VolumePolicy.neededSize(views.view(), "solo-0-data"))
+          .as("until the file system has grown")
+          .contains(size);
 
       gibibytes = Long.parseLong(size.replace("Gi", ""));
       views.now = views.now.plus(Duration.ofHours(hoursApart));

@@ -13,8 +13,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which sets get a revised default. */
 class DefaultsTableTest {
-  private static final RevisedDefault LINKS = new RevisedDefault("Links", "It has more links.", Map.of("max_links", "7", "removed", "1"));
-  private static final RevisedDefault BUFFER = new RevisedDefault("Buffer", "It is faster.", Map.of("buffer", "2M"));
+  private static final RevisedDefault LINKS =
+      new RevisedDefault("Links", "It has more links.", Map.of("max_links", "7", "removed", "1"));
+  private static final RevisedDefault BUFFER =
+      new RevisedDefault("Buffer", "It is faster.", Map.of("buffer", "2M"));
 
   private final SetWorld world = new SetWorld("spec/parameters={}");
 
@@ -49,10 +51,12 @@ class DefaultsTableTest {
     world.run();
     assertThat(CanonicalJson.hash(world.units)).isEqualTo(before);
     assertThat(outdated().orElseThrow().message())
-        .isEqualTo("Buffer: It is faster. It sets buffer=2M (after a restart).\nLinks: It has more links. It sets max_links=7.");
+        .isEqualTo(
+            "Buffer: It is faster. It sets buffer=2M (after a restart).\nLinks: It has more links. It sets max_links=7.");
 
     adopt(" links, Bufer");
-    assertThat(world.set.getStatus().conditions()).anyMatch(one -> one.getMessage().contains("\"Bufer\" in the annotation"));
+    assertThat(world.set.getStatus().conditions())
+        .anyMatch(one -> one.getMessage().contains("\"Bufer\" in the annotation"));
     adopt("");
 
     assertThat(world.unit(0).getSpec().parameters()).containsOnlyKeys("max_links");
@@ -83,8 +87,11 @@ class DefaultsTableTest {
     adopt("");
 
     assertThat(outdated()).isEmpty();
-    assertThat(world.view().set().getSpec().backup()).hasFieldOrPropertyWithValue("logSchedule", "continuous");
-    assertThat(world.units.values()).map(Placement::spreadsOverZones).containsExactly(false, false, false, true);
+    assertThat(world.view().set().getSpec().backup())
+        .hasFieldOrPropertyWithValue("logSchedule", "continuous");
+    assertThat(world.units.values())
+        .map(Placement::spreadsOverZones)
+        .containsExactly(false, false, false, true);
   }
 
   private void adopt(String names) {

@@ -100,7 +100,11 @@ final class SetWorld {
             topology,
             () -> retained);
     return new ObservedSet(
-        new DefaultsTable(SetDefaulting.apply(set, defaults), engine.find(set.getSpec().type()), List.copyOf(units.values())).effectiveSet(),
+        new DefaultsTable(
+                SetDefaulting.apply(set, defaults),
+                engine.find(set.getSpec().type()),
+                List.copyOf(units.values()))
+            .effectiveSet(),
         new ObservedSet.Engines(
             engine.all().stream().map(one -> one.descriptor().engine()).toList(),
             engine.find(set.getSpec().type())),

@@ -101,7 +101,9 @@ public interface EngineAdapter {
     return Applicability.notApplicable("The adapter has no bystanders.");
   }
 
-  /** Returns the name of the action that takes a logical backup. The walk runs it on the primary. */
+  /**
+   * Returns the name of the action that takes a logical backup. The walk runs it on the primary.
+   */
   default Applicability<String> dumpAction() {
     return Applicability.notApplicable("The engine has no logical backup.");
   }

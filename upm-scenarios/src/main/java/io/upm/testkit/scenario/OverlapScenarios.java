@@ -45,7 +45,8 @@ interface OverlapScenarios {
 
   @Scenario(
       id = "13c",
-      action = "does the same beside other clients, and also dumps the primary and replaces the volumes",
+      action =
+          "does the same beside other clients, and also dumps the primary and replaces the volumes",
       result =
           "The same as in 13b. A consumer misses nothing unnoticed, and no backup blocks a writer behind another client. Each operation ends, or names the stopped consumer that it waits for.",
       needs = Prerequisite.BYSTANDERS)
@@ -58,11 +59,14 @@ interface OverlapScenarios {
         List.of(WalkStep.parse("dump+backup+1"), WalkStep.parse("volume-replacement+backup+5")));
   }
 
-  private static void walk(ScenarioRun run, EngineAdapter.Bystanders bystanders, List<WalkStep> opening) throws Exception {
+  private static void walk(
+      ScenarioRun run, EngineAdapter.Bystanders bystanders, List<WalkStep> opening)
+      throws Exception {
     var settings = WalkSettings.from(System.getenv());
     run.deleteAllSets();
     var walk =
-        new OverlapWalk(run, run.engine.replication().value().isPresent() ? settings.units() : 1, bystanders);
+        new OverlapWalk(
+            run, run.engine.replication().value().isPresent() ? settings.units() : 1, bystanders);
     if (settings.steps().isEmpty()) {
       walk.walkRandomly(opening, settings.seed(), settings.duration());
     } else {

@@ -35,7 +35,8 @@ import org.awaitility.core.ConditionTimeoutException;
  * few steps, and at the end. Each {@link Bystander} must be unharmed after each step.
  */
 final class OverlapWalk {
-  static final EngineAdapter.Bystanders NO_BYSTANDERS = new EngineAdapter.Bystanders(Map.of(), List.of());
+  static final EngineAdapter.Bystanders NO_BYSTANDERS =
+      new EngineAdapter.Bystanders(Map.of(), List.of());
 
   /** How long a stopped set stays so for an operation that may be waiting for it. */
   private static final Duration STOPPED_FOR = Duration.ofSeconds(10);
@@ -125,7 +126,8 @@ final class OverlapWalk {
   }
 
   private void walk(String title, DataSafety.Check steps) throws Exception {
-    try (client; bystanders) {
+    try (client;
+        bystanders) {
       settle();
       if (run.engine.backupAction().value().isPresent()) {
         performAlone(WalkOperation.BACKUP);
@@ -305,7 +307,8 @@ final class OverlapWalk {
   }
 
   private Duration deadline() {
-    if (!taken.isEmpty() && taken.getLast().operations().contains(WalkOperation.VOLUME_REPLACEMENT)) {
+    if (!taken.isEmpty()
+        && taken.getLast().operations().contains(WalkOperation.VOLUME_REPLACEMENT)) {
       return WalkVolumes.DEADLINE;
     }
     return hasBystanders() ? WalkCommands.DEADLINE_WITH_BYSTANDERS : Eventually.TIMEOUT;

@@ -53,7 +53,8 @@ public abstract class ScenarioSuite
    * UPM_WALK_STORAGE_CLASSES} names them. Without two, the walk replaces no volumes.
    */
   protected List<String> storageClasses() {
-    return Stream.of(System.getenv().getOrDefault("UPM_WALK_STORAGE_CLASSES", "").split("[,\\s]+", -1))
+    return Stream.of(
+            System.getenv().getOrDefault("UPM_WALK_STORAGE_CLASSES", "").split("[,\\s]+", -1))
         .filter(name -> !name.isEmpty())
         .distinct()
         .toList();

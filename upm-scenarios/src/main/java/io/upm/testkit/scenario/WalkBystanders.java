@@ -61,7 +61,10 @@ final class WalkBystanders implements AutoCloseable {
       return;
     }
     String status =
-        run.engine.operate(set, "status", set.name(), "-o", "wide").output().replaceAll("\\s+", " ");
+        run.engine
+            .operate(set, "status", set.name(), "-o", "wide")
+            .output()
+            .replaceAll("\\s+", " ");
     nextStatus = Instant.now().plus(STATUS_INTERVAL);
     for (Bystander bystander : List.copyOf(possiblyStopped)) {
       if (bystander.isNamedAsObstacle(status)) {
@@ -85,7 +88,8 @@ final class WalkBystanders implements AutoCloseable {
           () -> {
             Map<String, JsonNode> records = failoverRecords();
             records.keySet().removeAll(earlierRecords);
-            bystander.verify(new Bystander.Outcome(step, acknowledged, records.values().toString()));
+            bystander.verify(
+                new Bystander.Outcome(step, acknowledged, records.values().toString()));
           });
       print.accept("bystander: " + bystander.summary());
     }

@@ -129,7 +129,11 @@ final class WalkCommands {
     String name = "dump-" + UUID.randomUUID().toString().substring(0, 8);
     String action = run.engine.dumpAction().require();
     run.namespace.apply(
-        "Backup", name, Map.of("spec", Map.of("unit", unit, "type", set.type(), "action", action, "store", BACKUP_STORE)));
+        "Backup",
+        name,
+        Map.of(
+            "spec",
+            Map.of("unit", unit, "type", set.type(), "action", action, "store", BACKUP_STORE)));
     JsonNode status = run.namespace.awaitEnd("Backup", name, DEADLINE_WITH_BYSTANDERS);
     assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Succeeded");
   }

@@ -64,7 +64,8 @@ record WalkStep(WalkOperation first, WalkOperation second, int delaySeconds) {
   /** Replacement needs three units, and a dump needs the unit that it names. */
   boolean isContradictory() {
     return operations().contains(WalkOperation.SCALE_IN)
-        && (operations().contains(WalkOperation.VOLUME_REPLACEMENT) || operations().contains(WalkOperation.DUMP));
+        && (operations().contains(WalkOperation.VOLUME_REPLACEMENT)
+            || operations().contains(WalkOperation.DUMP));
   }
 
   /** The delay also decides whether consumers stop, so that a replay stops them too. */

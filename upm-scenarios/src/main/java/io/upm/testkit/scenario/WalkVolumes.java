@@ -25,7 +25,10 @@ record WalkVolumes(ScenarioRun run, ScenarioSet set) {
   void replace() {
     String current = storageClass(pvcs().getFirst());
     String target =
-        run.engine.storageClasses().stream().filter(name -> !name.equals(current)).findFirst().orElseThrow();
+        run.engine.storageClasses().stream()
+            .filter(name -> !name.equals(current))
+            .findFirst()
+            .orElseThrow();
     JsonNode storages = set.manifest.spec.path("storages").deepCopy();
     storages.forEach(storage -> ((ObjectNode) storage).put("storageClassName", target));
     patchSpec(Map.of("storages", storages, "storagePolicy", Map.of("allowReplacement", true)));
@@ -34,7 +37,10 @@ record WalkVolumes(ScenarioRun run, ScenarioSet set) {
         DEADLINE,
         () -> {
           int units = run.namespace.get("UnitSet", set.name()).at("/spec/units").asInt();
-          assertThat(pvcs()).map(WalkVolumes::storageClass).hasSize(units * storages.size()).containsOnly(target);
+          assertThat(pvcs())
+              .map(WalkVolumes::storageClass)
+              .hasSize(units * storages.size())
+              .containsOnly(target);
           assertThat(run.namespace.isReady("UnitSet", set.name())).as("the set is Ready").isTrue();
         });
     // A set that allows replacement can't be scaled below three units.
@@ -42,7 +48,8 @@ record WalkVolumes(ScenarioRun run, ScenarioSet set) {
   }
 
   private List<JsonNode> pvcs() {
-    return run.namespace.list("PersistentVolumeClaim", Map.of("unit-operator/unitset.name", set.name()));
+    return run.namespace.list(
+        "PersistentVolumeClaim", Map.of("unit-operator/unitset.name", set.name()));
   }
 
   private static String storageClass(JsonNode pvc) {

@@ -15,7 +15,8 @@ import java.util.Objects;
 public record RevisedDefault(String name, String description, Map<String, String> parameters) {
   public RevisedDefault {
     if (!name.matches("[A-Z][A-Za-z0-9]*")) {
-      throw new IllegalArgumentException("The name \"%s\" is not in upper camel case.".formatted(name));
+      throw new IllegalArgumentException(
+          "The name \"%s\" is not in upper camel case.".formatted(name));
     }
     Objects.requireNonNull(description, "description");
     parameters = Map.copyOf(parameters);

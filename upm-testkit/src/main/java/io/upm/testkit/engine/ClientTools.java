@@ -45,7 +45,9 @@ public final class ClientTools {
       }
       if (tool.isAlive() || tool.exitValue() != 0) {
         throw new AssertionError(
-            "%s %s:%n%s".formatted(command[0], tool.isAlive() ? "timed out" : "failed", Files.readString(log)));
+            "%s %s:%n%s"
+                .formatted(
+                    command[0], tool.isAlive() ? "timed out" : "failed", Files.readString(log)));
       }
       return Files.readString(log);
     } finally {

@@ -274,9 +274,11 @@ public abstract class DecisionLoop<S extends Record> {
     return askBeforeReplacing(manager, spec(), node);
   }
 
-  private <O> Optional<String> askBeforeReplacing(TopologyManager<S, O> typed, S currentSpec, String node) {
+  private <O> Optional<String> askBeforeReplacing(
+      TopologyManager<S, O> typed, S currentSpec, String node) {
     Nodes nodes = nodes(typed.endpoints(currentSpec));
-    return typed.replacementObstacle(currentSpec, typed.observe(currentSpec, nodes), memory, node, nodes);
+    return typed.replacementObstacle(
+        currentSpec, typed.observe(currentSpec, nodes), memory, node, nodes);
   }
 
   private void recordAction(String what, String reason) {

@@ -103,9 +103,7 @@ public record RestoreChoice(StoredBackup base, String until) {
 
   private static List<StoredBackup> bases(StoredSet set, String id) {
     List<StoredBackup> bases =
-        set.bases().stream()
-            .filter(backup -> id.isEmpty() || isNamed(backup, id))
-            .toList();
+        set.bases().stream().filter(backup -> id.isEmpty() || isNamed(backup, id)).toList();
     if (bases.isEmpty()) {
       for (StoredSet.Skipped skipped : set.skipped()) {
         if (id.isEmpty() || id.equals(skipped.id()) || id.equals(skipped.location())) {

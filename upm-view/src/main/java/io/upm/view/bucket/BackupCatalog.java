@@ -88,7 +88,13 @@ public final class BackupCatalog {
     boolean hasArchive = siblings.contains(name + CatalogKeys.ARCHIVE_SUFFIX);
     var set =
         new StoredSet(
-            namespace, name, backups(history, skipped), hasArchive, Optional.empty(), List.of(), Optional.of(history));
+            namespace,
+            name,
+            backups(history, skipped),
+            hasArchive,
+            Optional.empty(),
+            List.of(),
+            Optional.of(history));
     Optional<ArchiveReport> archive =
         set.logsUntil().map(end -> new ArchiveReport(State.STORED, end, List.of()));
     if (hasArchive) {
@@ -121,7 +127,8 @@ public final class BackupCatalog {
   /** The backups of a past drill say nothing about the logs of the history around it. */
   private static List<StoredBackup> basesIn(SetHistory history, StoredSet set) {
     return set.bases().stream()
-        .filter(base -> !history.differsFromFolder() || history.includes(base.folder(), base.time()))
+        .filter(
+            base -> !history.differsFromFolder() || history.includes(base.folder(), base.time()))
         .toList();
   }
 

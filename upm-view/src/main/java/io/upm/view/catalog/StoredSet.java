@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param logArchive whether there is an archive of logs that the agents wrote continuously
  * @param archive what is known about the logs, beyond the log backups
  * @param skipped the manifests that can't be used
- * @param history present if other sets' backups and logs are included, a drill's are left over,
- *     or another set has fenced it
+ * @param history present if other sets' backups and logs are included, a drill's are left over, or
+ *     another set has fenced it
  */
 public record StoredSet(
     String namespace,

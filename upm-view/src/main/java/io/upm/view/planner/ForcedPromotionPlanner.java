@@ -1,6 +1,5 @@
 package io.upm.view.planner;
 
-import io.upm.view.operation.Patches;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
@@ -8,6 +7,7 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
 import io.upm.records.standby.StandbySettings;
 import io.upm.view.ViewException;
+import io.upm.view.operation.Patches;
 import io.upm.view.operation.StandbyObservation;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.plan.GitOpsTools;
@@ -37,13 +37,20 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
   }
 
   /** Returns the write that takes back {@link #limit}, if that changes the spec. */
-public Optional<ObjectWrite> limitReversal() {
- return standby.role().field().filter(_ -> until.isPresent() && !until.equals(standby.desiredUntil()))
-  .map(before -> JsonNodeFactory.instance.objectNode().put("hold", before.hold()).put("until", before.until()))
-  .map(fields -> ObjectWrite.merge(standby.set(), Patches.specField("standbyOf", fields)));
-}
+  public Optional<ObjectWrite> limitReversal() {
+    return standby
+        .role()
+        .field()
+        .filter(_ -> until.isPresent() && !until.equals(standby.desiredUntil()))
+        .map(before ->
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("hold", before.hold())
+                .put("until", before.until()))
+        .map(fields -> ObjectWrite.merge(standby.set(), Patches.specField("standbyOf", fields)));
+  }
 
-/** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
+  /** Whether the agents must confirm a time, or its removal, before the promotion is sent. */
   public boolean needsEcho() {
     return !hasBegun() && effectiveUntil().or(standby::reportedUntil).isPresent();
   }
@@ -71,7 +78,11 @@ public Optional<ObjectWrite> limitReversal() {
       throw new ViewException(
           ViewException.Kind.INVALID,
           "%s is not a standby of another set.%s To promote one of its units, add --to UNIT."
-.formatted(role.name(), role.condition().map(one -> " It is the primary already. " + one.getMessage()).orElse("")));
+              .formatted(
+                  role.name(),
+                  role.condition()
+                      .map(one -> " It is the primary already. " + one.getMessage())
+                      .orElse("")));
     }
     if (role.until().isPresent() && effectiveUntil().isEmpty()) {
       throw new ViewException(

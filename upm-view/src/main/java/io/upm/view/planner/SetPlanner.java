@@ -72,10 +72,12 @@ public record SetPlanner(
       if (requested.add(name) && !outdated.contains(name)) {
         throw new ViewException(
             ViewException.Kind.INVALID,
-            "%s has no outdated default \"%s\". Use any of: %s".formatted(name(), name, String.join(", ", outdated)));
+            "%s has no outdated default \"%s\". Use any of: %s"
+                .formatted(name(), name, String.join(", ", outdated)));
       }
     }
-    var plan = new OperationPlan().write(ObjectWrite.merge(set, Patches.defaultsAdoption(requested)));
+    var plan =
+        new OperationPlan().write(ObjectWrite.merge(set, Patches.defaultsAdoption(requested)));
     List<Unit> units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, name()));
     SetChangeProgress.holdsChanges(set, units).ifPresent(plan::warn);
     return plan.warnIf(

@@ -74,7 +74,9 @@ public record StandbyControlPlanner(StandbyObservation standby) {
     }
     return patch(withoutLimit().put("detach", false))
         .warn(
-            (role().isDetached() ? "%s is reseeded from %s. Its current data, with all writes of the drill, is set aside in replaced-… on each volume, which needs space for both." : "The detachment of %s is cancelled, and it follows %s again. If it has just become writable, it is reseeded.")
+            (role().isDetached()
+                    ? "%s is reseeded from %s. Its current data, with all writes of the drill, is set aside in replaced-… on each volume, which needs space for both."
+                    : "The detachment of %s is cancelled, and it follows %s again. If it has just become writable, it is reseeded.")
                 .formatted(role().name(), standby.source()));
   }
 

@@ -66,10 +66,13 @@ public final class ServiceRows {
         address(service, "None".equals(ip) ? dnsName : ip),
         address(service, dnsName + ".svc"),
         labels == null ? "" : labels.getOrDefault(Names.LABEL_UNIT, ""),
-        endpoints(snapshot.slices(), name, one -> isReady(one) || (isRouted(one) && mayBeServing(one))));
+        endpoints(
+            snapshot.slices(), name, one -> isReady(one) || (isRouted(one) && mayBeServing(one))));
   }
 
-  /** On a slow node, a primary fails its probe or its agent is silent, while clients still commit. */
+  /**
+   * On a slow node, a primary fails its probe or its agent is silent, while clients still commit.
+   */
   private boolean mayBeServing(Endpoint endpoint) {
     List<String> names = names(endpoint).toList();
     return snapshot.units().stream()
@@ -119,7 +122,8 @@ public final class ServiceRows {
     return endpoints(slices, service, ServiceRows::isReady);
   }
 
-  private static List<String> endpoints(List<EndpointSlice> slices, String service, Predicate<Endpoint> shown) {
+  private static List<String> endpoints(
+      List<EndpointSlice> slices, String service, Predicate<Endpoint> shown) {
     return slices.stream()
         .filter(slice -> service.equals(label(slice)))
         // Without endpoints, the list is null rather than empty.
@@ -139,7 +143,8 @@ public final class ServiceRows {
 
   /** A Service may publish Pods that aren't ready. */
   private static boolean isRouted(Endpoint endpoint) {
-    return endpoint.getConditions() == null || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
+    return endpoint.getConditions() == null
+        || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
   }
 
   private static boolean isReady(Endpoint endpoint) {

@@ -29,6 +29,7 @@ public enum Severity {
   /** Whether a read-write Service has an endpoint, which need not be ready. */
   public static boolean hasWriter(StatusView view) {
     return view.services().stream()
-        .anyMatch(service -> service.name().endsWith("-readwrite") && !service.endpoints().isEmpty());
+        .anyMatch(
+            service -> service.name().endsWith("-readwrite") && !service.endpoints().isEmpty());
   }
 }

@@ -259,7 +259,10 @@ public final class StatusAssembly {
         .filter(names -> !names.isEmpty())
         .map(names ->
             "The set lacks these newer defaults: %s. To review and adopt them, run: upm adopt-defaults %s -n %s"
-                .formatted(String.join(", ", names), set.getMetadata().getName(), set.getMetadata().getNamespace()));
+                .formatted(
+                    String.join(", ", names),
+                    set.getMetadata().getName(),
+                    set.getMetadata().getNamespace()));
   }
 
   private Optional<String> storeRules() {

@@ -41,10 +41,12 @@ class StatusAssemblyTest {
     var topology = snapshot.topologies().getFirst();
     topology
         .<Map<String, Object>>get("status")
-        .put("conditions", List.of(Map.of("type", "Warning", "status", "True", "message", "Lost.")));
+        .put(
+            "conditions", List.of(Map.of("type", "Warning", "status", "True", "message", "Lost.")));
     topology.setAdditionalProperty(
         "spec",
-        Map.of("source", Map.of("name", "orders-0"), "replica", List.of(Map.of("name", "orders-1"))));
+        Map.of(
+            "source", Map.of("name", "orders-0"), "replica", List.of(Map.of("name", "orders-1"))));
     var planner =
         new TopologyPlanner(
             new ResourceDefinitionContext.Builder().withKind(topology.getKind()).build(),

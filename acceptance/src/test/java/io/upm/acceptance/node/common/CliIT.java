@@ -219,8 +219,7 @@ class CliIT {
   @Order(6)
   void showsSlowStatements() throws SQLException {
     DatabaseClient.ofUnit(cluster, "tool-0")
-        .execute(
-            "SET long_query_time = 0", "SELECT 'to be found'");
+        .execute("SET long_query_time = 0", "SELECT 'to be found'");
 
     cluster.await(
         "the slow log is shown",

@@ -31,7 +31,10 @@ final class BinlogCdcReader extends CdcReader {
   private final Map<Long, String> tableNames = new HashMap<>();
   private volatile String position;
 
-  BinlogCdcReader(MysqlApplication application, Supplier<List<String>> replicas, UnaryOperator<String> addressOfUnit) {
+  BinlogCdcReader(
+      MysqlApplication application,
+      Supplier<List<String>> replicas,
+      UnaryOperator<String> addressOfUnit) {
     super(application);
     this.application = application;
     this.replicas = replicas;
@@ -68,7 +71,9 @@ final class BinlogCdcReader extends CdcReader {
   }
 
   private void streamFrom(String address) throws Exception {
-    var client = new BinaryLogClient(address, DatabaseClient.PORT, application.user(), application.password().get());
+    var client =
+        new BinaryLogClient(
+            address, DatabaseClient.PORT, application.user(), application.password().get());
     var failure = new AtomicReference<Exception>();
     client.setSSLMode(SSLMode.REQUIRED);
     client.setKeepAlive(false);
@@ -103,7 +108,8 @@ final class BinlogCdcReader extends CdcReader {
     EventData data = event.getData();
     if (data instanceof TableMapEventData table) {
       tableNames.put(table.getTableId(), table.getTable());
-    } else if (data instanceof WriteRowsEventData insert && "numbered".equals(tableNames.get(insert.getTableId()))) {
+    } else if (data instanceof WriteRowsEventData insert
+        && "numbered".equals(tableNames.get(insert.getTableId()))) {
       insert.getRows().forEach(row -> receive((Long) row[0]));
     }
   }

@@ -8,7 +8,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Connects the bystanders to MySQL, with the current address and password. */
-record MysqlApplication(Supplier<String> address, String user, Supplier<String> password) implements SqlApplication {
+record MysqlApplication(Supplier<String> address, String user, Supplier<String> password)
+    implements SqlApplication {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
 
   @Override

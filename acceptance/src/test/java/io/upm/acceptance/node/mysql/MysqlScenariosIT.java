@@ -136,7 +136,8 @@ class MysqlScenariosIT extends SqlScenarios {
   }
 
   private static MysqlApplication application(ScenarioSet set) {
-    return new MysqlApplication(set::readWriteAddress, "provision", () -> set.password("provision"));
+    return new MysqlApplication(
+        set::readWriteAddress, "provision", () -> set.password("provision"));
   }
 
   @Override

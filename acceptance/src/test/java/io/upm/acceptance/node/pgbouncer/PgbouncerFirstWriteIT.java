@@ -54,7 +54,8 @@ class PgbouncerFirstWriteIT extends FirstWrite {
         "the Secret " + secret,
         () ->
             cluster.is("DatabaseUser", name, "Ready")
-                && cluster.client.secrets().inNamespace(cluster.namespace).withName(secret).get() != null
+                && cluster.client.secrets().inNamespace(cluster.namespace).withName(secret).get()
+                    != null
                 && GrowthScenario.secret(cluster, secret, "database").equals(option));
     return GrowthScenario.secret(cluster, secret, "host");
   }

@@ -30,12 +30,16 @@ final class LogicalSlotReader extends CdcReader {
 
   @Override
   protected void resetPosition() throws SQLException {
-    application.execute("SELECT pg_create_logical_replication_slot('%s', 'pgoutput', failover => true)".formatted(SLOT));
+    application.execute(
+        "SELECT pg_create_logical_replication_slot('%s', 'pgoutput', failover => true)"
+            .formatted(SLOT));
   }
 
   @Override
   protected void stream() throws SQLException, InterruptedException, LostPosition {
-    try (var connection = application.connectWith("replication=database&preferQueryMode=simple&assumeMinServerVersion=17")) {
+    try (var connection =
+        application.connectWith(
+            "replication=database&preferQueryMode=simple&assumeMinServerVersion=17")) {
       readUntilSilent(
           connection
               .unwrap(PGConnection.class)
@@ -55,7 +59,8 @@ final class LogicalSlotReader extends CdcReader {
     }
   }
 
-  private void readUntilSilent(PGReplicationStream stream) throws SQLException, InterruptedException {
+  private void readUntilSilent(PGReplicationStream stream)
+      throws SQLException, InterruptedException {
     Instant lastMessage = Instant.now();
     while (Instant.now().isBefore(lastMessage.plus(MAX_SILENCE))) {
       ByteBuffer message = stream.readPending();

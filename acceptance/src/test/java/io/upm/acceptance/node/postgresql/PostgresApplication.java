@@ -8,7 +8,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Connects the bystanders to PostgreSQL, with the current address and password. */
-record PostgresApplication(Supplier<String> address, Supplier<String> password) implements SqlApplication {
+record PostgresApplication(Supplier<String> address, Supplier<String> password)
+    implements SqlApplication {
   private static final String LOCK_NOT_AVAILABLE = "55P03";
 
   @Override

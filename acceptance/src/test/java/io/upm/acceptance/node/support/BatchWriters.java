@@ -21,7 +21,9 @@ public final class BatchWriters implements Bystander {
 
   private final SqlApplication application;
   private final List<ClientLoop> jobs =
-      List.of(new ClientLoop(() -> writeBatches(0)), new ClientLoop(() -> writeBatches(BATCH_MILLIS / 2)));
+      List.of(
+          new ClientLoop(() -> writeBatches(0)),
+          new ClientLoop(() -> writeBatches(BATCH_MILLIS / 2)));
   private final AtomicLong lastId = new AtomicLong();
   private final Set<Long> committed = ConcurrentHashMap.newKeySet();
   private int committedBeforeStep;
@@ -42,7 +44,8 @@ public final class BatchWriters implements Bystander {
         // Batches end by the clock, so the jobs still alternate after both have reconnected.
         long remaining = BATCH_MILLIS - (System.currentTimeMillis() + offsetMillis) % BATCH_MILLIS;
         statement.execute(
-            "INSERT INTO batches SELECT %d, 2 WHERE %s".formatted(id, application.slowCondition(Duration.ofMillis(remaining))));
+            "INSERT INTO batches SELECT %d, 2 WHERE %s"
+                .formatted(id, application.slowCondition(Duration.ofMillis(remaining))));
         connection.commit();
         committed.add(id);
       }
@@ -58,16 +61,20 @@ public final class BatchWriters implements Bystander {
   public void verify(Outcome outcome) throws SQLException {
     var lost = new TreeSet<>(committed);
     lost.removeAll(application.queryIds("SELECT id FROM batches"));
-    Set<Long> partial = application.queryIds("SELECT id FROM batches GROUP BY id HAVING COUNT(*) <> 2");
+    Set<Long> partial =
+        application.queryIds("SELECT id FROM batches GROUP BY id HAVING COUNT(*) <> 2");
     if (!lost.isEmpty() || !partial.isEmpty()) {
-      throw new DataSafetyError("These committed batches are lost: %s. These batches are incomplete: %s.".formatted(lost, partial));
+      throw new DataSafetyError(
+          "These committed batches are lost: %s. These batches are incomplete: %s."
+              .formatted(lost, partial));
     }
     assertThat(committed.size()).as("%s", summary()).isGreaterThan(committedBeforeStep);
   }
 
   @Override
   public String summary() {
-    return "%d batches are committed (%s).".formatted(committed.size(), jobs.getFirst().describeErrors());
+    return "%d batches are committed (%s)."
+        .formatted(committed.size(), jobs.getFirst().describeErrors());
   }
 
   @Override

@@ -90,21 +90,26 @@ public abstract class CdcReader implements Bystander {
     if (lost != null) {
       if (!mayLosePosition(outcome)) {
         throw new DataSafetyError(
-            "The CDC reader has lost its position: %s%nThe step's FailoverRecords: %s".formatted(lost.getMessage(), outcome.failoverRecords()));
+            "The CDC reader has lost its position: %s%nThe step's FailoverRecords: %s"
+                .formatted(lost.getMessage(), outcome.failoverRecords()));
       }
       System.out.println("The CDC reader needs a new snapshot: " + lost.getMessage());
       loop.stop();
       start();
     }
-    List<Long> missing = outcome.acknowledged().stream().filter(id -> !received.contains(id)).sorted().toList();
+    List<Long> missing =
+        outcome.acknowledged().stream().filter(id -> !received.contains(id)).sorted().toList();
     assertThat(missing.stream().limit(10))
-        .as("the first of %d ids that the CDC reader lacks (%s)", missing.size(), loop.describeErrors())
+        .as(
+            "the first of %d ids that the CDC reader lacks (%s)",
+            missing.size(), loop.describeErrors())
         .isEmpty();
   }
 
   @Override
   public final String summary() {
-    return "The CDC reader has %d ids, and has taken %d snapshots (%s).".formatted(received.size(), snapshots, loop.describeErrors());
+    return "The CDC reader has %d ids, and has taken %d snapshots (%s)."
+        .formatted(received.size(), snapshots, loop.describeErrors());
   }
 
   @Override

@@ -57,7 +57,8 @@ public final class ClientLoop {
   public String describeErrors() {
     return lastError == null
         ? "no errors"
-        : "%d errors, the last: %s".formatted(errors.get(), lastError.toString().replaceAll("\\s+", " "));
+        : "%d errors, the last: %s"
+            .formatted(errors.get(), lastError.toString().replaceAll("\\s+", " "));
   }
 
   private boolean isRunning() {

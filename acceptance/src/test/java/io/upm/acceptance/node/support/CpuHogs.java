@@ -47,12 +47,24 @@ final class CpuHogs implements AutoCloseable {
   CpuHogs(Cluster cluster, List<String> nodes, String image, Duration limit) throws IOException {
     this.cluster = cluster;
     for (String node : nodes) {
-      double cores = cores(cluster.client.nodes().withName(node).require().getStatus().getAllocatable().get("cpu"));
-      long millicores = (long) ((cores - requestedCores(node)) * SHARE_OF_FREE_CPU * 1000 / PODS_PER_NODE);
+      double cores =
+          cores(
+              cluster
+                  .client
+                  .nodes()
+                  .withName(node)
+                  .require()
+                  .getStatus()
+                  .getAllocatable()
+                  .get("cpu"));
+      long millicores =
+          (long) ((cores - requestedCores(node)) * SHARE_OF_FREE_CPU * 1000 / PODS_PER_NODE);
       for (int index = 0; index < PODS_PER_NODE; index++) {
         String name = "cpu-hog-" + names.size();
         names.add(name);
-        cluster.applyOnce(POD.formatted(name, node, limit.toSeconds(), image, (int) Math.ceil(cores), millicores));
+        cluster.applyOnce(
+            POD.formatted(
+                name, node, limit.toSeconds(), image, (int) Math.ceil(cores), millicores));
       }
     }
     cluster.await("the CPU hogs run", this::allRun);
@@ -61,7 +73,11 @@ final class CpuHogs implements AutoCloseable {
 
   boolean allRun() {
     return names.stream()
-        .allMatch(name -> cluster.pod(name).filter(pod -> "Running".equals(pod.getStatus().getPhase())).isPresent());
+        .allMatch(name ->
+            cluster
+                .pod(name)
+                .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
+                .isPresent());
   }
 
   /** Returns how busy this machine, which hosts the nodes, has been since the Pods started. */
@@ -81,7 +97,14 @@ final class CpuHogs implements AutoCloseable {
   }
 
   private double requestedCores(String node) {
-    return cluster.client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
+    return cluster
+        .client
+        .pods()
+        .inAnyNamespace()
+        .withField("spec.nodeName", node)
+        .list()
+        .getItems()
+        .stream()
         .filter(pod -> !pod.getStatus().getPhase().matches("Succeeded|Failed"))
         .map(Pod::getSpec)
         .flatMap(spec -> spec.getContainers().stream())
@@ -95,7 +118,10 @@ final class CpuHogs implements AutoCloseable {
 
   @Override
   public void close() {
-    names.forEach(name -> cluster.client.pods().inNamespace(cluster.namespace).withName(name).delete());
-    cluster.await("the CPU hogs are gone", () -> names.stream().allMatch(name -> cluster.pod(name).isEmpty()));
+    names.forEach(
+        name -> cluster.client.pods().inNamespace(cluster.namespace).withName(name).delete());
+    cluster.await(
+        "the CPU hogs are gone",
+        () -> names.stream().allMatch(name -> cluster.pod(name).isEmpty()));
   }
 }

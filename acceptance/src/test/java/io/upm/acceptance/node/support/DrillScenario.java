@@ -1,17 +1,19 @@
 package io.upm.acceptance.node.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
+
+import java.io.IOException;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.io.IOException;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.AfterAll;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
 /** Drills and their mistakes on a staging standby, beside production and its real standby. */
 public abstract class DrillScenario extends StandbyFixture {
   private final String table;
@@ -24,7 +26,9 @@ public abstract class DrillScenario extends StandbyFixture {
 
   @BeforeAll
   public void createStaging() {
-    staging = new StandbySite(System.getenv("UPM_KUBECONFIG"), standby.cluster.namespace + "2", engine, 1);
+    staging =
+        new StandbySite(
+            System.getenv("UPM_KUBECONFIG"), standby.cluster.namespace + "2", engine, 1);
     for (StandbySite site : List.of(source, standby)) {
       StandbyLoginChecks.declare(site);
       new StandbyProxyChecks(site).declare();
@@ -64,8 +68,13 @@ public abstract class DrillScenario extends StandbyFixture {
     control(staging, "advance", "--until", beforeTheDrop.toString());
     assertThat(sql(staging, "SELECT id FROM %s;")).contains("7001", "7002");
 
-    staging.tool.runInProcess("standby detach", SET, "--until", "2020-01-01T00:00:00Z", "--yes", "--wait=false").expect(0);
-    staging.cluster.await("the advice", () -> staging.status(SET).contains("use upm standby attach"));
+    staging
+        .tool
+        .runInProcess(
+            "standby detach", SET, "--until", "2020-01-01T00:00:00Z", "--yes", "--wait=false")
+        .expect(0);
+    staging.cluster.await(
+        "the advice", () -> staging.status(SET).contains("use upm standby attach"));
     control(staging, "attach", "--yes");
     assertThat(staging.replacedData()).isEmpty();
 
@@ -100,7 +109,10 @@ public abstract class DrillScenario extends StandbyFixture {
       flushArchive();
       Stream.of(source, standby, staging).forEach(site -> site.awaitRowsOnAllUnits(rows));
     }
-    standby.unitNames().forEach(unit -> standby.tool.runInProcess("run", unit, "discard-replaced", "--yes").expect(0));
+    standby
+        .unitNames()
+        .forEach(
+            unit -> standby.tool.runInProcess("run", unit, "discard-replaced", "--yes").expect(0));
     assertThat(standby.replacedData()).isEmpty();
   }
 
@@ -147,15 +159,25 @@ public abstract class DrillScenario extends StandbyFixture {
   }
 
   private void deleteAllRows(StandbySite site) {
-    site.tool.connect("DELETE FROM %s;".formatted(table.replace("items", "numbered")), SET).expect(0);
+    site.tool
+        .connect("DELETE FROM %s;".formatted(table.replace("items", "numbered")), SET)
+        .expect(0);
   }
 
   /** Runs statements about the table, on the primary or on the staging set's only unit. */
   private String sql(StandbySite site, String statements) {
-    return site.tool.connect(statements.formatted(table), site.equals(source) ? SET : SET + "-0").expect(0).out();
+    return site.tool
+        .connect(statements.formatted(table), site.equals(source) ? SET : SET + "-0")
+        .expect(0)
+        .out();
   }
 
   private static void control(StandbySite site, String command, String... options) {
-    site.tool.runInProcess("standby " + command, Stream.concat(Stream.of(SET, "--timeout", "5m"), Stream.of(options)).toArray(String[]::new)).expect(0);
+    site.tool
+        .runInProcess(
+            "standby " + command,
+            Stream.concat(Stream.of(SET, "--timeout", "5m"), Stream.of(options))
+                .toArray(String[]::new))
+        .expect(0);
   }
 }

@@ -37,7 +37,8 @@ public final class LongReport implements Bystander {
   public LongReport(SqlApplication application) throws SQLException {
     this.application = application;
     application.execute(
-        "CREATE TABLE reported (id INT PRIMARY KEY, total BIGINT)", "INSERT INTO reported VALUES (1, 0)");
+        "CREATE TABLE reported (id INT PRIMARY KEY, total BIGINT)",
+        "INSERT INTO reported VALUES (1, 0)");
     reader.start();
     writer.start();
   }
@@ -81,7 +82,9 @@ public final class LongReport implements Bystander {
   public void verify(Outcome outcome) {
     if (outcome.step().has(Trait.BACKUP)) {
       assertThat(lockTimeoutsInStep)
-          .as("times when a writer had waited %d s for a table lock, in a step with a backup", LOCK_TIMEOUT.toSeconds())
+          .as(
+              "times when a writer had waited %d s for a table lock, in a step with a backup",
+              LOCK_TIMEOUT.toSeconds())
           .isEmpty();
     }
     assertThat(reports).as("finished reports (%s)", reader.describeErrors()).hasPositiveValue();

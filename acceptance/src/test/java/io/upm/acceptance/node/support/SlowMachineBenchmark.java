@@ -29,7 +29,8 @@ class SlowMachineBenchmark {
   private static final int MIN_BUSY_PERCENT = 95;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Duration duration = Duration.ofSeconds(Long.parseLong(System.getProperty("upm.slow.seconds", "300")));
+  private final Duration duration =
+      Duration.ofSeconds(Long.parseLong(System.getProperty("upm.slow.seconds", "300")));
   private SmokeScenario smoke;
 
   static List<String> engines() {
@@ -43,7 +44,9 @@ class SlowMachineBenchmark {
   private static Map<String, SmokeScenario> smokeTests() {
     var tests = new TreeMap<String, SmokeScenario>();
     ReflectionSupport.streamAllClassesInPackage(
-            "io.upm.acceptance.node", SmokeScenario.class::isAssignableFrom, name -> name.endsWith("SmokeIT"))
+            "io.upm.acceptance.node",
+            SmokeScenario.class::isAssignableFrom,
+            name -> name.endsWith("SmokeIT"))
         .map(type -> (SmokeScenario) ReflectionSupport.newInstance(type))
         .forEach(test -> tests.put(test.engine, test));
     return tests;
@@ -64,7 +67,9 @@ class SlowMachineBenchmark {
           totals = observe(cluster, writer);
           report("busy CPU time", hogs.busyPercent() + " %");
           assertThat(hogs.allRun()).as("the CPU hogs still run").isTrue();
-          assertThat(hogs.busyPercent()).as("busy CPU time").isGreaterThanOrEqualTo(MIN_BUSY_PERCENT);
+          assertThat(hogs.busyPercent())
+              .as("busy CPU time")
+              .isGreaterThanOrEqualTo(MIN_BUSY_PERCENT);
           report("time without writes after a kill, under load", timeKill(cluster, writer));
         }
         report("time without writes after a kill, without load", timeKill(cluster, writer));
@@ -75,12 +80,24 @@ class SlowMachineBenchmark {
   }
 
   private CpuHogs startHogs(Cluster cluster) throws IOException {
-    List<String> nodes = Stream.of("-0", "-1", "-2").map(suffix -> cluster.nodeOf(smoke.setName + suffix)).distinct().toList();
-    String image = cluster.pod(smoke.setName + "-0").orElseThrow().getSpec().getContainers().getFirst().getImage();
+    List<String> nodes =
+        Stream.of("-0", "-1", "-2")
+            .map(suffix -> cluster.nodeOf(smoke.setName + suffix))
+            .distinct()
+            .toList();
+    String image =
+        cluster
+            .pod(smoke.setName + "-0")
+            .orElseThrow()
+            .getSpec()
+            .getContainers()
+            .getFirst()
+            .getImage();
     return new CpuHogs(cluster, nodes, image, duration.plus(Cluster.PATIENCE.multipliedBy(3)));
   }
 
-  private OutageCounts.Totals observe(Cluster cluster, NumberedWriter writer) throws IOException, InterruptedException {
+  private OutageCounts.Totals observe(Cluster cluster, NumberedWriter writer)
+      throws IOException, InterruptedException {
     var counts = new OutageCounts();
     int writes = writer.acknowledgedSoFar();
     int errors = writer.errors().size();
@@ -94,7 +111,8 @@ class SlowMachineBenchmark {
               JsonNode status = JSON.valueToTree(Cluster.at(topology, "status"));
               counts.onTopologyStatus(status);
               if (!status.path("ready").asBoolean()) {
-                System.out.printf("%s not ready: %s%n", Instant.now(), Cluster.conditions(topology));
+                System.out.printf(
+                    "%s not ready: %s%n", Instant.now(), Cluster.conditions(topology));
               }
             })) {
       while (Instant.now().isBefore(end)) {
@@ -107,7 +125,10 @@ class SlowMachineBenchmark {
           counts.onPartitionLeader(smoke.primary(cluster));
         }
         System.out.printf(
-            "%s %d writes. %s%n", Instant.now(), writer.acknowledgedSoFar(), status.out().lines().findFirst().orElse(status.err()));
+            "%s %d writes. %s%n",
+            Instant.now(),
+            writer.acknowledgedSoFar(),
+            status.out().lines().findFirst().orElse(status.err()));
       }
     }
     OutageCounts.Totals totals = counts.totals();
@@ -115,7 +136,10 @@ class SlowMachineBenchmark {
     report("lost quorums", totals.lostQuorums());
     report("false \"down\"", "%d of %d samples".formatted(totals.falseDowns(), totals.samples()));
     report("restarts of the runtime", runtimeRestarts(cluster) - restarts);
-    report("writes", "%d, and %d errors".formatted(writer.acknowledgedSoFar() - writes, writer.errors().size() - errors));
+    report(
+        "writes",
+        "%d, and %d errors"
+            .formatted(writer.acknowledgedSoFar() - writes, writer.errors().size() - errors));
     // A pause is measured when it ends.
     SmokeScenario.awaitMoreWrites(cluster, writer, "under load");
     report("longest time without writes", writer.longestPause().toMillis() + " ms");
@@ -131,7 +155,8 @@ class SlowMachineBenchmark {
     writer.countFromNow();
     smoke.killEngine(cluster, primary, SmokeScenario.AgentSignal.CONT);
     SmokeScenario.awaitMoreWrites(cluster, writer, "after the kill");
-    return "%d ms; %s was killed, and the primary is %s".formatted(writer.longestPause().toMillis(), primary, smoke.primary(cluster));
+    return "%d ms; %s was killed, and the primary is %s"
+        .formatted(writer.longestPause().toMillis(), primary, smoke.primary(cluster));
   }
 
   private static int runtimeRestarts(Cluster cluster) {
@@ -146,6 +171,9 @@ class SlowMachineBenchmark {
     String line = "* %s, %s: %s%n".formatted(smoke.engine, figure, value);
     System.out.print(line);
     Files.writeString(
-        Path.of(System.getProperty("upm.slow.results", "../target/slow-machine.md")), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Path.of(System.getProperty("upm.slow.results", "../target/slow-machine.md")),
+        line,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
   }
 }

@@ -1,10 +1,10 @@
 package io.upm.acceptance.node.support;
 
-import static org.awaitility.Awaitility.await;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
@@ -22,9 +22,9 @@ record SwitchoverRestoreChecks(StandbySite oldPrimary, StandbySite newPrimary) {
     // That restore has made the new primary archive its logs.
     assertRestores(oldPrimary, "latest", after, Set.of());
     // The bucket has no logs for the time between an idle server's last commit and its backup.
-newPrimary.writeRows();
-newPrimary.tool.runInProcess("run", newPrimary.primary(), "flush-log-archive").expect(0);
-assertWindow(newPrimary, oldPrimary);
+    newPrimary.writeRows();
+    newPrimary.tool.runInProcess("run", newPrimary.primary(), "flush-log-archive").expect(0);
+    assertWindow(newPrimary, oldPrimary);
     assertWindow(oldPrimary, newPrimary);
   }
 
@@ -40,7 +40,10 @@ assertWindow(newPrimary, oldPrimary);
   }
 
   private static void assertWindow(StandbySite site, StandbySite other) {
-     await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(site.status(StandbySite.SET)).contains("to now."));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(() -> assertThat(site.status(StandbySite.SET)).contains("to now."));
     assertThat(
             site.tool.runInProcess("backups", site.cluster.namespace + "/" + StandbySite.SET).out())
         .contains(other.folder())

@@ -59,9 +59,8 @@ public final class Tool {
 
   /** Runs a command in this JVM, which saves the CPU time of starting a process. */
   public Result runInProcess(String command, String... arguments) {
-    var all =
-        new ArrayList<>(List.of(command.split(" ")));
- all.addAll(List.of("--namespace", namespace, "--kubeconfig", kubeconfig));
+    var all = new ArrayList<>(List.of(command.split(" ")));
+    all.addAll(List.of("--namespace", namespace, "--kubeconfig", kubeconfig));
     all.addAll(List.of(arguments));
     var out = new StringWriter();
     var err = new StringWriter();

@@ -114,15 +114,19 @@ class PgbouncerStandbyIT {
       follow(east, PRIMARY, EAST, READY);
       awaitReads(east, eastBox);
 
-      assertThat(pooledSchemasWhileMigrating(servers.address() + ":" + EAST, "billing")).containsExactly("public");
-      assertThat(pooledSchemasWhileMigrating("127.0.0.1:" + eastBox.port(), "stock")).contains("stock");
+      assertThat(pooledSchemasWhileMigrating(servers.address() + ":" + EAST, "billing"))
+          .containsExactly("public");
+      assertThat(pooledSchemasWhileMigrating("127.0.0.1:" + eastBox.port(), "stock"))
+          .contains("stock");
     }
   }
 
   /** Returns the current schemas that a client of the pool has seen. */
   private Set<String> pooledSchemasWhileMigrating(String address, String schema) throws Exception {
     String url = "jdbc:postgresql://" + address + "/postgres";
-    var flyway = new FutureTask<>(() -> ClientTools.run("flyway", url, "app", "app", schema, "CREATE TABLE items (n int)"));
+    var flyway =
+        new FutureTask<>(() ->
+            ClientTools.run("flyway", url, "app", "app", schema, "CREATE TABLE items (n int)"));
     var seen = new HashSet<String>();
     try (Connection client = connect(eastBox.port(), 20);
         var query = client.prepareStatement("SELECT current_schema(), pg_sleep(0.001)")) {

@@ -120,8 +120,7 @@ public final class SetStatusReader {
    */
   public static String writable(Snapshot snapshot, StatusView status) {
     StatusView.Subject set = status.subject();
-    if (set.wasStopped()
-        || snapshot.set().filter(StandbySwitchover::isStandby).isPresent()) {
+    if (set.wasStopped() || snapshot.set().filter(StandbySwitchover::isStandby).isPresent()) {
       return "no";
     }
     if (status.units().stream().noneMatch(StatusView.UnitRow::ready)) {

@@ -191,8 +191,11 @@ public final class ManagedTopology {
     return call("specFor", manager -> manager.specFor(set, current, memory));
   }
 
-  public Optional<String> replacementObstacle(Record spec, Object observed, Memory memory, String node, Nodes nodes) {
-    return call("replacementObstacle", manager -> manager.replacementObstacle(spec, observed, memory, node, nodes));
+  public Optional<String> replacementObstacle(
+      Record spec, Object observed, Memory memory, String node, Nodes nodes) {
+    return call(
+        "replacementObstacle",
+        manager -> manager.replacementObstacle(spec, observed, memory, node, nodes));
   }
 
   public Optional<String> successor(Record spec, String node) {

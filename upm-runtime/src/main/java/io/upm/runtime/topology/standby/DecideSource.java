@@ -133,7 +133,9 @@ public record DecideSource(
     boolean isRunning =
         !unreachableServers.contains(primary)
             && nodes.stream().noneMatch(node -> node.name().equals(primary) && node.withdrawn());
-    return isRunning && decision instanceof Decision.Perform(Step step) && step.node().equals(primary)
+    return isRunning
+            && decision instanceof Decision.Perform(Step step)
+            && step.node().equals(primary)
         ? Decision.WaitFor.forUser(
             "the agent of %s has confirmed that it is not fenced".formatted(primary),
             "if that takes more than a minute, check that the runtime can reach that agent")

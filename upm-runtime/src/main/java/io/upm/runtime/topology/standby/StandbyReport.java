@@ -168,7 +168,8 @@ public record StandbyReport(
     }
     return switch (follower.target()) {
       case NOT_REACHED ->
-          " It advances to %s, once the source's archive reaches that time. If the source is idle, commit any write there. If it is lost, choose an earlier time.".formatted(until);
+          " It advances to %s, once the source's archive reaches that time. If the source is idle, commit any write there. If it is lost, choose an earlier time."
+              .formatted(until);
       case REACHED -> " It is held at %s, until spec.standbyOf.until is changed.".formatted(until);
       case PASSED -> " It has already passed %s.".formatted(until);
     };

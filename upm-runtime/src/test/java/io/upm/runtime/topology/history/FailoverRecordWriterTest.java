@@ -20,12 +20,22 @@ class FailoverRecordWriterTest {
     own.getMetadata().setOwnerReferences(List.of(Owners.controller(owner)));
     FailoverRecord restored = record("db", 9);
 
-    assertThat(FailoverRecordWriter.historyOf(owner, List.of(own, record("other", 1), restored))).containsExactly(restored, own);
+    assertThat(FailoverRecordWriter.historyOf(owner, List.of(own, record("other", 1), restored)))
+        .containsExactly(restored, own);
   }
 
   private static FailoverRecord record(String topology, int epoch) {
     var record = new FailoverRecord();
-    record.getMetadata().setLabels(Map.of(Names.LABEL_TOPOLOGY_KIND, "Unit", Names.LABEL_TOPOLOGY, topology, Names.LABEL_EPOCH, Integer.toString(epoch)));
+    record
+        .getMetadata()
+        .setLabels(
+            Map.of(
+                Names.LABEL_TOPOLOGY_KIND,
+                "Unit",
+                Names.LABEL_TOPOLOGY,
+                topology,
+                Names.LABEL_EPOCH,
+                Integer.toString(epoch)));
     return record;
   }
 }

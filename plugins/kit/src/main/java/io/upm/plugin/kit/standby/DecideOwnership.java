@@ -11,13 +11,14 @@ import java.util.stream.Collectors;
  * Decides which registration a set writes next into its folder. Has no side effects.
  *
  * <p>A set that finds an owner ranks behind all others, and waits. If the owner answers with a new
- * record, the set is a copy, and stays one. Otherwise it replaces the owner until that returns,
- * but deletes nothing. Only a promotion or the user moves a set to the first rank. Answers are recognized by their
- * serials, so the clusters' clocks need not agree.
+ * record, the set is a copy, and stays one. Otherwise it replaces the owner until that returns, but
+ * deletes nothing. Only a promotion or the user moves a set to the first rank. Answers are
+ * recognized by their serials, so the clusters' clocks need not agree.
  *
  * @param setId empty for a Unit without a UnitSet
  */
-record DecideOwnership(RegisteredSets sets, String site, String setId, boolean isScheduled, Instant now) {
+record DecideOwnership(
+    RegisteredSets sets, String site, String setId, boolean isScheduled, Instant now) {
   /** A primary checks its folder four times in this time, and a standby twice. */
   static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(2);
 
@@ -93,7 +94,8 @@ record DecideOwnership(RegisteredSets sets, String site, String setId, boolean i
   /** Returns the record that makes this set the owner at once, and for good. */
   SetRegistration takeOver(long epoch) {
     long first = sets.all().mapToLong(SetRegistration::rank).reduce(0, Math::min) - 1;
-    return create(TAKEOVER_STEP, State.ACTIVE, first, Math.max(epoch, highestEpoch()), serials(), CONFIRMED);
+    return create(
+        TAKEOVER_STEP, State.ACTIVE, first, Math.max(epoch, highestEpoch()), serials(), CONFIRMED);
   }
 
   Optional<SetRegistration> renewAfter(Duration interval) {
@@ -114,7 +116,13 @@ record DecideOwnership(RegisteredSets sets, String site, String setId, boolean i
         .filter(owner -> !setId.isEmpty() && setId.equals(owner.setId()))
         .filter(sets.others()::contains)
         .map(old ->
-            create(CHANGE_STEP, State.ACTIVE, old.rank() - 1, old.epoch(), serials(), old.unconfirmedSince()));
+            create(
+                CHANGE_STEP,
+                State.ACTIVE,
+                old.rank() - 1,
+                old.epoch(),
+                serials(),
+                old.unconfirmedSince()));
   }
 
   /** A copy may have been upgraded, and have registered, before its original. */
@@ -126,19 +134,32 @@ record DecideOwnership(RegisteredSets sets, String site, String setId, boolean i
 
   private SetRegistration renew() {
     SetRegistration own = sets.own().orElseThrow();
-    return create(RENEWAL_STEP, own.state(), own.rank(), own.epoch(), own.predecessors(), own.unconfirmedSince());
+    return create(
+        RENEWAL_STEP,
+        own.state(),
+        own.rank(),
+        own.epoch(),
+        own.predecessors(),
+        own.unconfirmedSince());
   }
 
   private SetRegistration changeTo(State state) {
     SetRegistration own = sets.own().orElseThrow();
-    return create(CHANGE_STEP, state, own.rank(), own.epoch(), own.predecessors(), own.unconfirmedSince());
+    return create(
+        CHANGE_STEP, state, own.rank(), own.epoch(), own.predecessors(), own.unconfirmedSince());
   }
 
   /** Serials start at the time, so that they still rise after a site's records have expired. */
   private SetRegistration create(
-      int step, State state, long rank, long epoch, Map<String, Long> predecessors, Optional<Instant> unconfirmedSince) {
+      int step,
+      State state,
+      long rank,
+      long epoch,
+      Map<String, Long> predecessors,
+      Optional<Instant> unconfirmedSince) {
     long serial = sets.own().map(SetRegistration::serial).orElse(now.getEpochSecond()) + step;
-    return new SetRegistration(site, setId, serial, now, state, rank, epoch, predecessors, isScheduled, unconfirmedSince);
+    return new SetRegistration(
+        site, setId, serial, now, state, rank, epoch, predecessors, isScheduled, unconfirmedSince);
   }
 
   private long highestEpoch() {
@@ -146,7 +167,6 @@ record DecideOwnership(RegisteredSets sets, String site, String setId, boolean i
   }
 
   private Map<String, Long> serials() {
-    return sets.foreign()
-        .collect(Collectors.toMap(SetRegistration::site, SetRegistration::serial));
+    return sets.foreign().collect(Collectors.toMap(SetRegistration::site, SetRegistration::serial));
   }
 }

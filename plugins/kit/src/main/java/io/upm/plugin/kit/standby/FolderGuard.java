@@ -53,8 +53,8 @@ public final class FolderGuard {
   }
 
   /**
-   * Waits while it is undecided whether the set takes its folder over. The unit must be one
-   * that {@link #isRegisteredByAgent}.
+   * Waits while it is undecided whether the set takes its folder over. The unit must be one that
+   * {@link #isRegisteredByAgent}.
    *
    * @throws PluginException of kind USER if the folder belongs to another set
    */
@@ -99,7 +99,8 @@ public final class FolderGuard {
     RegisteredSets sets = read(folder, store, context);
     if (!sets.mayDelete()) {
       var unit = context.instance().identity();
-      if (sets.mayWrite() && ("/" + folder.prefix()).endsWith("/%s/%s/".formatted(unit.namespace(), unit.set()))) {
+      if (sets.mayWrite()
+          && ("/" + folder.prefix()).endsWith("/%s/%s/".formatted(unit.namespace(), unit.set()))) {
         throw PluginException.user(new FolderAdvice(folder, unit).forPausedRetention());
       }
       throw PluginException.user(

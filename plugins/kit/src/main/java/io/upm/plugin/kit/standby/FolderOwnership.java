@@ -262,6 +262,7 @@ final class FolderOwnership {
   }
 
   private DecideOwnership decide(StandbyUnit unit) {
-    return new DecideOwnership(sets(), file.site(), unit.setId().orElse(""), /* isScheduled= */ false, unit.now());
+    return new DecideOwnership(
+        sets(), file.site(), unit.setId().orElse(""), /* isScheduled= */ false, unit.now());
   }
 }

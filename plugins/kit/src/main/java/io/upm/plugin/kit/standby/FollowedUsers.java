@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps on the volume which declared users a standby has seen in its data. That distinguishes a user
- * that the source has dropped from a new one, also if its password was never published.
+ * Keeps on the volume which declared users a standby has seen in its data. That distinguishes a
+ * user that the source has dropped from a new one, also if its password was never published.
  */
 final class FollowedUsers {
   private FollowedUsers() {}

@@ -18,7 +18,9 @@ public abstract class GuardedBackupAction<P extends Record> extends BackupAction
     this.engine = engine.engine();
   }
 
-  /** Whether it continues the folder's newest backup, so that its set needs the folder to itself. */
+  /**
+   * Whether it continues the folder's newest backup, so that its set needs the folder to itself.
+   */
   protected boolean isLogBackup() {
     return false;
   }

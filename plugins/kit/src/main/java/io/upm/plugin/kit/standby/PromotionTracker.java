@@ -90,7 +90,8 @@ final class PromotionTracker {
   }
 
   /** The claim that has replaced the source may expire, or be unreachable in a disaster. */
-  private StandbyState rememberSuccessor(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+  private StandbyState rememberSuccessor(
+      StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
     boolean isReplaced =
         newest.epoch() > state.epoch()
             && !newest.names(source.folder().toString())
@@ -159,7 +160,8 @@ final class PromotionTracker {
     String folder = earlier;
     var visited = new HashSet<String>();
     while (visited.add(folder) && !folder.equals(source.folder().toString())) {
-      folder = readClaim(unit, Place.of("source", folder)).map(PrimaryClaim::primary).orElse(folder);
+      folder =
+          readClaim(unit, Place.of("source", folder)).map(PrimaryClaim::primary).orElse(folder);
     }
     return folder.equals(source.folder().toString());
   }

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /**
  * The newest registration of each site in a folder, as one site sees them. Has no side effects.
  *
- * @param unauthenticated those of other sites that no key verifies. They keep a newcomer out,
- *     which may be a copy with another key, but never displace a confirmed owner
+ * @param unauthenticated those of other sites that no key verifies. They keep a newcomer out, which
+ *     may be a copy with another key, but never displace a confirmed owner
  */
 record RegisteredSets(
     Optional<SetRegistration> own,

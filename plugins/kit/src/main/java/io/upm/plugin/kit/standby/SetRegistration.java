@@ -56,7 +56,16 @@ record SetRegistration(
 
   SetRegistration unconfirmed() {
     return new SetRegistration(
-        site, setId, serial, time, state, rank, epoch, predecessors, isScheduled, Optional.of(time));
+        site,
+        setId,
+        serial,
+        time,
+        state,
+        rank,
+        epoch,
+        predecessors,
+        isScheduled,
+        Optional.of(time));
   }
 
   boolean isConfirmedOwner() {

@@ -95,7 +95,8 @@ final class StandbyFollower {
       source.expireListing();
     }
     source.refreshIfOlder(
-        promotion.claim().isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
+        promotion.claim().isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL,
+        unit);
     source.report().ifPresent(memory::record);
     StandbyState state = file.write(unit.instance(), promotion.advance(unit, before, poll));
     var status = new Draft();
@@ -114,7 +115,8 @@ final class StandbyFollower {
     } catch (PluginException e) {
       status.problem = Optional.of(StandbyUnit.messageOf(e));
       putDataUntil(unit, status);
-      return new Round(status.build(), promotion.claim().isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+      return new Round(
+          status.build(), promotion.claim().isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
     }
   }
 
@@ -156,7 +158,11 @@ final class StandbyFollower {
       return last;
     }
     status.follower = target.status(source.liveness(unit));
-    promotion.refusal().or(() -> obstacle).or(target::problem).ifPresent(problem -> status.problem = Optional.of(problem));
+    promotion
+        .refusal()
+        .or(() -> obstacle)
+        .or(target::problem)
+        .ifPresent(problem -> status.problem = Optional.of(problem));
     if (target.needsNewCopy() && obstacle.isEmpty()) {
       status.divergence =
           upstream

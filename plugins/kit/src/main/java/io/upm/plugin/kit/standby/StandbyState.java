@@ -116,7 +116,12 @@ record StandbyState(
 
   StandbyState withPeer(StandbySettings other) {
     return new StandbyState(
-        Role.FOLLOWING, epoch, Optional.of(other), unpublished, StandbyReply.NONE, detachedFrom,
+        Role.FOLLOWING,
+        epoch,
+        Optional.of(other),
+        unpublished,
+        StandbyReply.NONE,
+        detachedFrom,
         lastPrimary
             .or(() -> peer.map(StandbySettings::source))
             .filter(folder -> !folder.equals(other.source())));
@@ -127,7 +132,8 @@ record StandbyState(
   }
 
   StandbyState withEpoch(long other) {
-    return new StandbyState(role, Math.max(epoch, other), peer, unpublished, release, detachedFrom, lastPrimary);
+    return new StandbyState(
+        role, Math.max(epoch, other), peer, unpublished, release, detachedFrom, lastPrimary);
   }
 
   StandbyState withUnpublished(Optional<PrimaryClaim> claim) {
@@ -149,7 +155,14 @@ record StandbyState(
             report,
             peer.map(StandbySettings::source),
             Optional.empty())
-        : new StandbyState(Role.SOURCE, primaryEpoch, peer, unpublished, report, Optional.empty(), Optional.empty());
+        : new StandbyState(
+            Role.SOURCE,
+            primaryEpoch,
+            peer,
+            unpublished,
+            report,
+            Optional.empty(),
+            Optional.empty());
   }
 
   /** Returns the result of the last {@link StandbyEngine#release}. */

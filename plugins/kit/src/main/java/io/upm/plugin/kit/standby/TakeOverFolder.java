@@ -35,7 +35,8 @@ public record TakeOverFolder(Supplier<StandbyAgent> standby)
                 RegistrationFile.exists(context.instance())
                     ? "now"
                     : "from the next backup that runs on " + identity.unit(),
-                identity.set(), identity.namespace()),
+                identity.set(),
+                identity.namespace()),
         Map.of());
   }
 }

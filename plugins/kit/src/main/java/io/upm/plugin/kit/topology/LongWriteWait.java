@@ -30,17 +30,27 @@ public final class LongWriteWait {
    * @param age how long the oldest writing statement has run
    * @param obstacle names that statement, and how to end it
    */
-  public static Optional<Decision> decide(Memory memory, Instant now, Duration age, Decision.WaitFor obstacle) {
+  public static Optional<Decision> decide(
+      Memory memory, Instant now, Duration age, Decision.WaitFor obstacle) {
     // A much older fact is from a request that was withdrawn, or that something else has blocked.
     Optional<Instant> since =
-        memory.fact(SINCE).map(Instant::parse).filter(now.minus(MAXIMUM).minus(FOR_LATER_WRITES)::isBefore);
+        memory
+            .fact(SINCE)
+            .map(Instant::parse)
+            .filter(now.minus(MAXIMUM).minus(FOR_LATER_WRITES)::isBefore);
     if (since.isEmpty()) {
-      return Optional.of(new Decision.Remember(memory.with(SINCE, now.toString()), "the switchover waits for a long write"));
+      return Optional.of(
+          new Decision.Remember(
+              memory.with(SINCE, now.toString()), "the switchover waits for a long write"));
     }
-    Instant deadline = since.get().plus(now.minus(age).isAfter(since.get()) ? FOR_LATER_WRITES : MAXIMUM);
+    Instant deadline =
+        since.get().plus(now.minus(age).isAfter(since.get()) ? FOR_LATER_WRITES : MAXIMUM);
     return now.isBefore(deadline)
         ? Optional.of(
-            new Decision.WaitFor(obstacle.predicate() + ". At the deadline, the write is rolled back", deadline, obstacle.unblock()))
+            new Decision.WaitFor(
+                obstacle.predicate() + ". At the deadline, the write is rolled back",
+                deadline,
+                obstacle.unblock()))
         : Optional.empty();
   }
 }

@@ -12,13 +12,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LongWriteWaitTest {
   @ParameterizedTest
-  @CsvSource({"29, 5, WaitFor", "30, 5, start", "3599, 3602, WaitFor", "3600, 3603, start", "7200, 5, Remember"})
+  @CsvSource({
+    "29, 5, WaitFor",
+    "30, 5, start",
+    "3599, 3602, WaitFor",
+    "3600, 3603, start",
+    "7200, 5, Remember"
+  })
   void onlyAWriteFromBeforeTheRequestGetsTheLongWait(int waited, int age, String expected) {
     Memory memory = Memory.EMPTY.with(LongWriteWait.SINCE, Instant.EPOCH.toString());
 
     Optional<Decision> decision =
-        LongWriteWait.decide(memory, Instant.ofEpochSecond(waited), Duration.ofSeconds(age), Decision.WaitFor.forUser("it has ended", "wait"));
+        LongWriteWait.decide(
+            memory,
+            Instant.ofEpochSecond(waited),
+            Duration.ofSeconds(age),
+            Decision.WaitFor.forUser("it has ended", "wait"));
 
-    assertThat(decision.map(one -> one.getClass().getSimpleName()).orElse("start")).isEqualTo(expected);
+    assertThat(decision.map(one -> one.getClass().getSimpleName()).orElse("start"))
+        .isEqualTo(expected);
   }
 }

@@ -58,7 +58,9 @@ final class GlobalReadLock {
           throw e;
         }
       }
-      obstacle = "another session's lock (tables in use: %s). Find it with SHOW PROCESSLIST, and end it".formatted(ImportFindings.list(tablesInUse(session)));
+      obstacle =
+          "another session's lock (tables in use: %s). Find it with SHOW PROCESSLIST, and end it"
+              .formatted(ImportFindings.list(tablesInUse(session)));
       reportAndPause(session, timeout.multipliedBy(PAUSE_FACTOR));
       lastLongStatement = System.nanoTime();
     }
@@ -74,13 +76,18 @@ final class GlobalReadLock {
       long tolerated = tolerance().toSeconds();
       boolean isIdle = tablesInUse(session).isEmpty();
       // A report's next query often follows at once.
-      if (isIdle ? !wasLong : (age < tolerated / 2 && since(lastLongStatement).toSeconds() > tolerated)) {
+      if (isIdle
+          ? !wasLong
+          : (age < tolerated / 2 && since(lastLongStatement).toSeconds() > tolerated)) {
         return;
       }
       wasLong = !isIdle && age >= tolerated;
       if (wasLong) {
         lastLongStatement = System.nanoTime();
-        obstacle = "a long statement of user %s. Let it end, or run this on %s: KILL QUERY %s".formatted(oldest.get("user"), context.instance().identity().unit(), oldest.get("id"));
+        obstacle =
+            "a long statement of user %s. Let it end, or run this on %s: KILL QUERY %s"
+                .formatted(
+                    oldest.get("user"), context.instance().identity().unit(), oldest.get("id"));
       }
       reportAndPause(session, POLL_INTERVAL);
     }
@@ -91,7 +98,10 @@ final class GlobalReadLock {
       throw PluginException.user("The dump was cancelled.");
     }
     if (since(start).compareTo(MAX_WAIT) > 0) {
-      throw PluginException.retryable("The dump did not start, because it would have blocked writes. A physical-backup needs no lock. The dump has waited an hour for " + obstacle, null);
+      throw PluginException.retryable(
+          "The dump did not start, because it would have blocked writes. A physical-backup needs no lock. The dump has waited an hour for "
+              + obstacle,
+          null);
     }
     context.progress(new ActionContext.Progress(0, 0, "waiting for " + obstacle));
     session.pause(pause);
@@ -107,6 +117,8 @@ final class GlobalReadLock {
   }
 
   private static List<String> tablesInUse(MysqlSession session) throws SQLException {
-    return session.rows("SHOW OPEN TABLES WHERE In_use > 0").stream().map(row -> row.get("database") + "." + row.get("table")).toList();
+    return session.rows("SHOW OPEN TABLES WHERE In_use > 0").stream()
+        .map(row -> row.get("database") + "." + row.get("table"))
+        .toList();
   }
 }

@@ -76,8 +76,11 @@ public final class PrivateServer implements AutoCloseable {
     return start(instance, processes, directory, options(instance, data, directory));
   }
 
-  /** Starts a server that recreates the tables of a dump or a log as their original server had them. */
-  static PrivateServer openRestoring(Instance instance, ProcessRunner processes, Path data, Path directory) {
+  /**
+   * Starts a server that recreates the tables of a dump or a log as their original server had them.
+   */
+  static PrivateServer openRestoring(
+      Instance instance, ProcessRunner processes, Path data, Path directory) {
     List<String> command = options(instance, data, directory);
     command.addAll(LoadRules.SERVER_OPTIONS);
     return start(instance, processes, directory, command);

@@ -228,8 +228,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     client.addAll(MysqlPrograms.CLIENT_OPTIONS);
     client.addAll(
         List.of(
-            "--init-command=" + LoadRules.initCommand(context.instance()),
-            "--database=" + target));
+            "--init-command=" + LoadRules.initCommand(context.instance()), "--database=" + target));
     try (SessionDefaults defaults = SessionDefaults.forLoad(context);
         StagingFolder staging = StagingFolder.make(run, "load-")) {
       var load = new MysqlDumpLoad(source, staging.path());

@@ -201,7 +201,8 @@ record StoredDump(
   }
 
   /** Returns how many XA transactions are still prepared after the last attempt. */
-  private static int lockWithoutPreparedTransactions(GlobalReadLock lock, MysqlSession locker) throws SQLException {
+  private static int lockWithoutPreparedTransactions(GlobalReadLock lock, MysqlSession locker)
+      throws SQLException {
     for (int attempt = 1; ; attempt++) {
       lock.acquire(locker);
       int prepared = locker.rows("XA RECOVER").size();

@@ -32,7 +32,8 @@ public final class MysqlClients {
     disconnectIf(session, (id, _) -> ids.contains(id));
   }
 
-  private static Set<String> disconnectIf(MysqlSession session, BiPredicate<String, String> byIdAndUser) throws SQLException {
+  private static Set<String> disconnectIf(
+      MysqlSession session, BiPredicate<String, String> byIdAndUser) throws SQLException {
     String ownId = session.value("SELECT CONNECTION_ID()");
     var disconnected = new TreeSet<String>();
     for (Map<String, String> row : session.rows("SHOW PROCESSLIST")) {

@@ -46,7 +46,8 @@ public final class WritableServer {
    * Runs DDL that locks users' tables. Their clients queue behind it while it waits for another
    * session, so it fails after a second.
    */
-  public static void runWithShortLockWait(MysqlSession session, String statement) throws SQLException {
+  public static void runWithShortLockWait(MysqlSession session, String statement)
+      throws SQLException {
     session.run("SET SESSION lock_wait_timeout = 1");
     session.run(statement);
   }

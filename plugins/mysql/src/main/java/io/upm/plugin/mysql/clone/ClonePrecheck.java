@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Finds out whether a unit could be re-cloned, while it still has its data. The topology asks the
- * unit's agent, which has the clone's logins and network path. Its own account sees no user's table.
+ * unit's agent, which has the clone's logins and network path. Its own account sees no user's
+ * table.
  */
 public final class ClonePrecheck {
   private static final String DONOR = "checkCloneFrom";
@@ -40,9 +41,11 @@ public final class ClonePrecheck {
   }
 
   /** Answers {@link #ask} in the agent. Returns empty for any other request. */
-  public static Optional<Map<String, String>> answer(Instance instance, Accounts accounts, Map<String, String> request) {
+  public static Optional<Map<String, String>> answer(
+      Instance instance, Accounts accounts, Map<String, String> request) {
     return Optional.ofNullable(request.get(DONOR))
-        .map(donor -> Map.of(OBSTACLE, findObstacle(CloneDonor.find(donor, instance, accounts)).orElse("")));
+        .map(donor ->
+            Map.of(OBSTACLE, findObstacle(CloneDonor.find(donor, instance, accounts)).orElse("")));
   }
 
   private static Optional<String> findObstacle(CloneDonor donor) {
@@ -52,7 +55,9 @@ public final class ClonePrecheck {
       donor.bytes();
       return Optional.empty();
     } catch (SQLException e) {
-      return Optional.of("User %s can't log in to %s for a clone: %s".formatted(donor.login().user(), donor.unit(), MysqlFailure.describe(e)));
+      return Optional.of(
+          "User %s can't log in to %s for a clone: %s"
+              .formatted(donor.login().user(), donor.unit(), MysqlFailure.describe(e)));
     } catch (PluginException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -60,7 +65,8 @@ public final class ClonePrecheck {
 
   /** Returns a health warning about a table that prevents clones. Only a writable server warns. */
   public static Map<String, String> advice(Instance instance, Accounts accounts) {
-    try (MysqlSession session = MysqlSession.open(MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT)) {
+    try (MysqlSession session =
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT)) {
       if (!session.isWritable()) {
         return Map.of();
       }

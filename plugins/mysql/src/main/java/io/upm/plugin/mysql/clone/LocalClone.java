@@ -36,7 +36,10 @@ public final class LocalClone {
 
   /** Returns the first table that a clone would leave empty, with its engine. */
   static Optional<String> findUncopiedTable(MysqlSession session) throws SQLException {
-    return session.row(CloneRules.NOT_COPIED).map(row -> row.get("found")).filter(table -> !table.isEmpty());
+    return session
+        .row(CloneRules.NOT_COPIED)
+        .map(row -> row.get("found"))
+        .filter(table -> !table.isEmpty());
   }
 
   static long tablespaceBytes(MysqlSession session) throws SQLException {

@@ -3,7 +3,10 @@ package io.upm.plugin.mysql.dump;
 import io.upm.spi.instance.Instance;
 import java.util.List;
 
-/** The overrides with which a server loads a dump as the original had it, whatever its own rules for new tables and sessions are. */
+/**
+ * The overrides with which a server loads a dump as the original had it, whatever its own rules for
+ * new tables and sessions are.
+ */
 public final class LoadRules {
   private static final long MEMORY_TABLE_BYTES = 1L << 36;
 
@@ -25,13 +28,16 @@ public final class LoadRules {
           "--wait-timeout=1728000",
           "--net-read-timeout=86400");
 
-  /** Without autocommit, the rows after a dump's last DDL statement would silently be rolled back. */
+  /**
+   * Without autocommit, the rows after a dump's last DDL statement would silently be rolled back.
+   */
   private static final String SESSION =
       "SET autocommit = ON, completion_type = NO_CHAIN, transaction_read_only = OFF, wait_timeout = 1728000, net_read_timeout = 86400,"
           + " sql_require_primary_key = OFF, explicit_defaults_for_timestamp = ON /*!80030 , sql_generate_invisible_primary_key = OFF */";
 
   /** The binary log doesn't carry these, so a replica would stop at what they allow. */
-  private static final String WITHOUT_REPLICAS = ", innodb_strict_mode = OFF, max_heap_table_size = " + MEMORY_TABLE_BYTES;
+  private static final String WITHOUT_REPLICAS =
+      ", innodb_strict_mode = OFF, max_heap_table_size = " + MEMORY_TABLE_BYTES;
 
   private LoadRules() {}
 

@@ -16,8 +16,11 @@ import java.util.Map;
 public final class SessionDefaults implements AutoCloseable {
   private static final String NO_LIMIT = "18446744073709551615";
 
-  /** If this is off, a dump lacks the generated invisible primary keys. It exists from 8.0.30 on. */
-  public static final String SHOW_GENERATED_KEYS = "show_gipk_in_create_table_and_information_schema";
+  /**
+   * If this is off, a dump lacks the generated invisible primary keys. It exists from 8.0.30 on.
+   */
+  public static final String SHOW_GENERATED_KEYS =
+      "show_gipk_in_create_table_and_information_schema";
 
   /** Limits for application queries must not abort or truncate a dump. */
   private static final Map<String, String> DUMP =

@@ -204,8 +204,9 @@ public final class MysqlLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     Health health = probe.run(instance);
- // A source passes its archiver's report on to its standbys.
- health = standby.onProbe(instance, health.alive() ? archiver.onProbe(instance, health) : health);
+    // A source passes its archiver's report on to its standbys.
+    health =
+        standby.onProbe(instance, health.alive() ? archiver.onProbe(instance, health) : health);
     if (!health.alive()) {
       return health;
     }

@@ -145,7 +145,8 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
   }
 
   @Override
-  public Optional<String> replacementObstacle(MysqlReplicationSpec spec, Record observed, Memory memory, String node, Nodes nodes) {
+  public Optional<String> replacementObstacle(
+      MysqlReplicationSpec spec, Record observed, Memory memory, String node, Nodes nodes) {
     return observed instanceof MysqlObservation servers
         ? replication.replacementObstacle(spec, servers, memory, node, nodes)
         : Optional.of("The volumes of a replication group can't be replaced.");

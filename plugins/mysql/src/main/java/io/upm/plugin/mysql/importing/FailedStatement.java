@@ -23,7 +23,8 @@ record FailedStatement(int error, String message, String gtid) {
   }
 
   /** The errors for a missing privilege. */
-  private static final Set<Integer> DENIED = Set.of(1044, 1045, 1142, 1143, 1227, 1370, 1410, 1419, 1698);
+  private static final Set<Integer> DENIED =
+      Set.of(1044, 1045, 1142, 1143, 1227, 1370, 1410, 1419, 1698);
 
   private static final int DATABASE_DENIED = 1044;
 
@@ -40,7 +41,8 @@ record FailedStatement(int error, String message, String gtid) {
 
   /** Captures the database in which the applier may not change a routine or an event. */
   private static final Pattern DENIED_DATABASE =
-      Pattern.compile("(?s)(?:Worker [^;]*; )?Error '[\\w ]+ user '[^']*'@'[^']*' (?:to database '([^']+)'' on query|for routine '([^.]+)\\.).*");
+      Pattern.compile(
+          "(?s)(?:Worker [^;]*; )?Error '[\\w ]+ user '[^']*'@'[^']*' (?:to database '([^']+)'' on query|for routine '([^.]+)\\.).*");
 
   /** The source writes this start of a statement itself, whatever its user has typed. */
   private static final Pattern DEFINITION =
@@ -48,7 +50,8 @@ record FailedStatement(int error, String message, String gtid) {
           "(?:CREATE|(?:CREATE|CREATE OR REPLACE|ALTER) ALGORITHM=\\w+) DEFINER=(?<user>%1$s)@(?<host>%1$s) (?<rest>SQL SECURITY INVOKER |EVENT )?"
               .formatted("(?:`[^`]*+`)++|(?:\"[^\"]*+\")++|[^`\"@ ]*+"));
 
-  private static final Pattern DEFINER_DENIED = Pattern.compile("(?:Worker [^;]*; )?Error '[^']*SET_(?:ANY_DEFINER|USER_ID)");
+  private static final Pattern DEFINER_DENIED =
+      Pattern.compile("(?:Worker [^;]*; )?Error '[^']*SET_(?:ANY_DEFINER|USER_ID)");
 
   /** The channel's filter has let such a statement through, so it changes imported tables. */
   private static final Pattern TABLE_CHANGE =
@@ -56,14 +59,16 @@ record FailedStatement(int error, String message, String gtid) {
           "(?is)(?:\\s|/\\*!\\d*|/\\*.*?\\*/|(?:#|--)[^\\n]*)*+(?:INSERT|REPLACE|UPDATE|DELETE|LOAD|WITH|SELECT|TRUNCATE|XA|(?:CREATE|ALTER|DROP|RENAME)\\s+(?:TEMPORARY\\s+)?TABLES?)\\b");
 
   /** It needs SUPER on the source too, and has no definer. */
-  private static final Pattern REFERENCE_SYSTEM = Pattern.compile("(?i)CREATE\\s+(?:OR\\s+REPLACE\\s+)?SPATIAL\\s+REFERENCE\\s");
+  private static final Pattern REFERENCE_SYSTEM =
+      Pattern.compile("(?i)CREATE\\s+(?:OR\\s+REPLACE\\s+)?SPATIAL\\s+REFERENCE\\s");
 
   /** The server truncates a worker's error after about this much of the statement's own. */
   private static final int COMPARED_LENGTH = 700;
 
   /** A second attempt may run in another worker, and get another assigned GTID. */
   boolean isSameAs(FailedStatement other) {
-    return ownError().equals(other.ownError()) && (end().isEmpty() || other.end().isEmpty() || end().equals(other.end()));
+    return ownError().equals(other.ownError())
+        && (end().isEmpty() || other.end().isEmpty() || end().equals(other.end()));
   }
 
   private String ownError() {
@@ -94,19 +99,25 @@ record FailedStatement(int error, String message, String gtid) {
     if (!isDenied() || text.isEmpty()) {
       return Remedy.NONE;
     }
-    return isDeniedIn(databases) || (needsSuper() && error != DATABASE_DENIED) ? Remedy.ADMIT : Remedy.SKIP;
+    return isDeniedIn(databases) || (needsSuper() && error != DATABASE_DENIED)
+        ? Remedy.ADMIT
+        : Remedy.SKIP;
   }
 
   /** Whether the server itself names a database that is not imported. */
   boolean isAboutAnotherDatabase(ImportedDatabases databases) {
-    return database(isDenied() ? DENIED_DATABASE : MISSING_DATABASE).filter(name -> !databases.names().contains(name)).isPresent()
+    return database(isDenied() ? DENIED_DATABASE : MISSING_DATABASE)
+            .filter(name -> !databases.names().contains(name))
+            .isPresent()
         // Such an error is about what the view reads. The filter has accepted the view itself.
         && !text().matches("(?s)(CREATE|CREATE OR REPLACE|ALTER) ALGORITHM=.*");
   }
 
   private Optional<String> database(Pattern pattern) {
     Matcher named = pattern.matcher(message);
-    return named.matches() ? Optional.of(Objects.requireNonNullElse(named.group(1), named.group(2))) : Optional.empty();
+    return named.matches()
+        ? Optional.of(Objects.requireNonNullElse(named.group(1), named.group(2)))
+        : Optional.empty();
   }
 
   boolean needsSuper() {
@@ -126,7 +137,9 @@ record FailedStatement(int error, String message, String gtid) {
     return isDenied() && database(DENIED_DATABASE).filter(databases.names()::contains).isPresent();
   }
 
-  /** Returns the account as which a client could run the new object. Events wait for the cutover. */
+  /**
+   * Returns the account as which a client could run the new object. Events wait for the cutover.
+   */
   Optional<String> definer() {
     Matcher definition = DEFINITION.matcher(text());
     return definition.lookingAt() && definition.group("rest") == null
@@ -134,10 +147,14 @@ record FailedStatement(int error, String message, String gtid) {
         : Optional.empty();
   }
 
-  /** It is empty if a name, such as that of the default database, imitates the start of the quote. */
+  /**
+   * It is empty if a name, such as that of the default database, imitates the start of the quote.
+   */
   private String text() {
     int start = message.indexOf(QUERY);
-    return start >= 0 && start == message.lastIndexOf(QUERY) ? message.substring(start + QUERY.length()) : "";
+    return start >= 0 && start == message.lastIndexOf(QUERY)
+        ? message.substring(start + QUERY.length())
+        : "";
   }
 
   private static String unquoted(String name) {

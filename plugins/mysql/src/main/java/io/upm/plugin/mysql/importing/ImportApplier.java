@@ -9,14 +9,16 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The locked account whose privileges limit an import's channel. It can change stored programs only in the imported
- * databases, and can't name a definer. So the server itself refuses each view and stored program,
- * until {@link ImportChannel} has checked that statement.
+ * The locked account whose privileges limit an import's channel. It can change stored programs only
+ * in the imported databases, and can't name a definer. So the server itself refuses each view and
+ * stored program, until {@link ImportChannel} has checked that statement.
  *
- * <p>An applier ignores the grants on a statement's default database. So the privileges for tables are global, and the channel's filter limits them.
+ * <p>An applier ignores the grants on a statement's default database. So the privileges for tables
+ * are global, and the channel's filter limits them.
  */
 record ImportApplier(SqlSession target, String importName) {
-  private static final String TABLES = "SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER, INDEX, REFERENCES, LOCK TABLES, CREATE VIEW, SHOW VIEW, TRIGGER, CREATE TABLESPACE, CREATE TEMPORARY TABLES";
+  private static final String TABLES =
+      "SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER, INDEX, REFERENCES, LOCK TABLES, CREATE VIEW, SHOW VIEW, TRIGGER, CREATE TABLESPACE, CREATE TEMPORARY TABLES";
 
   /** SUPER allows any definer. A view may call functions. */
   private static final String DEFINING = "SUPER, EXECUTE";
@@ -26,7 +28,8 @@ record ImportApplier(SqlSession target, String importName) {
   private static final String REPLICATED_EVENTS =
       "SELECT event_schema AS db, event_name AS name, CONCAT('<', HEX(event_schema), '.', HEX(event_name), '>') AS id FROM information_schema.events WHERE status LIKE '%SIDE_DISABLED'";
 
-  private static final String OWN_ROW = " FROM mysql.user WHERE CONCAT(QUOTE(user), '@', QUOTE(host)) = ?";
+  private static final String OWN_ROW =
+      " FROM mysql.user WHERE CONCAT(QUOTE(user), '@', QUOTE(host)) = ?";
 
   /** The import's name may be too long for a user. */
   String account() {
@@ -36,14 +39,20 @@ record ImportApplier(SqlSession target, String importName) {
   /** Creates the account, or takes back what it was allowed for one statement. */
   void restrictTo(ImportedDatabases databases) throws SQLException {
     // The password only satisfies a password policy.
-    target.run("CREATE USER IF NOT EXISTS %s IDENTIFIED BY ? ACCOUNT LOCK".formatted(account()), "Aa1-" + UUID.randomUUID());
+    target.run(
+        "CREATE USER IF NOT EXISTS %s IDENTIFIED BY ? ACCOUNT LOCK".formatted(account()),
+        "Aa1-" + UUID.randomUUID());
     revokeAllowances();
- grant(TABLES);
- // SYSTEM_USER lets it drop an administrator's routine.
-    target.run("GRANT REPLICATION_APPLIER, SESSION_VARIABLES_ADMIN, TABLE_ENCRYPTION_ADMIN, XA_RECOVER_ADMIN, SYSTEM_USER ON *.* TO " + account());
+    grant(TABLES);
+    // SYSTEM_USER lets it drop an administrator's routine.
+    target.run(
+        "GRANT REPLICATION_APPLIER, SESSION_VARIABLES_ADMIN, TABLE_ENCRYPTION_ADMIN, XA_RECOVER_ADMIN, SYSTEM_USER ON *.* TO "
+            + account());
     boolean hasWildcards = target.value("SELECT @@partial_revokes").equals("0");
     for (String name : databases.names()) {
-      target.run("GRANT ALL ON %s.* TO %s".formatted(Sql.quoted(hasWildcards ? name.replace("_", "\\_") : name), account()));
+      target.run(
+          "GRANT ALL ON %s.* TO %s"
+              .formatted(Sql.quoted(hasWildcards ? name.replace("_", "\\_") : name), account()));
     }
   }
 
@@ -52,8 +61,9 @@ record ImportApplier(SqlSession target, String importName) {
   }
 
   /**
-   * With these privileges, ALTER EVENT can move an event to a database that the cutover doesn't check.
-   * The account's comment lists the databases and events that may stay, so that the list survives an interruption.
+   * With these privileges, ALTER EVENT can move an event to a database that the cutover doesn't
+   * check. The account's comment lists the databases and events that may stay, so that the list
+   * survives an interruption.
    */
   void allowProgramsInDefaultDatabase(ImportedDatabases databases) throws SQLException {
     var allowed = new ArrayList<>(databases.names());
@@ -63,10 +73,16 @@ record ImportApplier(SqlSession target, String importName) {
   }
 
   private void dropMovedEvents() throws SQLException {
-    for (Map<String, String> row : target.rows("SELECT user_attributes ->> '$.metadata.comment' AS allowed" + OWN_ROW + " AND event_priv = 'Y' HAVING allowed IS NOT NULL", account())) {
+    for (Map<String, String> row :
+        target.rows(
+            "SELECT user_attributes ->> '$.metadata.comment' AS allowed"
+                + OWN_ROW
+                + " AND event_priv = 'Y' HAVING allowed IS NOT NULL",
+            account())) {
       List<String> allowed = List.of(row.getOrDefault("allowed", "").split(",", -1));
       for (Map<String, String> event : target.rows(REPLICATED_EVENTS)) {
-        if (!allowed.contains(event.getOrDefault("db", "")) && !allowed.contains(event.getOrDefault("id", ""))) {
+        if (!allowed.contains(event.getOrDefault("db", ""))
+            && !allowed.contains(event.getOrDefault("id", ""))) {
           target.run("DROP EVENT " + ImportedDatabases.qualifiedName(event));
         }
       }

@@ -21,12 +21,13 @@ import java.util.stream.Collectors;
  * after a restart it runs again only through {@link #start}.
  *
  * <p>Invariant: unless the user trusts the source's owners, the channel has only the privileges of
- * {@link ImportApplier}. It has more only while an UNTIL condition ends it after one checked statement.
+ * {@link ImportApplier}. It has more only while an UNTIL condition ends it after one checked
+ * statement.
  */
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   private static final int HAS_GAPS = 1802;
- private static final int RELAY_LOG_READ_FAILURE = 13121;
+  private static final int RELAY_LOG_READ_FAILURE = 13121;
 
   private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(1);
 
@@ -84,7 +85,11 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   }
 
   private boolean isUnrestricted() throws SQLException {
-    return !target.rows("SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND COALESCE(privilege_checks_username, '') = ''", servers.name()).isEmpty();
+    return !target
+        .rows(
+            "SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND COALESCE(privilege_checks_username, '') = ''",
+            servers.name())
+        .isEmpty();
   }
 
   /** Returns false if a channel of 0.3.0 must first finish the transactions that it has begun. */
@@ -92,7 +97,10 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     applier().restrictTo(databases);
     try {
       if (isUnrestricted()) {
-        target.run("CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = " + applier().account() + forChannel());
+        target.run(
+            "CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = "
+                + applier().account()
+                + forChannel());
       }
       return true;
     } catch (SQLException e) {
@@ -106,8 +114,8 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   /**
    * Admits or skips the statement that has stopped the channel, and starts it again. The filter is
-   * for tables, so it lets the DDL of routines and events through. A filter for databases would drop
-   * DDL with qualified names.
+   * for tables, so it lets the DDL of routines and events through. A filter for databases would
+   * drop DDL with qualified names.
    *
    * @return whether the channel was started
    */
@@ -128,7 +136,10 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     if (remedy == FailedStatement.Remedy.ADMIT) {
       Optional<FailedStatement> again = admit(failed, databases);
       if (again.isPresent()) {
-        remedy = again.get().isAboutAnotherDatabase(databases) ? FailedStatement.Remedy.SKIP : FailedStatement.Remedy.NONE;
+        remedy =
+            again.get().isAboutAnotherDatabase(databases)
+                ? FailedStatement.Remedy.SKIP
+                : FailedStatement.Remedy.NONE;
       }
     }
     if (remedy == FailedStatement.Remedy.NONE) {
@@ -143,7 +154,8 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
   }
 
   /** Returns the definer because of which the channel doesn't continue. */
-  Optional<String> refusedDefiner(SqlSession source, ImportedDatabases databases) throws SQLException {
+  Optional<String> refusedDefiner(SqlSession source, ImportedDatabases databases)
+      throws SQLException {
     if (servers.trustsOwners()) {
       return Optional.empty();
     }
@@ -159,12 +171,17 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
             "SELECT last_error_number AS number, last_error_message AS error, applying_transaction AS gtid FROM performance_schema.replication_applier_status_by_worker WHERE channel_name = ? AND last_error_number <> 0",
             servers.name())
         .stream()
-        .map(row -> new FailedStatement(Integer.parseInt(row.getOrDefault("number", "0")), row.getOrDefault("error", ""), row.getOrDefault("gtid", "")))
+        .map(row ->
+            new FailedStatement(
+                Integer.parseInt(row.getOrDefault("number", "0")),
+                row.getOrDefault("error", ""),
+                row.getOrDefault("gtid", "")))
         .min(LOG_ORDER);
   }
 
   /** Returns the statement's error, if it fails with more privileges too. */
-  private Optional<FailedStatement> admit(FailedStatement failed, ImportedDatabases databases) throws SQLException {
+  private Optional<FailedStatement> admit(FailedStatement failed, ImportedDatabases databases)
+      throws SQLException {
     // A killed agent may have left some.
     applier().revokeAllowances();
     SourcePosition end = applyAllBefore(failed);
@@ -207,7 +224,8 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     do {
       start = appliedPosition();
       if (applyUntil(end).filter(failed::isSameAs).isEmpty()) {
-        throw PluginException.retryable("The import is still applying the changes before a definition. Try again.", null);
+        throw PluginException.retryable(
+            "The import is still applying the changes before a definition. Try again.", null);
       }
     } while (!appliedPosition().equals(start));
     return end;
@@ -215,31 +233,41 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
 
   private SourcePosition appliedPosition() throws SQLException {
     Map<String, String> status = status().orElseThrow();
-    return new SourcePosition(status.getOrDefault("relay_source_log_file", ""), Long.parseLong(status.getOrDefault("exec_source_log_pos", "")));
+    return new SourcePosition(
+        status.getOrDefault("relay_source_log_file", ""),
+        Long.parseLong(status.getOrDefault("exec_source_log_pos", "")));
   }
 
   /** Runs the applier up to a position, and stops it. Returns the error, if there is one. */
   private Optional<FailedStatement> applyUntil(SourcePosition end) throws SQLException {
-    target.run("START REPLICA SQL_THREAD UNTIL SOURCE_LOG_FILE = ?, SOURCE_LOG_POS = ?" + forChannel(), end.file(), end.offset());
+    target.run(
+        "START REPLICA SQL_THREAD UNTIL SOURCE_LOG_FILE = ?, SOURCE_LOG_POS = ?" + forChannel(),
+        end.file(),
+        end.offset());
     awaitApplied(end, STATEMENT_TIMEOUT);
     target.run("STOP REPLICA SQL_THREAD" + forChannel());
     Map<String, String> row = status().orElseThrow();
-    var last = new FailedStatement(Integer.parseInt(row.getOrDefault("last_sql_errno", "0")), row.getOrDefault("last_sql_error", ""), /* gtid= */ "");
+    var last =
+        new FailedStatement(
+            Integer.parseInt(row.getOrDefault("last_sql_errno", "0")),
+            row.getOrDefault("last_sql_error", ""),
+            /* gtid= */ "");
     if (last.error() == 0) {
       return Optional.empty();
     }
     // A coordinator only refers to its workers' errors, or reports the read that they interrupted.
-    return last.message().startsWith("Coordinator") || last.error() == RELAY_LOG_READ_FAILURE ? firstFailure() : Optional.of(last);
+    return last.message().startsWith("Coordinator") || last.error() == RELAY_LOG_READ_FAILURE
+        ? firstFailure()
+        : Optional.of(last);
   }
 
   private boolean assignsGtids() throws SQLException {
-    return
-        !target
-            .rows(
-                "SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND assign_gtids_to_anonymous_transactions_type <> 'OFF'",
-                servers.name())
-            .isEmpty();
-    }
+    return !target
+        .rows(
+            "SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND assign_gtids_to_anonymous_transactions_type <> 'OFF'",
+            servers.name())
+        .isEmpty();
+  }
 
   private void skip(String gtid) throws SQLException {
     if (assignsGtids()) {

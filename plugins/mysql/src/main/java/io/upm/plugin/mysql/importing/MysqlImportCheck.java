@@ -224,9 +224,15 @@ final class MysqlImportCheck {
     if (!source.pairs("SHOW GLOBAL VARIABLES LIKE '%s'".formatted(variable)).containsValue("OFF")) {
       return;
     }
-    String query = "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.columns WHERE column_name = 'my_row_id' AND extra LIKE '%INVISIBLE%' AND " + databases.contain("table_schema");
+    String query =
+        "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.columns WHERE column_name = 'my_row_id' AND extra LIKE '%INVISIBLE%' AND "
+            + databases.contain("table_schema");
     source.run("SET SESSION %s = ON".formatted(variable));
-    findings.blockFor(column(source, query), "The source hides the generated primary keys of these tables: %s. Set " + variable + " to ON there.");
+    findings.blockFor(
+        column(source, query),
+        "The source hides the generated primary keys of these tables: %s. Set "
+            + variable
+            + " to ON there.");
   }
 
   private void checkPrograms() throws SQLException {

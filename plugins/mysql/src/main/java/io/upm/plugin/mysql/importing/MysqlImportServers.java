@@ -171,7 +171,8 @@ final class MysqlImportServers {
   /** Returns the lines of the option file for the client that loads the dump. */
   List<String> targetOptions() {
     MysqlLogin login = MysqlLogin.administrator(context.instance(), context.accounts());
-    var lines = new ArrayList<>(options(login.host(), login.port(), login.user(), login.password()));
+    var lines =
+        new ArrayList<>(options(login.host(), login.port(), login.user(), login.password()));
     lines.add("init-command=" + optionValue(LoadRules.initCommand(context.instance())));
     return lines;
   }

@@ -112,8 +112,8 @@ public final class MysqlImporter implements Importer {
     }
   }
 
-  private ImportStatus resume(
-      ImportChannel channel, ImportedDatabases databases, SqlSession source) throws SQLException {
+  private ImportStatus resume(ImportChannel channel, ImportedDatabases databases, SqlSession source)
+      throws SQLException {
     if (channel.needsStart()) {
       channel.start(databases);
     }
@@ -126,8 +126,12 @@ public final class MysqlImporter implements Importer {
       Map<String, String> before = channel.status().orElseThrow();
       if (!channel.passFailedStatement(source, databases)) {
         // An admitted statement may have failed with another error.
-        Map<String, String> row = ImportChannel.isRunning(before) ? before : channel.status().orElseThrow();
-        return channel.refusedDefiner(source, databases).map(this::describeRefusal).orElseGet(() -> describeChannel(row));
+        Map<String, String> row =
+            ImportChannel.isRunning(before) ? before : channel.status().orElseThrow();
+        return channel
+            .refusedDefiner(source, databases)
+            .map(this::describeRefusal)
+            .orElseGet(() -> describeChannel(row));
       }
     }
   }

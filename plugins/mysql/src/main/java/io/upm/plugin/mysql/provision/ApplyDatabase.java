@@ -124,7 +124,8 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Parameters
   private static void run(Parameters parameters, String verb, MysqlSession session)
       throws SQLException {
     try {
-      WritableServer.runWithShortLockWait(session, verb + Sql.quoted(parameters.name()) + parameters.optionsOrDefault().clause());
+      WritableServer.runWithShortLockWait(
+          session, verb + Sql.quoted(parameters.name()) + parameters.optionsOrDefault().clause());
     } catch (SQLException e) {
       if (WRONG_OPTION.contains(e.getErrorCode())) {
         throw PluginException.user(

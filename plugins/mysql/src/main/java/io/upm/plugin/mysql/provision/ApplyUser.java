@@ -92,7 +92,8 @@ public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
    * @param privileges the privileges
    */
   public record Grant(
-      @JsonPropertyDescription("Name of the database, which doesn't have to exist yet. A final * matches any ending.")
+      @JsonPropertyDescription(
+              "Name of the database, which doesn't have to exist yet. A final * matches any ending.")
           @NotNull
           @Pattern(regexp = GrantedDatabases.RULE, message = GrantedDatabases.RULE_WORDS)
           String database,
@@ -105,13 +106,19 @@ public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
 
   /** The options that are specific to MySQL. */
   public record Options(
-      @JsonPropertyDescription("Whether the user may read the binary log, and so the changes of all databases.")
+      @JsonPropertyDescription(
+              "Whether the user may read the binary log, and so the changes of all databases.")
           @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
-          @FormField(advanced = true, choices = {"true", "false"})
+          @FormField(
+              advanced = true,
+              choices = {"true", "false"})
           @Nullable String replication,
-      @JsonPropertyDescription("Whether the user may take the global read lock, which blocks all writes.")
+      @JsonPropertyDescription(
+              "Whether the user may take the global read lock, which blocks all writes.")
           @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
-          @FormField(advanced = true, choices = {"true", "false"})
+          @FormField(
+              advanced = true,
+              choices = {"true", "false"})
           @Nullable String flushTables) {}
 
   @Override

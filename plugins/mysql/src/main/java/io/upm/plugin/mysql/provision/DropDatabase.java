@@ -42,7 +42,8 @@ public final class DropDatabase implements AgentAction<DropDatabase.Parameters> 
     return WritableServer.use(
         context,
         session -> {
-          WritableServer.runWithShortLockWait(session, "DROP DATABASE IF EXISTS " + Sql.quoted(parameters.name()));
+          WritableServer.runWithShortLockWait(
+              session, "DROP DATABASE IF EXISTS " + Sql.quoted(parameters.name()));
           return new ActionResult(
               "database %s no longer exists".formatted(parameters.name()), Map.of());
         });

@@ -13,7 +13,13 @@ record GrantedDatabases(String declared) {
 
   /** The beginnings of the names of MySQL's, Router's and UPM's own databases. */
   private static final List<String> RESERVED =
-      List.of("mysql_innodb_cluster_", "sys", "information_schema", "performance_schema", "ndbinfo", "upm_import_");
+      List.of(
+          "mysql_innodb_cluster_",
+          "sys",
+          "information_schema",
+          "performance_schema",
+          "ndbinfo",
+          "upm_import_");
 
   /** Whether these databases include all of the others. */
   boolean includes(GrantedDatabases other) {
@@ -34,7 +40,9 @@ record GrantedDatabases(String declared) {
       throw notAllowed("a name without *, because the server has partial_revokes");
     }
     String start = prefix().toLowerCase(Locale.ROOT);
-    if (RESERVED.stream().anyMatch(name -> name.startsWith(start) || (name.endsWith("_") && start.startsWith(name)))) {
+    if (RESERVED.stream()
+        .anyMatch(
+            name -> name.startsWith(start) || (name.endsWith("_") && start.startsWith(name)))) {
       throw notAllowed("a prefix that matches no system database");
     }
     return GrantChange.pattern(prefix()) + "%";

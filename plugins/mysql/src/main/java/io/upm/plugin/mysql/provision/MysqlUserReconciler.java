@@ -179,7 +179,10 @@ final class MysqlUserReconciler {
   /** The mark is set first and removed last, so that an interruption leaves no unmarked grant. */
   private void reconcileGlobal(GlobalPrivilege privilege) throws SQLException {
     Optional<Boolean> declared = privilege.declaredIn(desired.options());
-    boolean marked = !session.rows(HAS_ATTRIBUTE, desired.name(), desired.host(), privilege.attribute()).isEmpty();
+    boolean marked =
+        !session
+            .rows(HAS_ATTRIBUTE, desired.name(), desired.host(), privilege.attribute())
+            .isEmpty();
     if (declared.isEmpty() && !marked) {
       return;
     }
@@ -193,7 +196,8 @@ final class MysqlUserReconciler {
             .count();
     if (held != (granted ? privilege.names().size() : 0)) {
       String names = GrantChange.list(privilege.names());
-      String statement = granted ? "GRANT " + names + " ON *.* TO " : "REVOKE " + names + " ON *.* FROM ";
+      String statement =
+          granted ? "GRANT " + names + " ON *.* TO " : "REVOKE " + names + " ON *.* FROM ";
       write(statement + "?@?", desired.name(), desired.host());
       log.accept(statement + desired.name());
       changes.add((granted ? "gains " : "loses ") + names);
@@ -204,7 +208,11 @@ final class MysqlUserReconciler {
   }
 
   private void setAttribute(String key, String json) throws SQLException {
-    write("ALTER USER ?@? ATTRIBUTE ?", desired.name(), desired.host(), "{\"%s\": %s}".formatted(key, json));
+    write(
+        "ALTER USER ?@? ATTRIBUTE ?",
+        desired.name(),
+        desired.host(),
+        "{\"%s\": %s}".formatted(key, json));
   }
 
   private void change(String verb, String pattern, String privileges, String preposition)
@@ -216,7 +224,9 @@ final class MysqlUserReconciler {
     log.accept("%s %s ON %s".formatted(verb, privileges, pattern));
     changes.add(
         "%s privileges in %s"
-            .formatted(verb.equals("GRANT") ? "gains" : "loses", pattern.replace("\\_", "_").replace('%', '*')));
+            .formatted(
+                verb.equals("GRANT") ? "gains" : "loses",
+                pattern.replace("\\_", "_").replace('%', '*')));
   }
 
   private void write(String sql, Object... arguments) throws SQLException {

@@ -46,7 +46,8 @@ final class MysqlChanges {
       session.run("SET SESSION lock_wait_timeout = ?", SwitchoverObstacles.WRITE_SECONDS);
       if (step.arguments().containsKey(MysqlSteps.END_WRITES)) {
         // KILL QUERY would acknowledge a commit that waits for a replica.
-        MysqlClients.disconnect(session, SwitchoverObstacles.writers(session, /* minimumSeconds= */ 0).keySet());
+        MysqlClients.disconnect(
+            session, SwitchoverObstacles.writers(session, /* minimumSeconds= */ 0).keySet());
       }
     }
     // This also sets read_only.

@@ -46,7 +46,8 @@ public record MysqlObservation(
   /**
    * What delays a switchover.
    *
-   * @param writeAge the age of a write, which is awaited only for a limited time; empty for any other obstacle
+   * @param writeAge the age of a write, which is awaited only for a limited time; empty for any
+   *     other obstacle
    */
   public record Obstacle(WaitFor end, Optional<Duration> writeAge) {}
 

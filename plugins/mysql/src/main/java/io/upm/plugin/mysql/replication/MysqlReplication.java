@@ -150,7 +150,12 @@ public final class MysqlReplication
 
   /** Complete binary logs don't count, because they may be purged while the unit replays them. */
   @Override
-  public Optional<String> replacementObstacle(MysqlReplicationSpec spec, MysqlObservation observed, Memory memory, String node, Nodes nodes) {
+  public Optional<String> replacementObstacle(
+      MysqlReplicationSpec spec,
+      MysqlObservation observed,
+      Memory memory,
+      String node,
+      Nodes nodes) {
     return ClonePrecheck.ask(nodes, node, memory.source().orElseThrow());
   }
 }

@@ -88,7 +88,6 @@ final class MysqlSteps {
   /** The argument and intent note of a switchover that has waited long enough for writers. */
   static final String END_WRITES = "endWrites";
 
-
   private MysqlSteps() {}
 
   static Step makeReadOnly(ReachableServer server, String reason) {

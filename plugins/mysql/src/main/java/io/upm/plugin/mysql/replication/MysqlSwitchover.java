@@ -70,11 +70,16 @@ final class MysqlSwitchover {
     return new SourceWish(situation.memory())
         .pause(target, situation.at())
         .or(() -> findBlocker(situation, source, target))
-        .or(() -> situation.observation().switchoverObstacle().flatMap(obstacle -> awaitEnd(situation, obstacle)))
+        .or(() ->
+            situation
+                .observation()
+                .switchoverObstacle()
+                .flatMap(obstacle -> awaitEnd(situation, obstacle)))
         .orElseGet(() -> start(situation, source, target));
   }
 
-  private static Optional<Decision> awaitEnd(MysqlSituation situation, MysqlObservation.Obstacle obstacle) {
+  private static Optional<Decision> awaitEnd(
+      MysqlSituation situation, MysqlObservation.Obstacle obstacle) {
     return obstacle
         .writeAge()
         .map(age -> LongWriteWait.decide(situation.memory(), situation.at(), age, obstacle.end()))

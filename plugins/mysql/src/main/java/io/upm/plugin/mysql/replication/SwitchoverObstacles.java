@@ -59,20 +59,25 @@ final class SwitchoverObstacles {
     return Optional.empty();
   }
 
-  static Optional<MysqlObservation.Obstacle> oldestWrite(MysqlSession session, String name) throws SQLException {
+  static Optional<MysqlObservation.Obstacle> oldestWrite(MysqlSession session, String name)
+      throws SQLException {
     return writers(session, WRITE_SECONDS).entrySet().stream()
         .max(Map.Entry.comparingByValue())
         .map(oldest ->
             new MysqlObservation.Obstacle(
-                awaitSession(oldest.getKey(), name, "long write or table lock"), Optional.of(oldest.getValue())));
+                awaitSession(oldest.getKey(), name, "long write or table lock"),
+                Optional.of(oldest.getValue())));
   }
 
   /** Returns the age of each session's write or table lock, by session id. */
-  static Map<String, Duration> writers(MysqlSession session, int minimumSeconds) throws SQLException {
+  static Map<String, Duration> writers(MysqlSession session, int minimumSeconds)
+      throws SQLException {
     var ages = new TreeMap<String, Duration>();
     for (String sql : List.of(WRITE_LOCKS, WRITES)) {
       for (Map<String, String> row : rowsIfAllowed(session, sql.formatted(minimumSeconds))) {
-        ages.put(row.getOrDefault("id", ""), Duration.ofSeconds(Long.parseLong(row.getOrDefault("seconds", "0"))));
+        ages.put(
+            row.getOrDefault("id", ""),
+            Duration.ofSeconds(Long.parseLong(row.getOrDefault("seconds", "0"))));
       }
     }
     return ages;
@@ -95,7 +100,8 @@ final class SwitchoverObstacles {
   /** A client that is about to commit does so within 5 seconds. */
   private static boolean hasForgottenXa(MysqlSession session) throws SQLException {
     try {
-      return OpenWrite.readAll(session).stream().anyMatch(write -> write.isDetached() && write.seconds() >= 5);
+      return OpenWrite.readAll(session).stream()
+          .anyMatch(write -> write.isDetached() && write.seconds() >= 5);
     } catch (SQLException e) {
       if (ACCESS_DENIED.contains(e.getErrorCode())) {
         return false;
@@ -120,7 +126,8 @@ final class SwitchoverObstacles {
     return rowsIfAllowed(session, sql).stream().flatMap(row -> row.values().stream()).findFirst();
   }
 
-  private static List<Map<String, String>> rowsIfAllowed(MysqlSession session, String sql) throws SQLException {
+  private static List<Map<String, String>> rowsIfAllowed(MysqlSession session, String sql)
+      throws SQLException {
     try {
       return session.rows(sql);
     } catch (SQLException e) {

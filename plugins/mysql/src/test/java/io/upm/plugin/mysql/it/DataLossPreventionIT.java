@@ -86,7 +86,9 @@ final class DataLossPreventionIT {
   @Test
   void anotherTakesOverOnlyOnceNoXaTransactionIsPrepared() throws SQLException {
     // A monitor that reads this table often keeps the server from refreshing it.
-    trio.a().run("CREATE PROCEDURE shop.monitor () SQL SECURITY INVOKER LOOP SELECT COUNT(*) INTO @n FROM information_schema.innodb_trx; DO SLEEP(0.005); END LOOP");
+    trio.a()
+        .run(
+            "CREATE PROCEDURE shop.monitor () SQL SECURITY INVOKER LOOP SELECT COUNT(*) INTO @n FROM information_schema.innodb_trx; DO SLEEP(0.005); END LOOP");
     // The drain doesn't disconnect this user.
     trio.a().run("GRANT EXECUTE ON shop.* TO replication");
     try (MysqlSession monitor = trio.a().session("replication");
@@ -162,7 +164,12 @@ final class DataLossPreventionIT {
             return true;
           }));
     }
-    await().until(() -> trio.a().value("SELECT COUNT(*) FROM information_schema.processlist WHERE user = 'batch' AND time > 2").equals("2"));
+    await()
+        .until(() ->
+            trio.a()
+                .value(
+                    "SELECT COUNT(*) FROM information_schema.processlist WHERE user = 'batch' AND time > 2")
+                .equals("2"));
     prefer(trio.b(), trio.a(), trio.c());
 
     loop.settleWaiting("has ended its long write or table lock");

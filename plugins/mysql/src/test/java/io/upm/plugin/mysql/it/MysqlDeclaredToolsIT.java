@@ -46,8 +46,12 @@ class MysqlDeclaredToolsIT {
   /** The tools' versions support this series. */
   @BeforeAll
   static void start() {
-    String image = new LocalImages("mysql").all().stream().filter(name -> name.contains(":8.4.")).findFirst().orElseThrow();
-    unit = MysqlUnit.running(MysqlUnit.Plan.of(image, "standalone", 0).withParameters(Map.of(TRUST, "ON")));
+    String image =
+        new LocalImages("mysql")
+            .all().stream().filter(name -> name.contains(":8.4.")).findFirst().orElseThrow();
+    unit =
+        MysqlUnit.running(
+            MysqlUnit.Plan.of(image, "standalone", 0).withParameters(Map.of(TRUST, "ON")));
   }
 
   @Test
@@ -58,18 +62,22 @@ class MysqlDeclaredToolsIT {
 
     String login = "--defaults-file=" + optionFile("blog");
     Path dump = folder.resolve("blog.sql");
-    assertThat(ClientTools.run("mysqldump", login, "--routines", "--events", "-r" + dump, "blog")).isEmpty();
+    assertThat(ClientTools.run("mysqldump", login, "--routines", "--events", "-r" + dump, "blog"))
+        .isEmpty();
     ClientTools.run("mysql", login, "-e", "CREATE DATABASE test_blog");
     ClientTools.run("mysql", login, "test_blog", "-e", "source " + dump);
 
     unit.run("INSERT INTO test_blog.notes () VALUES ()");
-    assertThat(unit.value("SELECT GROUP_CONCAT(author) FROM test_blog.notes")).isEqualTo("blog@%,blog@%");
+    assertThat(unit.value("SELECT GROUP_CONCAT(author) FROM test_blog.notes"))
+        .isEqualTo("blog@%,blog@%");
   }
 
   @Test
   void aDumpWithItsPositionNeedsFlushTables() throws Exception {
     owner("wiki");
-    String[] dump = {"mysqldump", "--defaults-file=" + optionFile("wiki"), "--set-gtid-purged=AUTO", "wiki"};
+    String[] dump = {
+      "mysqldump", "--defaults-file=" + optionFile("wiki"), "--set-gtid-purged=AUTO", "wiki"
+    };
     assertThatThrownBy(() -> ClientTools.run(dump)).hasMessageContaining("1227");
 
     user("wiki", new ApplyUser.Options(null, "true"), List.of(all("wiki")));
@@ -90,7 +98,9 @@ class MysqlDeclaredToolsIT {
       session.run("INSERT INTO notes (author) VALUES (whoami())");
       session.run("CREATE TABLE copied (id SERIAL PRIMARY KEY) AS SELECT whoami() AS author");
       String log = unit.rows("SHOW BINARY LOGS").getLast().get("log_name");
-      assertThat(unit.rows("SHOW BINLOG EVENTS IN '" + log + "'").toString()).contains("Write_rows").doesNotContain("whoami");
+      assertThat(unit.rows("SHOW BINLOG EVENTS IN '" + log + "'").toString())
+          .contains("Write_rows")
+          .doesNotContain("whoami");
 
       for (String refused :
           List.of(
@@ -98,10 +108,14 @@ class MysqlDeclaredToolsIT {
               "SET SESSION sql_log_bin = 0",
               "CREATE DEFINER = root FUNCTION other() RETURNS INT RETURN 1",
               "CREATE DEFINER = root TRIGGER other BEFORE DELETE ON notes FOR EACH ROW DO 1")) {
-        assertThatThrownBy(() -> session.run(refused), "%s", refused).hasMessageContaining("Access denied");
+        assertThatThrownBy(() -> session.run(refused), "%s", refused)
+            .hasMessageContaining("Access denied");
       }
-      assertThatThrownBy(() -> session.run("ALTER TABLE notes ADD other TEXT DEFAULT (whoami())")).hasMessageContaining("disallowed function");
-      assertThatThrownBy(() -> session.run("CREATE EVENT other ON SCHEDULE EVERY LENGTH(whoami()) DAY DO DO 1")).hasMessageContaining("stored function");
+      assertThatThrownBy(() -> session.run("ALTER TABLE notes ADD other TEXT DEFAULT (whoami())"))
+          .hasMessageContaining("disallowed function");
+      assertThatThrownBy(() ->
+              session.run("CREATE EVENT other ON SCHEDULE EVERY LENGTH(whoami()) DAY DO DO 1"))
+          .hasMessageContaining("stored function");
     }
   }
 
@@ -117,7 +131,9 @@ class MysqlDeclaredToolsIT {
 
     user("store", null, List.of(all("store"), all("test_store"), all("test_store_*")));
 
-    assertThat(ClientTools.run("django", settings)).contains("Ran 2 tests").doesNotContain("ERROR", "mysqldump:");
+    assertThat(ClientTools.run("django", settings))
+        .contains("Ran 2 tests")
+        .doesNotContain("ERROR", "mysqldump:");
   }
 
   @Test
@@ -126,7 +142,10 @@ class MysqlDeclaredToolsIT {
     unit.run("CREATE TABLE shop.orders (id SERIAL PRIMARY KEY)");
     Runnable insert = () -> unit.run("INSERT INTO shop.orders () VALUES ()");
     insert.run();
-    user("feed", new ApplyUser.Options("true", "true"), List.of(new Grant("shop", List.of(Privilege.SELECT))));
+    user(
+        "feed",
+        new ApplyUser.Options("true", "true"),
+        List.of(new Grant("shop", List.of(Privilege.SELECT))));
     String connector =
         """
         connector.class=io.debezium.connector.mysql.MySqlConnector
@@ -140,10 +159,13 @@ class MysqlDeclaredToolsIT {
         """
             .formatted(unit.box().port(), PASSWORD);
 
-    assertThat(ClientTools.runBeside(insert, "debezium", connector)).contains("\"op\":\"r\"", "\"op\":\"c\"");
+    assertThat(ClientTools.runBeside(insert, "debezium", connector))
+        .contains("\"op\":\"r\"", "\"op\":\"c\"");
     try (MysqlSession session = unit.session("feed", PASSWORD)) {
-      for (String refused : List.of("RESET BINARY LOGS AND GTIDS", "STOP REPLICA", "TABLE mysql.user")) {
-        assertThatThrownBy(() -> session.run(refused), "%s", refused).hasMessageContaining("denied");
+      for (String refused :
+          List.of("RESET BINARY LOGS AND GTIDS", "STOP REPLICA", "TABLE mysql.user")) {
+        assertThatThrownBy(() -> session.run(refused), "%s", refused)
+            .hasMessageContaining("denied");
       }
     }
   }

@@ -227,7 +227,18 @@ class MysqlImportIT {
     trustOwners = false;
     source.run("CREATE TABLE ruled.large (at TIMESTAMP NOT NULL, b LONGBLOB)");
     source.run("INSERT INTO ruled.large VALUES (NOW(), REPEAT('x', 700000))");
-    Map<String, Integer> rules = Map.of("sql_generate_invisible_primary_key", 1, "sql_require_primary_key", 1, "explicit_defaults_for_timestamp", 0, "autocommit", 0, "max_allowed_packet", 1 << 20);
+    Map<String, Integer> rules =
+        Map.of(
+            "sql_generate_invisible_primary_key",
+            1,
+            "sql_require_primary_key",
+            1,
+            "explicit_defaults_for_timestamp",
+            0,
+            "autocommit",
+            0,
+            "max_allowed_packet",
+            1 << 20);
     rules.forEach((name, value) -> target.run("SET GLOBAL %s = %d".formatted(name, value)));
     try {
       run("start", "ruled");
@@ -342,9 +353,17 @@ class MysqlImportIT {
     source.run("CREATE EVENT neighbour.e ON SCHEDULE EVERY 1 DAY DO DO 1");
     try (MysqlSession client = source.admin()) {
       // An applier ignores the grants on a default database.
-      for (String sql : List.of("USE neighbour", "CREATE DEFINER = clerk PROCEDURE q () DO 1", "USE late", "CREATE INDEX again ON orders (id)",
-          "CREATE DEFINER = clerk PROCEDURE honest () DO 1", "CREATE DEFINER = clerk PROCEDURE gone () DO 1", "DROP PROCEDURE gone",
-          "CREATE EVENT moved ON SCHEDULE EVERY 1 DAY DO DO 1", "ALTER EVENT moved RENAME TO neighbour.moved")) {
+      for (String sql :
+          List.of(
+              "USE neighbour",
+              "CREATE DEFINER = clerk PROCEDURE q () DO 1",
+              "USE late",
+              "CREATE INDEX again ON orders (id)",
+              "CREATE DEFINER = clerk PROCEDURE honest () DO 1",
+              "CREATE DEFINER = clerk PROCEDURE gone () DO 1",
+              "DROP PROCEDURE gone",
+              "CREATE EVENT moved ON SCHEDULE EVERY 1 DAY DO DO 1",
+              "ALTER EVENT moved RENAME TO neighbour.moved")) {
         client.run(sql);
       }
     }
@@ -373,7 +392,8 @@ class MysqlImportIT {
           bytable | UPDATE ON mysql.user | TRIGGER bytable.g BEFORE INSERT ON bytable.orders FOR EACH ROW DO 1
           dropper | DROP ON *.* | PROCEDURE dropper.p () DO 1
           """)
-  void holdsBackEachKindOfPrivilegeAndObject(String name, String grant, String object) throws Exception {
+  void holdsBackEachKindOfPrivilegeAndObject(String name, String grant, String object)
+      throws Exception {
     createWithoutPrograms(name);
     Stream.of(source, target).forEach(server -> server.run("CREATE USER `%s`".formatted(name)));
     target.run("GRANT %s TO `%s`".formatted(grant, name));

@@ -41,8 +41,7 @@ final class MysqlLogsIT {
         .newestUnlessLong().stream()
             .map(image ->
                 MysqlUnit.running(
-                    MysqlUnit.Plan.of(image, "standalone", 0)
-                        .withParameters(parameters)));
+                    MysqlUnit.Plan.of(image, "standalone", 0).withParameters(parameters)));
   }
 
   @Test

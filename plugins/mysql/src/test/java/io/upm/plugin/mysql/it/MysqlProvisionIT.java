@@ -135,7 +135,8 @@ final class MysqlProvisionIT {
   @Test
   void givesAndRevokesDeclaredGlobalPrivilegesAndKeepsManualOnes() {
     var both = new ApplyUser.Options(" True", "yes");
-    assertThat(userWith(both)).endsWith("gains REPLICATION CLIENT, REPLICATION SLAVE; gains FLUSH_TABLES");
+    assertThat(userWith(both))
+        .endsWith("gains REPLICATION CLIENT, REPLICATION SLAVE; gains FLUSH_TABLES");
     String history = history();
     userWith(both);
     assertThat(history()).as("nothing was written").isEqualTo(history);
@@ -310,7 +311,8 @@ final class MysqlProvisionIT {
                 privileges.length == 0
                     ? List.of()
                     : List.of(new Grant("shop_eu", List.of(privileges))),
-                discardFormer, null),
+                discardFormer,
+                null),
             new Context());
   }
 

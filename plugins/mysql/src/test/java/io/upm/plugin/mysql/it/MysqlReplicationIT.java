@@ -83,14 +83,19 @@ final class MysqlReplicationIT {
 
   @Test
   void keepsTheVolumesOfAReplicaThatCouldNotBeRecloned() {
-    assertThat(loop.askBeforeReplacing("db-2").orElseThrow()).as("without an agent").startsWith("It is unknown whether db-2 can be re-cloned.");
+    assertThat(loop.askBeforeReplacing("db-2").orElseThrow())
+        .as("without an agent")
+        .startsWith("It is unknown whether db-2 can be re-cloned.");
     assertThat(replacementObstacle()).isEmpty();
 
     a.run("CREATE TABLE shop.searchindex (n INT PRIMARY KEY) ENGINE=MyISAM");
     String message = "table shop.searchindex (MyISAM) doesn't use InnoDB";
     assertThat(replacementObstacle()).contains(message).doesNotContain("logical-backup");
     Instance withPeers = CloneUnitIT.context(a, a, a.instance().version()).instance();
-    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(a.lifecycle().probe(withPeers).toString()).contains(message));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> assertThat(a.lifecycle().probe(withPeers).toString()).contains(message));
 
     a.run("ALTER TABLE shop.searchindex ENGINE=InnoDB");
     assertThat(replacementObstacle()).isEmpty();
@@ -109,10 +114,13 @@ final class MysqlReplicationIT {
 
           @Override
           public Map<String, String> control(Node node, Map<String, String> request) {
-            return c.lifecycle().control(CloneUnitIT.context(a, c, c.instance().version()).instance(), request);
+            return c.lifecycle()
+                .control(CloneUnitIT.context(a, c, c.instance().version()).instance(), request);
           }
         };
-    return manager.replacementObstacle(spec, manager.observe(spec, live), loop.memory(), "db-2", nodes).orElse("");
+    return manager
+        .replacementObstacle(spec, manager.observe(spec, live), loop.memory(), "db-2", nodes)
+        .orElse("");
   }
 
   @Test

@@ -115,12 +115,14 @@ class StrictParametersIT {
 
       assertAll(
           () -> {
-            new RestoreDatabase().run(new RestoreDatabase.Parameters(shop, null, null, null), context());
+            new RestoreDatabase()
+                .run(new RestoreDatabase.Parameters(shop, null, null, null), context());
             assertThat(describeTables("shop")).isEqualTo(originalShop);
           },
           () -> {
             unit.stop();
-            new MysqlRestore(InstantSource.system()).run(new MysqlRestore.Parameters(all, null, null, "true", null), context());
+            new MysqlRestore(InstantSource.system())
+                .run(new MysqlRestore.Parameters(all, null, null, "true", null), context());
             unit.start();
             assertThat(describeTables("shop", "legacy")).isEqualTo(original);
           });
@@ -150,9 +152,16 @@ class StrictParametersIT {
 
   private List<String> describeTables(String... databases) {
     return unit
-        .rows("SELECT CONCAT(table_schema, '.', table_name) AS name, row_format FROM information_schema.tables WHERE table_schema IN ('%s') ORDER BY 1".formatted(String.join("', '", databases)))
+        .rows(
+            "SELECT CONCAT(table_schema, '.', table_name) AS name, row_format FROM information_schema.tables WHERE table_schema IN ('%s') ORDER BY 1"
+                .formatted(String.join("', '", databases)))
         .stream()
-        .map(table -> "%s %s %s".formatted(unit.rows("SHOW CREATE TABLE " + table.get("name")), unit.rows("TABLE " + table.get("name")), "Compressed".equals(table.get("row_format"))))
+        .map(table ->
+            "%s %s %s"
+                .formatted(
+                    unit.rows("SHOW CREATE TABLE " + table.get("name")),
+                    unit.rows("TABLE " + table.get("name")),
+                    "Compressed".equals(table.get("row_format"))))
         .toList();
   }
 

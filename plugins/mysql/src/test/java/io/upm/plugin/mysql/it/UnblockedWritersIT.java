@@ -28,7 +28,9 @@ import org.junit.jupiter.api.TestInstance;
 /** Runs UPM's actions beside a long report. No writer may have to wait for that report. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnblockedWritersIT {
-  private final MysqlUnit unit = MysqlUnit.running(MysqlUnit.Plan.of(new LocalImages("mysql").all().getLast(), MysqlEngine.STANDALONE, 0));
+  private final MysqlUnit unit =
+      MysqlUnit.running(
+          MysqlUnit.Plan.of(new LocalImages("mysql").all().getLast(), MysqlEngine.STANDALONE, 0));
   private final List<String> messages = new CopyOnWriteArrayList<>();
   private final ActionContext context =
       new MysqlUnitContext(unit) {
@@ -49,7 +51,8 @@ class UnblockedWritersIT {
 
   @AfterEach
   void endQueries() {
-    unit.rows("SELECT id FROM information_schema.processlist WHERE state = 'User sleep'").forEach(row -> unit.run("KILL QUERY " + row.get("id")));
+    unit.rows("SELECT id FROM information_schema.processlist WHERE state = 'User sleep'")
+        .forEach(row -> unit.run("KILL QUERY " + row.get("id")));
   }
 
   @AfterAll
@@ -61,7 +64,8 @@ class UnblockedWritersIT {
   void aDumpWaitsForTheReportAndNamesIt() throws Exception {
     FutureTask<?> dump = startDump();
 
-    insertUntil(() -> messages.stream().anyMatch(message -> message.endsWith("KILL QUERY " + report)));
+    insertUntil(
+        () -> messages.stream().anyMatch(message -> message.endsWith("KILL QUERY " + report)));
     // It uses no table, so it is no obstacle.
     startQuery("SELECT SLEEP(300)");
     unit.run("KILL QUERY " + report);
@@ -100,7 +104,12 @@ class UnblockedWritersIT {
 
   @Test
   void aChangeOfADatabaseGivesWay() {
-    FutureTask<?> change = start(() -> new ApplyDatabase().run(new ApplyDatabase.Parameters("shop", new ApplyDatabase.Options("latin1", null)), context));
+    FutureTask<?> change =
+        start(() ->
+            new ApplyDatabase()
+                .run(
+                    new ApplyDatabase.Parameters("shop", new ApplyDatabase.Options("latin1", null)),
+                    context));
 
     insertUntil(change::isDone);
 
@@ -108,7 +117,12 @@ class UnblockedWritersIT {
   }
 
   private FutureTask<?> startDump() {
-    return start(() -> new LogicalBackup(InstantSource.system()).run(new LogicalBackup.Parameters("s3://backups/", null, null, "none", null, null, "shop", null), context));
+    return start(() ->
+        new LogicalBackup(InstantSource.system())
+            .run(
+                new LogicalBackup.Parameters(
+                    "s3://backups/", null, null, "none", null, null, "shop", null),
+                context));
   }
 
   /** Returns the session's id once the query runs. */
@@ -122,7 +136,10 @@ class UnblockedWritersIT {
             return session.rows(query);
           }
         });
-    await().until(() -> unit.value("SELECT state FROM information_schema.processlist WHERE id = " + id).equals("User sleep"));
+    await()
+        .until(() ->
+            unit.value("SELECT state FROM information_schema.processlist WHERE id = " + id)
+                .equals("User sleep"));
     return id;
   }
 

@@ -71,7 +71,8 @@ class GrantChangeTest {
                 new Grant("shop_eu", List.of(Privilege.SELECT)),
                 new Grant("shop_eu", List.of(Privilege.CREATE_VIEW)),
                 new Grant("all", List.of(Privilege.ALL, Privilege.SELECT))),
-            null, null);
+            null,
+            null);
 
     assertThat(wanted.privileges(false, false).get("shop\\_eu"))
         .containsExactly("CREATE VIEW", "SELECT");
@@ -98,11 +99,13 @@ class GrantChangeTest {
       assertThatThrownBy(() -> new GrantedDatabases(name).pattern(/* literal= */ false))
           .hasMessageContainingAll(name, "matches no system database");
     }
-    assertThat(List.of("*", "a*b", "a**", "a%", "mysql")).noneMatch(name -> name.matches(GrantedDatabases.RULE));
+    assertThat(List.of("*", "a*b", "a**", "a%", "mysql"))
+        .noneMatch(name -> name.matches(GrantedDatabases.RULE));
     var allowed = new GrantedDatabases("system_*");
     assertThat(allowed.declared()).matches(GrantedDatabases.RULE);
     assertThat(allowed.pattern(/* literal= */ false)).isEqualTo("system\\_%");
-    assertThatThrownBy(() -> allowed.pattern(/* literal= */ true)).hasMessageContaining("partial_revokes");
+    assertThatThrownBy(() -> allowed.pattern(/* literal= */ true))
+        .hasMessageContaining("partial_revokes");
   }
 
   @Test

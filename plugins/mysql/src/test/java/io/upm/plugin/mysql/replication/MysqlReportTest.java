@@ -153,7 +153,8 @@ class MysqlReportTest {
   void aReplicaThatRefusesAFunctionNamesTheParameter() {
     model.server("c").applierError = new Channel.Error(1418, "unsafe routine", 5);
 
-    assertThat(report("c").problem()).contains("log_bin_trust_function_creators", "spec.parameters");
+    assertThat(report("c").problem())
+        .contains("log_bin_trust_function_creators", "spec.parameters");
   }
 
   @Test

@@ -24,11 +24,13 @@ class OpenWriteTest {
         MySQL thread id 12, OS thread handle 2, query id 6 localhost app
         """;
 
-    assertThat(OpenWrite.parse(status)).containsExactly(new OpenWrite("0", 7), new OpenWrite("12", 2));
+    assertThat(OpenWrite.parse(status))
+        .containsExactly(new OpenWrite("0", 7), new OpenWrite("12", 2));
   }
 
   @Test
   void doesNotTakeATruncatedListForAnEmptyOne() {
-    assertThat(OpenWrite.parse("History list length 3\n... truncated...\n")).anyMatch(OpenWrite::isDetached);
+    assertThat(OpenWrite.parse("History list length 3\n... truncated...\n"))
+        .anyMatch(OpenWrite::isDetached);
   }
 }

@@ -133,7 +133,9 @@ public final class RoleRepair implements AutoCloseable {
     }
   }
 
-  /** On a promoted standby, the source may have revoked the passwords that the Secret had before. */
+  /**
+   * On a promoted standby, the source may have revoked the passwords that the Secret had before.
+   */
   private String transactionWithNewestPasswords(Instance instance) {
     try {
       return SystemRoles.transaction(instance, SystemRoles.desired(context.accounts()));

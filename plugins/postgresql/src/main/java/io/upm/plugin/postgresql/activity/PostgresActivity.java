@@ -71,13 +71,15 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
     String note = "";
     try {
       boolean isLoaded = StatementStatistics.isLoaded(session);
-      Optional<String> schema = isLoaded ? StatementStatistics.findOrInstall(session) : Optional.empty();
+      Optional<String> schema =
+          isLoaded ? StatementStatistics.findOrInstall(session) : Optional.empty();
       if (schema.isPresent()) {
         rows = session.rows(STATEMENTS.formatted(schema.get()));
       } else if (isLoaded) {
         note = "View the primary's activity once. That creates the extension pg_stat_statements.";
       } else {
-        note = "Run upm adopt-defaults, or add pg_stat_statements to the parameter shared_preload_libraries. Then restart the set.";
+        note =
+            "Run upm adopt-defaults, or add pg_stat_statements to the parameter shared_preload_libraries. Then restart the set.";
       }
     } catch (SQLException e) {
       note = "The statements can't be read: " + PostgresFailure.message(e);

@@ -10,7 +10,8 @@ import java.util.Optional;
 public final class StatementStatistics {
   private static final String NAME = "pg_stat_statements";
   private static final String CREATE = "CREATE EXTENSION IF NOT EXISTS " + NAME + " SCHEMA public";
-  private static final String SCHEMA = "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = '" + NAME + "'";
+  private static final String SCHEMA =
+      "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = '" + NAME + "'";
 
   private StatementStatistics() {}
 
@@ -23,7 +24,9 @@ public final class StatementStatistics {
 
   /** The library defines this setting only if it was preloaded. */
   static boolean isLoaded(PostgresSession session) throws SQLException {
-    return !session.rows("SELECT 1 FROM pg_settings WHERE name = 'pg_stat_statements.max'").isEmpty();
+    return !session
+        .rows("SELECT 1 FROM pg_settings WHERE name = 'pg_stat_statements.max'")
+        .isEmpty();
   }
 
   /**

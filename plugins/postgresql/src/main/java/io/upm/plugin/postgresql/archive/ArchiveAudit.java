@@ -62,12 +62,14 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
             .map(ArchiveAudit::adviceForGap)
             .or(() -> released.missingAfter(replayPath).map(ArchiveAudit::adviceForEarlyEnd));
     RecordedGaps gaps = new WalArchive(setLocation, generation, store).recordedGaps();
-    if (!history.endsInOtherSet()) { checkSwitchovers(history, backups, store);
-    if (gap.isPresent()) {
-      gaps.mark(newest.get());
-    } else {
-      gaps.unmark(newest.get());
-    } }
+    if (!history.endsInOtherSet()) {
+      checkSwitchovers(history, backups, store);
+      if (gap.isPresent()) {
+        gaps.mark(newest.get());
+      } else {
+        gaps.unmark(newest.get());
+      }
+    }
     String advice =
         gap.or(() ->
                 missingKey(newest.get(), archive.keyIds(replayPath))

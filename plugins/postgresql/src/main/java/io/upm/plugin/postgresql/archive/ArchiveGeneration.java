@@ -22,7 +22,6 @@ public final class ArchiveGeneration {
   public static final String RESTORE_ID_FILE = "upm.life";
   static final String CONTROL_FILE = "global/pg_control";
 
-
   /** It has the timeline and the restore id from before a detachment. */
   private static final String DETACHMENT_FILE = "upm.detachment";
 
@@ -78,8 +77,8 @@ public final class ArchiveGeneration {
   }
 
   /**
-   * Returns to the source's generation if a crash has interrupted a detachment. A promotion starts a
-   * timeline, so data on the same timeline is still the source's.
+   * Returns to the source's generation if a crash has interrupted a detachment. A promotion starts
+   * a timeline, so data on the same timeline is still the source's.
    */
   public static void undoUnfinishedDetachment(Path data) throws IOException {
     Path marker = data.resolve(DETACHMENT_FILE);

@@ -37,7 +37,9 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
 
-  /** While pg_dump waits for one table, it blocks DDL on those that it has locked, and switchovers. */
+  /**
+   * While pg_dump waits for one table, it blocks DDL on those that it has locked, and switchovers.
+   */
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   /**

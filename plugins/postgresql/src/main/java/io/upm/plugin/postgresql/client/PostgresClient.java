@@ -34,7 +34,9 @@ public final class PostgresClient {
         instance.user(PostgresEngine.ADMIN),
         Passfile.write(instance, context.accounts()),
         " -c session_replication_role=replica -c temp_file_limit=-1"
-            + (PostgresEngine.majorVersion(instance) >= 17 ? " -c event_triggers=off -c transaction_timeout=0" : ""));
+            + (PostgresEngine.majorVersion(instance) >= 17
+                ? " -c event_triggers=off -c transaction_timeout=0"
+                : ""));
   }
 
   /** Logs in as a role whose password is in that file. */

@@ -12,7 +12,11 @@ public final class PostgresRevisedDefaults {
               "TopStatements",
               "The server collects the statistics for upm top.",
               // Utility statements are stored with their literals, which may be passwords.
-              Map.of("shared_preload_libraries", "pg_stat_statements", "pg_stat_statements.track_utility", "off")),
+              Map.of(
+                  "shared_preload_libraries",
+                  "pg_stat_statements",
+                  "pg_stat_statements.track_utility",
+                  "off")),
           new RevisedDefault(
               "SlowQueryLog",
               "Slow statements are logged, without their bind parameters.",

@@ -151,7 +151,11 @@ public final class PostgresLifecycle implements EngineLifecycle {
       hasAnswered = true;
     }
     // A source passes its archiver's report on to its standbys.
- health = PeerVerification.addFacts(instance, standby.onProbe(instance, archiver.report(health)), context.clock().instant());
+    health =
+        PeerVerification.addFacts(
+            instance,
+            standby.onProbe(instance, archiver.report(health)),
+            context.clock().instant());
     if (instance.peers().size() > 1 && PostgresEngine.isReplicated(instance.mode())) {
       health = diskSpace.addTo(health, PostgresLayout.of(instance).exchange()::recloneAdvice);
     }

@@ -7,10 +7,14 @@ import java.sql.SQLException;
 
 /**
  * Overrides the settings with which a server would change or refuse what the original has accepted.
- * A role's settings in a database win over those of the server and the database, and they also reach a subscription's workers.
+ * A role's settings in a database win over those of the server and the database, and they also
+ * reach a subscription's workers.
  */
 public final class LoadSettings {
-  /** With array_nulls off, a null element silently becomes the text NULL. Older versions lack some names. */
+  /**
+   * With array_nulls off, a null element silently becomes the text NULL. Older versions lack some
+   * names.
+   */
   private static final String EACH_SETTING =
       """
       SELECT format('ALTER ROLE %%I IN DATABASE %%I %s', %s, current_database(), name, value) FROM (VALUES
@@ -22,10 +26,12 @@ public final class LoadSettings {
 
   /** Applies to the role's new sessions in the database of this superuser's session. */
   public static void apply(SqlSession session, String role) throws SQLException {
-    session.run(PostgresSession.executeEach(EACH_SETTING.formatted("SET %I = %L", Quoted.literal(role))));
+    session.run(
+        PostgresSession.executeEach(EACH_SETTING.formatted("SET %I = %L", Quoted.literal(role))));
   }
 
   public static void reset(SqlSession session, String role) throws SQLException {
-    session.run(PostgresSession.executeEach(EACH_SETTING.formatted("RESET %I", Quoted.literal(role))));
+    session.run(
+        PostgresSession.executeEach(EACH_SETTING.formatted("RESET %I", Quoted.literal(role))));
   }
 }

@@ -93,7 +93,8 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
               "Comma-separated extensions for template1. Each database that any client creates gets them, such as a test database.")
           @FormField(advanced = true)
           @Nullable String testExtensions,
-      @JsonPropertyDescription("Comma-separated publications of all tables, for change data capture.")
+      @JsonPropertyDescription(
+              "Comma-separated publications of all tables, for change data capture.")
           @FormField(advanced = true)
           @Nullable String publications) {}
 
@@ -121,8 +122,10 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
             declared.options(), new Options(null, null, null, null, null, null, null, null, null));
     List<String> schemas = DeclaredNames.parseList("options.schemas", options.schemas());
     List<String> extensions = DeclaredNames.parseList("options.extensions", options.extensions());
-    List<String> testExtensions = DeclaredNames.parseList("options.testExtensions", options.testExtensions());
-    List<String> publications = DeclaredNames.parseList("options.publications", options.publications());
+    List<String> testExtensions =
+        DeclaredNames.parseList("options.testExtensions", options.testExtensions());
+    List<String> publications =
+        DeclaredNames.parseList("options.publications", options.publications());
     return PostgresProvisioning.onPrimary(
         context,
         server -> {
@@ -140,10 +143,12 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
           createSchemasAndExtensions(server, name, schemas, extensions);
           GrantRoles.grantMissing(server, name);
           if (!testExtensions.isEmpty()) {
-            createSchemasAndExtensions(server, "template1", /* schemas= */ List.of(), testExtensions);
+            createSchemasAndExtensions(
+                server, "template1", /* schemas= */ List.of(), testExtensions);
           }
           String warnings = DeclaredPublications.createMissing(server, name, publications);
-          return new ActionResult(server.result("database " + name, created).message() + warnings, Map.of());
+          return new ActionResult(
+              server.result("database " + name, created).message() + warnings, Map.of());
         });
   }
 
@@ -247,7 +252,9 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         }
       }
       for (String extension : extensions) {
-        if (databaseSession.rows("SELECT 1 FROM pg_extension WHERE extname = ?", extension).isEmpty()) {
+        if (databaseSession
+            .rows("SELECT 1 FROM pg_extension WHERE extname = ?", extension)
+            .isEmpty()) {
           changes.add(createExtension(databaseSession, extension));
         }
       }
@@ -268,8 +275,8 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         .orElse(create);
   }
 
-  private static void requireAvailable(PostgresSession session, String field, List<String> extensions)
-      throws SQLException {
+  private static void requireAvailable(
+      PostgresSession session, String field, List<String> extensions) throws SQLException {
     for (String name : extensions) {
       if (session.rows("SELECT 1 FROM pg_available_extensions WHERE name = ?", name).isEmpty()) {
         throw DeclaredNames.notAllowed(

@@ -42,15 +42,20 @@ final class DeclaredPublications {
                     .formatted(name, tables, ADVICE),
                 null);
           }
-          server.change(session, List.of("CREATE PUBLICATION " + Quoted.identifier(name) + " FOR ALL TABLES"));
+          server.change(
+              session,
+              List.of("CREATE PUBLICATION " + Quoted.identifier(name) + " FOR ALL TABLES"));
         }
       }
       var warnings = new StringBuilder();
       if (!tables.isEmpty()) {
-        warnings.append(". These tables have no replica identity, so UPDATE and DELETE fail if they are published: %s. %s".formatted(tables, ADVICE));
+        warnings.append(
+            ". These tables have no replica identity, so UPDATE and DELETE fail if they are published: %s. %s"
+                .formatted(tables, ADVICE));
       }
       if (!session.value("SHOW wal_level").equals("logical")) {
-        warnings.append(". To read its publications, set wal_level to logical in the UnitSet's spec.parameters");
+        warnings.append(
+            ". To read its publications, set wal_level to logical in the UnitSet's spec.parameters");
       }
       return warnings.toString();
     }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Compares passwords with the SCRAM verifiers of roles, and of their current {@link UserLogins}. */
+/**
+ * Compares passwords with the SCRAM verifiers of roles, and of their current {@link UserLogins}.
+ */
 public final class PostgresServerPasswords implements ServerPasswords {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String VERIFIERS =

@@ -1,12 +1,12 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.LongWriteWait;
-import java.time.Duration;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,8 +17,6 @@ import java.util.Optional;
  * <p>{@link LongWriteWait} limits the wait. All times are epoch seconds of the primary's clock.
  */
 record LongWrite(int pid, long sessionStart, long transactionStart, long seenAt) {
-
-  
 
   /**
    * An index build may have no transaction ID, and a concurrent one has several transactions. A
@@ -50,7 +48,11 @@ record LongWrite(int pid, long sessionStart, long transactionStart, long seenAt)
   /** Returns empty if the switchover no longer waits for this write. */
   Optional<Decision> delaySwitchover(PostgresSituation situation, ReachableServer primary) {
     // Never advise a cancellation: if it hits the commit, that is acknowledged without a standby.
-    return LongWriteWait.decide(situation.memory(), Instant.ofEpochSecond(seenAt), Duration.ofSeconds(seenAt - transactionStart), new Decision.WaitFor(
+    return LongWriteWait.decide(
+        situation.memory(),
+        Instant.ofEpochSecond(seenAt),
+        Duration.ofSeconds(seenAt - transactionStart),
+        new Decision.WaitFor(
             "session %d on %s has ended its long write. The switchover starts then, and clients are served meanwhile"
                 .formatted(pid, primary.name()),
             Instant.MAX,

@@ -139,14 +139,24 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Paramete
     }
   }
 
-  /** Clients queue behind a waiting lock, so this waits for long transactions without requesting one. */
-  private static void reindexWhenUnused(long index, PostgresSession session, ActionContext context) throws SQLException {
+  /**
+   * Clients queue behind a waiting lock, so this waits for long transactions without requesting
+   * one.
+   */
+  private static void reindexWhenUnused(long index, PostgresSession session, ActionContext context)
+      throws SQLException {
     while (!context.cancelled()) {
       String obstacle = session.value(OBSTACLE.formatted(index));
       if (obstacle.isEmpty() && tryReindex(index, session)) {
         return;
       }
-      context.progress(new Progress(0, 0, obstacle.isEmpty() ? "waiting for a table's lock. If this persists, check pg_locks and pg_prepared_xacts" : obstacle));
+      context.progress(
+          new Progress(
+              0,
+              0,
+              obstacle.isEmpty()
+                  ? "waiting for a table's lock. If this persists, check pg_locks and pg_prepared_xacts"
+                  : obstacle));
       session.pause(Duration.ofSeconds(obstacle.isEmpty() ? 5 : 1));
     }
     throw PluginException.user("The rebuild was cancelled.");

@@ -37,8 +37,10 @@ class WalHistoryTest extends WalBucketFixture {
     release.dataUntil = Optional.of(minute(5));
     release.release = Optional.of(new StandbyReply.Release(0, minute(10), false, Map.of()));
     Optional<String> none = Optional.empty();
-    publish(new PrimaryClaim(1, OWN.toString(), none, none, Optional.of(OLD.toString()), none), release.build());
- startTimeline(OWN, 12, 5, minute(10));
+    publish(
+        new PrimaryClaim(1, OWN.toString(), none, none, Optional.of(OLD.toString()), none),
+        release.build());
+    startTimeline(OWN, 12, 5, minute(10));
     archiveSegment(OWN, 12, 6);
   }
 
@@ -83,21 +85,27 @@ class WalHistoryTest extends WalBucketFixture {
   }
 
   @Test
-void anAuditBeforeTheSetsOwnClaimRecordsNoGap() {
- objects.keySet().removeIf(key -> key.contains(name(1, 4)));
- publish(PrimaryClaim.withoutHandover(2, OLD.toString()), StandbyReply.NONE);
+  void anAuditBeforeTheSetsOwnClaimRecordsNoGap() {
+    objects.keySet().removeIf(key -> key.contains(name(1, 4)));
+    publish(PrimaryClaim.withoutHandover(2, OLD.toString()), StandbyReply.NONE);
 
- assertThat(audit().advice()).isNotEmpty();
- assertThat(objects.keySet()).noneMatch(key -> key.contains("/gaps/"));
-}
+    assertThat(audit().advice()).isNotEmpty();
+    assertThat(objects.keySet()).noneMatch(key -> key.contains("/gaps/"));
+  }
 
-private void publish(PrimaryClaim claim, StandbyReply release) {
- Place place = new Place("backups", StoredClaimCodec.claimsOf(OWN.prefix())).below(Long.toString(claim.epoch()));
- BackupManifest stored = manifest("standby", StoredClaimCodec.encode(claim, release), "", "x");
- bucket().publish(place.prefix(), ManifestAuthentication.sign(place, stored, Place.allKeys(settings.mountedSecret(this))));
-}
+  private void publish(PrimaryClaim claim, StandbyReply release) {
+    Place place =
+        new Place("backups", StoredClaimCodec.claimsOf(OWN.prefix()))
+            .below(Long.toString(claim.epoch()));
+    BackupManifest stored = manifest("standby", StoredClaimCodec.encode(claim, release), "", "x");
+    bucket()
+        .publish(
+            place.prefix(),
+            ManifestAuthentication.sign(
+                place, stored, Place.allKeys(settings.mountedSecret(this))));
+  }
 
-private ArchiveAudit.Result audit() {
+  private ArchiveAudit.Result audit() {
     return new ArchiveAudit(settings, this, new KnownBaseBackups()).run(ready);
   }
 

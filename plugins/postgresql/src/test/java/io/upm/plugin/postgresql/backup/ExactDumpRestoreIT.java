@@ -22,11 +22,23 @@ class ExactDumpRestoreIT {
     try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.all().getLast(), directory)) {
       PostgresUnit source = bench.unit().start();
       PostgresUnit target = bench.unit();
-      target.parameters().putAll(Map.of("array_nulls", "off", "xmloption", "document", "temp_file_limit", "0", "maintenance_work_mem", "1MB"));
+      target
+          .parameters()
+          .putAll(
+              Map.of(
+                  "array_nulls",
+                  "off",
+                  "xmloption",
+                  "document",
+                  "temp_file_limit",
+                  "0",
+                  "maintenance_work_mem",
+                  "1MB"));
       target.start();
       PostgresAwkwardDatabase.run("create", source);
       try (PostgresSession session = source.session("awkward")) {
-        session.run("CREATE TABLE public.sorted AS SELECT n, ARRAY[NULL, 'NULL'] AS a, 'text'::xml AS x FROM generate_series(1, 60000) n; CREATE INDEX ON public.sorted (n)");
+        session.run(
+            "CREATE TABLE public.sorted AS SELECT n, ARRAY[NULL, 'NULL'] AS a, 'text'::xml AS x FROM generate_series(1, 60000) n; CREATE INDEX ON public.sorted (n)");
       }
       source.sql(
           "ALTER ROLE awkward_lead IN DATABASE awkward SET search_path = 'Odd schema', public",
@@ -48,7 +60,10 @@ class ExactDumpRestoreIT {
               dump.getOrDefault("backup", ""), bench.endpoint(target), null, null, "awkward"),
           bench.context(target));
 
-      target.parameters().keySet().removeAll(List.of("array_nulls", "xmloption", "temp_file_limit"));
+      target
+          .parameters()
+          .keySet()
+          .removeAll(List.of("array_nulls", "xmloption", "temp_file_limit"));
       target.applyParameters();
       assertThat(PostgresAwkwardDatabase.run("fingerprint", target))
           .containsExactlyElementsOf(PostgresAwkwardDatabase.run("fingerprint", source));
@@ -64,18 +79,26 @@ class ExactDumpRestoreIT {
   }
 
   @Test
-  void revisedDefaultsAreDumpedAndALockedTableFailsTheDump(@TempDir Path directory) throws Exception {
+  void revisedDefaultsAreDumpedAndALockedTableFailsTheDump(@TempDir Path directory)
+      throws Exception {
     try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.all().getLast(), directory)) {
       PostgresUnit unit = bench.unit();
       PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters()));
       unit.start().sql("CREATE TABLE public.busy (id int)");
-      var all = new DatabaseDump.Parameters(ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, null, "");
-      String dump = unit.run("logical-backup", all, bench.context(unit)).values().getOrDefault("backup", "");
-      unit.run("restore-database", new DumpRestore.Parameters(dump, bench.endpoint(unit), null, "copy", "postgres"), bench.context(unit));
+      var all =
+          new DatabaseDump.Parameters(
+              ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, null, "");
+      String dump =
+          unit.run("logical-backup", all, bench.context(unit)).values().getOrDefault("backup", "");
+      unit.run(
+          "restore-database",
+          new DumpRestore.Parameters(dump, bench.endpoint(unit), null, "copy", "postgres"),
+          bench.context(unit));
 
       try (PostgresSession holder = unit.session("postgres")) {
         holder.run("BEGIN; LOCK TABLE public.busy");
-        assertThatThrownBy(() -> unit.run("logical-backup", all, bench.context(unit))).hasMessageContainingAll("LOCK TABLE", "busy");
+        assertThatThrownBy(() -> unit.run("logical-backup", all, bench.context(unit)))
+            .hasMessageContainingAll("LOCK TABLE", "busy");
       }
     }
   }

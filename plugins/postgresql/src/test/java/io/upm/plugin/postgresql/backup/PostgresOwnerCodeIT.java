@@ -250,7 +250,8 @@ class PostgresOwnerCodeIT {
       var schema =
           new ApplyPostgresDatabase.Parameters(
               "firing",
-              new ApplyPostgresDatabase.Options(null, "more", null, null, null, null, null, null, null));
+              new ApplyPostgresDatabase.Options(
+                  null, "more", null, null, null, null, null, null, null));
 
       copy("firing");
 

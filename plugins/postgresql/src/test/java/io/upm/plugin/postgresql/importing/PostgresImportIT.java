@@ -186,7 +186,8 @@ class PostgresImportIT {
 
   /** A source sends nothing while it decodes the refresh of a large materialized view. */
   private void outlastsASilentSource(PostgresLoop loop) {
-    String sender = "SELECT active_pid FROM pg_replication_slots WHERE slot_name = 'upm_import_moved'";
+    String sender =
+        "SELECT active_pid FROM pg_replication_slots WHERE slot_name = 'upm_import_moved'";
     String pid = source.value(sender);
     source.sql(
         "COPY (SELECT WHERE false) TO PROGRAM 'kill -STOP %1$s; sleep 4; kill -CONT %1$s'"
@@ -299,16 +300,20 @@ class PostgresImportIT {
   void copiesValuesThatTheDatabasesSettingsWouldChange() throws Exception {
     createShop("ruled");
     try (var session = source.session("ruled")) {
-      session.run("CREATE TABLE public.odd AS SELECT 1 AS id, ARRAY[NULL, 'NULL'] AS a, 'text'::xml AS x; ALTER TABLE public.odd ADD PRIMARY KEY (id), OWNER TO owner");
+      session.run(
+          "CREATE TABLE public.odd AS SELECT 1 AS id, ARRAY[NULL, 'NULL'] AS a, 'text'::xml AS x; ALTER TABLE public.odd ADD PRIMARY KEY (id), OWNER TO owner");
     }
-    source.sql("ALTER DATABASE ruled SET array_nulls = off", "ALTER DATABASE ruled SET xmloption = document");
+    source.sql(
+        "ALTER DATABASE ruled SET array_nulls = off",
+        "ALTER DATABASE ruled SET xmloption = document");
 
     run("start", "ruled");
     awaitFollowing(target, "ruled");
     run("cutover", "ruled");
 
     try (var session = target.session("ruled")) {
-      assertThat(session.value("SELECT concat(a, x) FROM public.odd")).isEqualTo("{NULL,\"NULL\"}text");
+      assertThat(session.value("SELECT concat(a, x) FROM public.odd"))
+          .isEqualTo("{NULL,\"NULL\"}text");
       assertThat(session.value("SHOW xmloption")).isEqualTo("document");
     }
   }

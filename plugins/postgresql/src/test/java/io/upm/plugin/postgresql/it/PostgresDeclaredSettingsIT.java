@@ -33,10 +33,14 @@ class PostgresDeclaredSettingsIT {
       unit.start().sql("CREATE ROLE app PASSWORD 'hidden-1'");
       try (PostgresSession session = unit.session("postgres")) {
         session.rows("SELECT pg_sleep(1.1), ?::text AS slow", "hidden-2");
-        session.run(Unlogged.statements("DO $$BEGIN PERFORM pg_sleep(1.1); ALTER ROLE app PASSWORD 'hidden-3'; END$$"));
+        session.run(
+            Unlogged.statements(
+                "DO $$BEGIN PERFORM pg_sleep(1.1); ALTER ROLE app PASSWORD 'hidden-3'; END$$"));
       }
 
-      assertThat(unit.value("SELECT string_agg(query, ' ') FROM public.pg_stat_statements")).contains("AS slow").doesNotContain("hidden-");
+      assertThat(unit.value("SELECT string_agg(query, ' ') FROM public.pg_stat_statements"))
+          .contains("AS slow")
+          .doesNotContain("hidden-");
       assertThat(unit.log()).containsPattern("duration: .* AS slow").doesNotContain("hidden-");
     }
   }
@@ -59,7 +63,12 @@ class PostgresDeclaredSettingsIT {
   }
 
   private static String topStatements(PostgresUnit unit) {
-    return unit.lifecycle().activity().orElseThrow().tables(unit.instance(), EngineActivity.Literals.HIDDEN, PostgresUnit.PATIENCE).getLast().toString();
+    return unit.lifecycle()
+        .activity()
+        .orElseThrow()
+        .tables(unit.instance(), EngineActivity.Literals.HIDDEN, PostgresUnit.PATIENCE)
+        .getLast()
+        .toString();
   }
 
   @Test

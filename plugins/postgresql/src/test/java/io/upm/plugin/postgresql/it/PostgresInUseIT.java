@@ -276,7 +276,8 @@ class PostgresInUseIT {
     var jobs = new ArrayList<CompletableFuture<Void>>();
     for (int delay : List.of(0, 3, 6)) {
       var statements = new ArrayList<>(List.of("SELECT pg_sleep(%d)".formatted(delay)));
-      statements.addAll(Collections.nCopies(30, "INSERT INTO batch VALUES (1) RETURNING pg_sleep(9)"));
+      statements.addAll(
+          Collections.nCopies(30, "INSERT INTO batch VALUES (1) RETURNING pg_sleep(9)"));
       jobs.add(
           CompletableFuture.runAsync(
               () -> statements.forEach(old::sql), Thread::startVirtualThread));

@@ -53,7 +53,8 @@ class PostgresReplicationIT {
                       "64MB",
                       "max_connections",
                       "40")));
-      units.forEach(unit -> PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters())));
+      units.forEach(unit ->
+          PostgresRevisedDefaults.ALL.forEach(one -> unit.parameters().putAll(one.parameters())));
       units.parallelStream().forEach(PostgresUnit::start);
       loop.settle();
       loop.primary().sql("CREATE TABLE t (id int)");

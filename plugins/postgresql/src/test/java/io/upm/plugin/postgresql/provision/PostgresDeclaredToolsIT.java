@@ -31,7 +31,12 @@ class PostgresDeclaredToolsIT {
   /** Only this image has pgvector. */
   @BeforeAll
   static void start() {
-    unit = new PostgresUnit(PostgresUnit.IMAGES.all().stream().filter(name -> name.contains(":17.")).findFirst().orElseThrow());
+    unit =
+        new PostgresUnit(
+            PostgresUnit.IMAGES.all().stream()
+                .filter(name -> name.contains(":17."))
+                .findFirst()
+                .orElseThrow());
     unit.parameters().put("wal_level", "logical");
     unit.start();
   }
@@ -44,23 +49,30 @@ class PostgresDeclaredToolsIT {
         {"ENGINE": "django.db.backends.postgresql", "HOST": "127.0.0.1", "PORT": %d, "NAME": "store", "USER": "store", "PASSWORD": "%s"}
         """
             .formatted(unit.box().port(), PASSWORD);
-    assertThatThrownBy(() -> ClientTools.run("django", settings)).hasMessageContaining("permission denied to create extension");
+    assertThatThrownBy(() -> ClientTools.run("django", settings))
+        .hasMessageContaining("permission denied to create extension");
 
     ownedDatabase("store", "vector, pg_trgm", null);
 
     assertThat(ClientTools.run("django", settings)).contains("Ran 2 tests");
     assertThat(ownedDatabase("store", "vector, pg_trgm", null)).endsWith("is up to date");
     // The extensions' scripts run there as the superuser, so no user may put anything in their way.
-    assertThatThrownBy(() -> runAs("store", "template1", "CREATE DOMAIN public.mine int")).hasMessageContaining("permission denied");
-    assertThatThrownBy(() -> runAs("store", "template1", "DROP EXTENSION pg_trgm")).hasMessageContaining("must be owner");
+    assertThatThrownBy(() -> runAs("store", "template1", "CREATE DOMAIN public.mine int"))
+        .hasMessageContaining("permission denied");
+    assertThatThrownBy(() -> runAs("store", "template1", "DROP EXTENSION pg_trgm"))
+        .hasMessageContaining("must be owner");
   }
 
   @Test
   void debeziumReadsTheTablesThatFlywayHasCreated() throws Exception {
     ownedDatabase("shop", null, null);
-    user("feed", new ApplyPostgresUser.Options(null, null, null, null, null, "true"), new Grant("shop", List.of(DatabasePrivilege.SELECT)));
+    user(
+        "feed",
+        new ApplyPostgresUser.Options(null, null, null, null, null, "true"),
+        new Grant("shop", List.of(DatabasePrivilege.SELECT)));
     String url = "jdbc:postgresql://127.0.0.1:%d/shop".formatted(unit.box().port());
-    ClientTools.run("flyway", url, "shop", PASSWORD, "billing", "CREATE TABLE bills (id serial PRIMARY KEY)");
+    ClientTools.run(
+        "flyway", url, "shop", PASSWORD, "billing", "CREATE TABLE bills (id serial PRIMARY KEY)");
     String connector =
         """
         connector.class=io.debezium.connector.postgresql.PostgresConnector
@@ -78,14 +90,20 @@ class PostgresDeclaredToolsIT {
     ownedDatabase("shop", null, "dbz_publication");
 
     Runnable insert = () -> runAs("shop", "shop", "INSERT INTO billing.bills DEFAULT VALUES");
-    assertThat(ClientTools.runBeside(insert, "debezium", connector)).contains("\"op\":\"r\"", "\"op\":\"c\"");
-    assertThat(unit.value("SELECT failover FROM pg_replication_slots WHERE slot_name = 'debezium'")).isEqualTo("t");
+    assertThat(ClientTools.runBeside(insert, "debezium", connector))
+        .contains("\"op\":\"r\"", "\"op\":\"c\"");
+    assertThat(unit.value("SELECT failover FROM pg_replication_slots WHERE slot_name = 'debezium'"))
+        .isEqualTo("t");
   }
 
-  private static String ownedDatabase(String name, @Nullable String testExtensions, @Nullable String publications) {
+  private static String ownedDatabase(
+      String name, @Nullable String testExtensions, @Nullable String publications) {
     user(name, new ApplyPostgresUser.Options(null, null, null, null, "true", null));
-    var options = new ApplyPostgresDatabase.Options(name, null, "vector", null, null, null, null, testExtensions, publications);
-    return unit.run("apply-database", new ApplyPostgresDatabase.Parameters(name, options)).message();
+    var options =
+        new ApplyPostgresDatabase.Options(
+            name, null, "vector", null, null, null, null, testExtensions, publications);
+    return unit.run("apply-database", new ApplyPostgresDatabase.Parameters(name, options))
+        .message();
   }
 
   private static void user(String name, ApplyPostgresUser.Options options, Grant... grants) {

@@ -185,20 +185,30 @@ class PostgresProvisionIT {
   void aPublicationWaitsUntilItBreaksNoUpdate() throws SQLException {
     database("news", "editor", null, null);
     user("editor");
-    as("editor", "news", "CREATE TABLE public.keyed (i int PRIMARY KEY); CREATE UNLOGGED TABLE public.cache (i int);"
-        + " CREATE TABLE public.late (i int PRIMARY KEY DEFERRABLE); CREATE TABLE public.plain (i int)");
+    as(
+        "editor",
+        "news",
+        "CREATE TABLE public.keyed (i int PRIMARY KEY); CREATE UNLOGGED TABLE public.cache (i int);"
+            + " CREATE TABLE public.late (i int PRIMARY KEY DEFERRABLE); CREATE TABLE public.plain (i int)");
     var published =
         new ApplyPostgresDatabase.Parameters(
-            "news", new ApplyPostgresDatabase.Options(null, null, null, null, null, null, null, null, "feed"));
+            "news",
+            new ApplyPostgresDatabase.Options(
+                null, null, null, null, null, null, null, null, "feed"));
 
     assertThatThrownBy(() -> unit.run("apply-database", published))
         .hasMessageContaining(": public.late, public.plain. Give each a primary key");
-    as("editor", "news", "DELETE FROM public.plain; ALTER TABLE public.plain ADD PRIMARY KEY (i); ALTER TABLE public.late REPLICA IDENTITY FULL");
-    assertThat(unit.run("apply-database", published).message()).contains("was updated", "set wal_level to logical");
+    as(
+        "editor",
+        "news",
+        "DELETE FROM public.plain; ALTER TABLE public.plain ADD PRIMARY KEY (i); ALTER TABLE public.late REPLICA IDENTITY FULL");
+    assertThat(unit.run("apply-database", published).message())
+        .contains("was updated", "set wal_level to logical");
     assertThat(ask("editor", "news", "SELECT count(*) FROM pg_publication_tables")).isEqualTo("3");
 
     as("editor", "news", "DELETE FROM public.late; CREATE TABLE public.added (i int)");
-    assertThat(unit.run("apply-database", published).message()).contains("is up to date", "public.added");
+    assertThat(unit.run("apply-database", published).message())
+        .contains("is up to date", "public.added");
   }
 
   @Test
@@ -374,7 +384,8 @@ class PostgresProvisionIT {
     String provider = icu ? "icu" : "libc";
     String locale = icu ? "en-US" : "en_US.UTF-8";
     var english =
-        new ApplyPostgresDatabase.Options(null, null, null, "9", "utf-8", provider, locale, null, null);
+        new ApplyPostgresDatabase.Options(
+            null, null, null, "9", "utf-8", provider, locale, null, null);
     var wanted = new ApplyPostgresDatabase.Parameters("en", english);
     unit.run("apply-database", wanted);
     assertThat(unit.run("apply-database", wanted).message()).endsWith("is up to date");
@@ -382,7 +393,8 @@ class PostgresProvisionIT {
         "SELECT concat(datlocprovider, datconnlimit) FROM pg_database WHERE datname = 'en'";
     assertThat(unit.value(found)).isEqualTo(icu ? "i9" : "c9");
 
-    var french = new ApplyPostgresDatabase.Options(null, null, null, null, null, null, "fr-FR", null, null);
+    var french =
+        new ApplyPostgresDatabase.Options(null, null, null, null, null, null, "fr-FR", null, null);
     assertThatThrownBy(
             () -> unit.run("apply-database", new ApplyPostgresDatabase.Parameters("en", french)))
         .hasMessageStartingWith("spec.options.locale: \"fr-FR\" is not allowed: " + locale);
@@ -401,7 +413,9 @@ class PostgresProvisionIT {
   }
 
   private void applyGermanDatabase(String provider, String locale) {
-    var options = new ApplyPostgresDatabase.Options(null, null, null, null, null, provider, locale, null, null);
+    var options =
+        new ApplyPostgresDatabase.Options(
+            null, null, null, null, null, provider, locale, null, null);
     unit.run("apply-database", new ApplyPostgresDatabase.Parameters("de", options));
   }
 
@@ -455,7 +469,8 @@ class PostgresProvisionIT {
   private static String database(
       String name, @Nullable String owner, @Nullable String schemas, @Nullable String extensions) {
     var options =
-        new ApplyPostgresDatabase.Options(owner, schemas, extensions, null, null, null, null, null, null);
+        new ApplyPostgresDatabase.Options(
+            owner, schemas, extensions, null, null, null, null, null, null);
     return unit.run("apply-database", new ApplyPostgresDatabase.Parameters(name, options))
         .message();
   }

@@ -1,9 +1,9 @@
 package io.upm.plugin.postgresql.replication;
 
-import io.upm.plugin.kit.topology.LongWriteWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.kit.topology.LongWriteWait;
 import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;

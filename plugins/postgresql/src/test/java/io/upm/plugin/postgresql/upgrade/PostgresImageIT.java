@@ -62,7 +62,9 @@ class PostgresImageIT {
             message.set(progress.message());
           }
         };
-    var rebuild = new FutureTask<>(() -> unit.run(RebuildIndexes.NAME, new RebuildIndexes.Parameters(), context));
+    var rebuild =
+        new FutureTask<>(
+            () -> unit.run(RebuildIndexes.NAME, new RebuildIndexes.Parameters(), context));
     try (PostgresSession report = unit.session("postgres")) {
       report.run("BEGIN; SELECT count(*) FROM public.names");
       String pid = report.value("SELECT pg_backend_pid()");

@@ -194,7 +194,12 @@ public final class RedisReplication
 
   /** A full sync needs a snapshot of the source, which fails without memory for a fork. */
   @Override
-  public Optional<String> replacementObstacle(RedisReplicationSpec spec, RedisObservation observed, Memory memory, String node, Nodes nodes) {
+  public Optional<String> replacementObstacle(
+      RedisReplicationSpec spec,
+      RedisObservation observed,
+      Memory memory,
+      String node,
+      Nodes nodes) {
     String source = memory.source().orElseThrow();
     Credential credential = nodes.credential(RedisLogins.MANAGEMENT);
     RedisInfo info =
@@ -202,7 +207,8 @@ public final class RedisReplication
             source,
             RedisObserve.TIMEOUT,
             server -> {
-              try (RedisSession session = RedisLogins.session(server, credential, RedisObserve.REPLY_TIMEOUT)) {
+              try (RedisSession session =
+                  RedisLogins.session(server, credential, RedisObserve.REPLY_TIMEOUT)) {
                 return session.info();
               }
             });

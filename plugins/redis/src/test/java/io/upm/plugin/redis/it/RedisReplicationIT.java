@@ -121,10 +121,12 @@ final class RedisReplicationIT {
     return stale.call("WAIT", "1", "100");
   }
 
-  private static void keepVolumesWhileSnapshotsFail(RedisLoop loop, RedisUnit source) throws IOException {
+  private static void keepVolumesWhileSnapshotsFail(RedisLoop loop, RedisUnit source)
+      throws IOException {
     assertThat(loop.askBeforeReplacing("db-2")).isEmpty();
     // No snapshot can be renamed to a directory.
-    Path snapshot = RedisDataLayout.of(source.instance()).server().resolve(RedisDataLayout.SNAPSHOT);
+    Path snapshot =
+        RedisDataLayout.of(source.instance()).server().resolve(RedisDataLayout.SNAPSHOT);
     Files.deleteIfExists(snapshot);
     Files.createDirectory(snapshot);
     source.call("BGSAVE", "SCHEDULE");

@@ -328,21 +328,28 @@ record BinlogArchive(Place set, ObjectStore store) {
     if (!SetHistories.mayContinueOtherSet(set, store)
         || BackupArchive.open(set, store)
             .oldestFull()
-            .filter(oldest -> isBefore(oldest.place(), backup) || hasGenerationBetween(backup, oldest.place()))
+            .filter(oldest ->
+                isBefore(oldest.place(), backup) || hasGenerationBetween(backup, oldest.place()))
             .isEmpty()) {
       prune(unit, now);
     }
   }
 
-  /** A backup of an earlier generation, such as a drill's, is not the first after the switchover. */
-private boolean hasGenerationBetween(Place earlier, Place later) {
- return days().stream().map(day -> set.below(day.generation())).anyMatch(start -> isBefore(earlier, start) && isBefore(start, later));
-}
+  /**
+   * A backup of an earlier generation, such as a drill's, is not the first after the switchover.
+   */
+  private boolean hasGenerationBetween(Place earlier, Place later) {
+    return days().stream()
+        .map(day -> set.below(day.generation()))
+        .anyMatch(start -> isBefore(earlier, start) && isBefore(start, later));
+  }
 
-/** The names of backups and generations start with their time. */
-private static boolean isBefore(Place one, Place other) { return one.prefix().compareTo(other.prefix()) < 0; }
+  /** The names of backups and generations start with their time. */
+  private static boolean isBefore(Place one, Place other) {
+    return one.prefix().compareTo(other.prefix()) < 0;
+  }
 
-/**
+  /**
    * Deletes the days that no full backup and no standby needs. Without any full backup that is the
    * whole archive, unless it is still in use: a running backup needs the logs since its snapshot,
    * and the servers may have purged them.

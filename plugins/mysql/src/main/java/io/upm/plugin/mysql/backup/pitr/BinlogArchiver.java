@@ -234,7 +234,9 @@ public final class BinlogArchiver implements BackgroundWork {
         history.crossesFolders()
             ? allLogs.audit(fulls, current, logs.executed())
             : archive.audit(fulls.getLast(), current, logs.executed());
-    if (!position.equals(current.manifest().position()) && logs.isWritable() && !history.endsInOtherSet()) {
+    if (!position.equals(current.manifest().position())
+        && logs.isWritable()
+        && !history.endsInOtherSet()) {
       uploader(settings).publishHead(position, agent.clock().instant());
     }
     return !position.containsKey(CatalogKeys.INCOMPLETE_SINCE);

@@ -87,8 +87,8 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
     full(3);
 
     archive.pruneAfterRemoving(SET.below("20261104"), unit(Map.of()), MUCH_LATER);
- Place ofDrill = SET.below("20261001");
- archive.pruneAfterRemoving(ofDrill, unit(Map.of()), MUCH_LATER);
+    Place ofDrill = SET.below("20261001");
+    archive.pruneAfterRemoving(ofDrill, unit(Map.of()), MUCH_LATER);
     assertThat(store.list(bridge.prefix())).isNotEmpty();
     store.remove(first.prefix());
     archive.pruneAfterRemoving(first, unit(Map.of()), MUCH_LATER);
@@ -101,8 +101,10 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
     var source = archive.read(link(2)).gtids();
     SetHistory withoutDrill = SetHistory.alone(SET.toString());
 
-    assertThat(BinlogFeed.continuedBackup(withoutDrill, store, source, Optional.empty())).isPresent();
-    assertThat(BinlogFeed.continuedBackup(afterDrill(SET), store, source, Optional.empty())).isEmpty();
+    assertThat(BinlogFeed.continuedBackup(withoutDrill, store, source, Optional.empty()))
+        .isPresent();
+    assertThat(BinlogFeed.continuedBackup(afterDrill(SET), store, source, Optional.empty()))
+        .isEmpty();
   }
 
   @Test
