@@ -358,7 +358,7 @@ class MysqlImportIT {
               "USE neighbour",
               "CREATE DEFINER = clerk PROCEDURE q () DO 1",
               "USE late",
-              "CREATE INDEX again ON orders (id)",
+              "CREATE INDEX again ON orders (id)", "CREATE USER reporter", "GRANT SELECT ON late.* TO reporter", "/* audit */ revoke SELECT ON late.* FROM reporter", "GRANT SELECT ON orders TO reporter", "DROP USER reporter", "ANALYZE TABLE orders",
               "CREATE DEFINER = clerk PROCEDURE honest () DO 1",
               "CREATE DEFINER = clerk PROCEDURE gone () DO 1",
               "DROP PROCEDURE gone",
