@@ -102,6 +102,8 @@ public enum Hint {
       "The UnitSet is paused, so spec changes are not applied. To resume, run:"
           + " upm resume SELF -n NAMESPACE"),
   UNFENCE("NAME is fenced. To unfence it, run: upm unfence NAME -n NAMESPACE"),
+  ADOPT_DEFAULTS(
+      "The set lacks these newer defaults: NAME. To review and adopt them, run: upm adopt-defaults SELF -n NAMESPACE"),
   PARAMETERS("Fix spec.parameters: EDIT"),
   DRIFT(
       "Undo the manual change in the engine, or put the new value into" + " spec.parameters: EDIT"),

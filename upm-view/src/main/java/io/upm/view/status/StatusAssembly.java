@@ -258,11 +258,8 @@ public final class StatusAssembly {
     return Optional.of(DefaultsAdoption.outdated(set))
         .filter(names -> !names.isEmpty())
         .map(names ->
-            "The set lacks these newer defaults: %s. To review and adopt them, run: upm adopt-defaults %s -n %s"
-                .formatted(
-                    String.join(", ", names),
-                    set.getMetadata().getName(),
-                    set.getMetadata().getNamespace()));
+            Hint.ADOPT_DEFAULTS.render(
+                ProblemFinder.Subject.of(set), Map.of("NAME", String.join(", ", names))));
   }
 
   private Optional<String> storeRules() {

@@ -31,6 +31,9 @@ class FollowedAdviceTest {
   /** The scenario suite finds advice by its command. Scenario 2 follows this one. */
   private static final Set<String> FOLLOWED_BY_SCENARIOS = Set.of("RETRY_RESTORE");
 
+  /** VersionSkewIT follows this one on a control plane, where a plugin can get new defaults. */
+  private static final String FOLLOWED_WITHOUT_NODE = "ADOPT_DEFAULTS";
+
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
           // These hints only say where to look when the cause is unknown. They fix nothing.
@@ -45,6 +48,7 @@ class FollowedAdviceTest {
   @Test
   void eachHintIsFollowedOrListedHere() throws IOException {
     var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
+    followed.add(FOLLOWED_WITHOUT_NODE);
     for (JavaClass test : new ClassFileImporter().importPackages("io.upm.acceptance.node")) {
       List<String> hints = declaredHints(test.reflect());
       if (!hints.isEmpty()) {

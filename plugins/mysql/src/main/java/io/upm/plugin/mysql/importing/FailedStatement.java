@@ -53,15 +53,18 @@ record FailedStatement(int error, String message, String gtid) {
   private static final Pattern DEFINER_DENIED =
       Pattern.compile("(?:Worker [^;]*; )?Error '[^']*SET_(?:ANY_DEFINER|USER_ID)");
 
-  private static final String LEADING_COMMENTS = "(?is)(?:\\s|/\\*!\\d*|/\\*.*?\\*/|(?:#|--)[^\\n]*)*+";
+  private static final String LEADING_COMMENTS =
+      "(?is)(?:\\s|/\\*!\\d*|/\\*.*?\\*/|(?:#|--)[^\\n]*)*+";
 
-/** The server checks the applier's privileges for these before it applies the filter. */
-private static final Pattern GRANT_CHANGE = Pattern.compile(LEADING_COMMENTS + "(?:GRANT|REVOKE)\\b");
+  /** The server checks the applier's privileges for these before it applies the filter. */
+  private static final Pattern GRANT_CHANGE =
+      Pattern.compile(LEADING_COMMENTS + "(?:GRANT|REVOKE)\\b");
 
-/** The channel's filter has let such a statement through, so it changes imported tables. */
+  /** The channel's filter has let such a statement through, so it changes imported tables. */
   private static final Pattern TABLE_CHANGE =
       Pattern.compile(
-          LEADING_COMMENTS + "(?:INSERT|REPLACE|UPDATE|DELETE|LOAD|WITH|SELECT|TRUNCATE|XA|(?:CREATE|ALTER|DROP|RENAME)\\s+(?:TEMPORARY\\s+)?TABLES?)\\b");
+          LEADING_COMMENTS
+              + "(?:INSERT|REPLACE|UPDATE|DELETE|LOAD|WITH|SELECT|TRUNCATE|XA|(?:CREATE|ALTER|DROP|RENAME)\\s+(?:TEMPORARY\\s+)?TABLES?)\\b");
 
   /** It needs SUPER on the source too, and has no definer. */
   private static final Pattern REFERENCE_SYSTEM =

@@ -39,6 +39,9 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
       FROM pg_database d WHERE datname = ?\
       """;
 
+  private static final String EXTENSION =
+      "SELECT installed_version FROM pg_available_extensions WHERE name = ?";
+
   /** Returns no row unless the owner may create the extension and all that it requires. */
   private static final String OWNER_IF_TRUSTED =
       """
@@ -252,9 +255,8 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         }
       }
       for (String extension : extensions) {
-        if (databaseSession
-            .rows("SELECT 1 FROM pg_extension WHERE extname = ?", extension)
-            .isEmpty()) {
+        if (databaseSession.rows(EXTENSION, extension).stream()
+            .allMatch(row -> "".equals(row.get("installed_version")))) {
           changes.add(createExtension(databaseSession, extension));
         }
       }
@@ -278,7 +280,7 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
   private static void requireAvailable(
       PostgresSession session, String field, List<String> extensions) throws SQLException {
     for (String name : extensions) {
-      if (session.rows("SELECT 1 FROM pg_available_extensions WHERE name = ?", name).isEmpty()) {
+      if (session.rows(EXTENSION, name).isEmpty()) {
         throw DeclaredNames.notAllowed(
             field, name, "extensions that the image has, as listed in pg_available_extensions");
       }
