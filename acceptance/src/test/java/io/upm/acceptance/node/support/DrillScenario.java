@@ -3,6 +3,7 @@ package io.upm.acceptance.node.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -109,10 +110,13 @@ public abstract class DrillScenario extends StandbyFixture {
       flushArchive();
       Stream.of(source, standby, staging).forEach(site -> site.awaitRowsOnAllUnits(rows));
     }
-    standby
-        .unitNames()
-        .forEach(
-            unit -> standby.tool.runInProcess("run", unit, "discard-replaced", "--yes").expect(0));
+    for (String unit : standby.unitNames()) {
+      // PostgreSQL asks for a retry until it has archived the drill's last WAL.
+      standby.cluster.await(
+          "the drill's data is deleted",
+          Duration.ofSeconds(10),
+          () -> standby.tool.runInProcess("run", unit, "discard-replaced", "--yes").code() == 0);
+    }
     assertThat(standby.replacedData()).isEmpty();
   }
 
