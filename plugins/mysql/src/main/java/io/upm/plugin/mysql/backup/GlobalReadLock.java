@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.mysql.backup.RunningStatements.Statement;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.PluginException;
@@ -8,7 +9,9 @@ import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /**
  * Runs {@code FLUSH TABLES WITH READ LOCK} at a moment when it won't have to wait.
@@ -17,24 +20,26 @@ import java.util.Map;
  * statement that has that table open, even if the flush is cancelled. So this first waits until no
  * table is in use, or until all statements have been short for a while. What counts as short grows
  * with the wait, because a server that always runs a report needs backups too.
+ *
+ * <p>The statement waits for running writes before it flushes, and a report may start meanwhile.
+ * It is then cancelled, which leaves nobody waiting.
  */
 final class GlobalReadLock {
   private static final Duration MAX_WAIT = Duration.ofHours(1);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration POLL_WHILE_LOCKING = Duration.ofMillis(30);
   private static final int LOCK_WAIT_TIMEOUT = 1205;
+  private static final int QUERY_INTERRUPTED = 1317;
+
+  /** For this long, any lasting query counts as the start of a report. */
+  private static final Duration WITHOUT_QUERIES = Duration.ofMinutes(4);
 
   /** After a failed attempt, writers get this multiple of the time that it has held them up. */
   private static final int PAUSE_FACTOR = 5;
 
-  /** An applier's time is its lag. */
-  private static final String OLDEST_STATEMENT =
-      """
-      SELECT id, user, time FROM information_schema.processlist
-      WHERE info IS NOT NULL AND id <> CONNECTION_ID() AND user <> 'system user' AND NOT state <=> 'User lock' ORDER BY time DESC LIMIT 1
-      """;
-
   private final ActionContext context;
+  private final RunningStatements statements = new RunningStatements();
   private final long start = System.nanoTime();
   private long lastLongStatement = start;
   private String obstacle = "the running statements to end";
@@ -45,52 +50,107 @@ final class GlobalReadLock {
 
   /** Takes the lock, which the session holds until {@code UNLOCK TABLES}. */
   void acquire(MysqlSession session) throws SQLException {
-    while (true) {
-      awaitQuietMoment(session);
-      Duration timeout = tolerance();
-      session.within(MAX_WAIT);
-      try {
-        session.run("SET SESSION lock_wait_timeout = ?", timeout.toSeconds());
-        session.run("FLUSH TABLES WITH READ LOCK");
-        return;
-      } catch (SQLException e) {
-        if (e.getErrorCode() != LOCK_WAIT_TIMEOUT) {
-          throw e;
+    String id = session.value("SELECT CONNECTION_ID()");
+    try (MysqlSession watcher = LocalMysql.open(context)) {
+      while (true) {
+        awaitQuietMoment(watcher);
+        long began = System.nanoTime();
+        if (tryLock(session, id, watcher)) {
+          return;
         }
+        reportAndPause(watcher, since(began).multipliedBy(PAUSE_FACTOR));
+        lastLongStatement = System.nanoTime();
       }
+    }
+  }
+
+  private boolean tryLock(MysqlSession session, String id, MysqlSession watcher)
+      throws SQLException {
+    session.within(MAX_WAIT);
+    watcher.within(MAX_WAIT);
+    session.run("SET SESSION lock_wait_timeout = ?", tolerance().toSeconds());
+    var flush =
+        new FutureTask<>(() -> {
+          session.run("FLUSH TABLES WITH READ LOCK");
+          return true;
+        });
+    Thread.ofVirtual().name("global read lock").start(flush);
+    while (!flush.isDone()) {
+      watcher.pause(POLL_WHILE_LOCKING);
+      giveWayToReport(watcher, id);
+    }
+    if (flush.state() == Future.State.SUCCESS) {
+      return true;
+    }
+    SQLException failure =
+        flush.exceptionNow() instanceof SQLException sql
+            ? sql
+            : new SQLException(flush.exceptionNow());
+    if (failure.getErrorCode() == LOCK_WAIT_TIMEOUT) {
       obstacle =
           "another session's lock (tables in use: %s). Find it with SHOW PROCESSLIST, and end it"
-              .formatted(ImportFindings.list(tablesInUse(session)));
-      reportAndPause(session, timeout.multipliedBy(PAUSE_FACTOR));
-      lastLongStatement = System.nanoTime();
+              .formatted(ImportFindings.list(tablesInUse(watcher)));
+    } else if (failure.getErrorCode() != QUERY_INTERRUPTED) {
+      throw failure;
+    }
+    return false;
+  }
+
+  private void giveWayToReport(MysqlSession watcher, String lockerId) throws SQLException {
+    List<Statement> running = statements.poll(watcher);
+    Optional<Statement> report = findPossibleReport(running);
+    boolean isBeforeFlush =
+        running.stream()
+            .anyMatch(one ->
+                one.id().equals(lockerId)
+                    && one.state().equals(RunningStatements.WAITS_FOR_GLOBAL_LOCK));
+    if (report.isPresent() && isBeforeFlush) {
+      watcher.run("KILL QUERY ?", Long.parseLong(lockerId));
+      obstacle = describe(report.get());
     }
   }
 
   /** Waits without holding up any client. */
   void awaitQuietMoment(MysqlSession session) throws SQLException {
     boolean wasLong = false;
+    session.within(LocalMysql.TIMEOUT);
+    // A query counts as lasting only from the second poll on.
+    statements.poll(session);
+    session.pause(POLL_INTERVAL);
     while (true) {
       session.within(LocalMysql.TIMEOUT);
-      Map<String, String> oldest = session.row(OLDEST_STATEMENT).orElse(Map.of());
-      long age = Long.parseLong(oldest.getOrDefault("time", "0"));
-      long tolerated = tolerance().toSeconds();
       boolean isIdle = tablesInUse(session).isEmpty();
+      List<Statement> running = statements.poll(session);
+      Optional<Statement> longOne =
+          running.stream()
+              .filter(one -> !isIdle && one.seconds() >= tolerance().toSeconds())
+              .findFirst();
+      if (longOne.isPresent()) {
+        lastLongStatement = System.nanoTime();
+        obstacle = describe(longOne.get());
+      }
       // A report's next query often follows at once.
       if (isIdle
           ? !wasLong
-          : (age < tolerated / 2 && since(lastLongStatement).toSeconds() > tolerated)) {
+          : (since(lastLongStatement).compareTo(tolerance()) > 0
+              && findPossibleReport(running).isEmpty())) {
         return;
       }
-      wasLong = !isIdle && age >= tolerated;
-      if (wasLong) {
-        lastLongStatement = System.nanoTime();
-        obstacle =
-            "a long statement of user %s. Let it end, or run this on %s: KILL QUERY %s"
-                .formatted(
-                    oldest.get("user"), context.instance().identity().unit(), oldest.get("id"));
-      }
+      wasLong = longOne.isPresent();
       reportAndPause(session, POLL_INTERVAL);
     }
+  }
+
+  private Optional<Statement> findPossibleReport(List<Statement> running) {
+    long toleratedSeconds = since(start).minus(WITHOUT_QUERIES).toMinutes();
+    return running.stream()
+        .filter(one -> one.isLastingQuery() && one.seconds() >= toleratedSeconds)
+        .findFirst();
+  }
+
+  private String describe(Statement statement) {
+    return "a long statement of user %s. Let it end, or run this on %s: KILL QUERY %s"
+        .formatted(statement.user(), context.instance().identity().unit(), statement.id());
   }
 
   private void reportAndPause(MysqlSession session, Duration pause) throws SQLException {

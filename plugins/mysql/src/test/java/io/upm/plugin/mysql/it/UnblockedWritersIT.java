@@ -14,6 +14,7 @@ import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -84,6 +85,30 @@ class UnblockedWritersIT {
       dump = startDump();
       insertUntil(() -> messages.stream().anyMatch(message -> message.contains("shop.locked")));
     }
+    insertUntil(dump::isDone);
+    dump.get();
+  }
+
+  @Test
+  void aDumpGivesWayToAReportThatStartsWhileItWaitsForAWriter() throws Exception {
+    endQueries();
+    unit.run("CREATE TABLE shop.written (id INT PRIMARY KEY)");
+    FutureTask<?> dump;
+    try (MysqlSession writer = unit.admin()) {
+      writer.run("LOCK TABLES shop.written WRITE");
+      Callable<Boolean> isLocking =
+          () -> writer.rows("SHOW PROCESSLIST").toString().contains("WITH READ LOCK");
+      dump = startDump();
+      await().atMost(MysqlUnit.PATIENCE).until(isLocking);
+      report = startQuery("SELECT SLEEP(300) FROM shop.orders LIMIT 1");
+      // The write ends before the lock's timeout.
+      Instant end = Instant.now().plusSeconds(1);
+      await().until(() -> !isLocking.call() || Instant.now().isAfter(end));
+    }
+
+    insertUntil(
+        () -> messages.stream().anyMatch(message -> message.endsWith("KILL QUERY " + report)));
+    unit.run("KILL QUERY " + report);
     insertUntil(dump::isDone);
     dump.get();
   }
