@@ -43,7 +43,7 @@ public final class WritableServer {
   }
 
   /**
-   * Runs DDL that locks users' tables. Their clients queue behind it while it waits for another
+   * Runs a statement that locks users' tables. Their clients queue behind it while it waits for another
    * session, so it fails after a second.
    */
   public static void runWithShortLockWait(MysqlSession session, String statement)

@@ -22,6 +22,7 @@ import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.plugin.mysql.live.StartupTimeZone;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
+import io.upm.plugin.mysql.replication.BlockingWriters;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -111,6 +112,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     return standby
         .control(instance, request)
         .or(() -> ClonePrecheck.answer(instance, accounts, request))
+        .or(() -> BlockingWriters.answer(instance, accounts, request))
         .orElseGet(() -> EngineLifecycle.super.control(instance, request));
   }
 

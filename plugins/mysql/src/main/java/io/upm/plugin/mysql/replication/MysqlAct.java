@@ -153,7 +153,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
 
   private void makeReadOnly() {
     if (!step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
-      alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step));
+      alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step, nodes));
       return;
     }
     String successor = step.argument(MysqlSteps.SUCCESSOR);
@@ -168,7 +168,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   /** Returns the final GTID set, or empty if the next step has to drain the source again. */
   private Optional<GtidSet> stopCommits(MysqlSession session, MysqlServerState state)
       throws SQLException {
-    MysqlChanges.makeReadOnly(session, state, step);
+    MysqlChanges.makeReadOnly(session, state, step, nodes);
     try {
       return Optional.of(SourceDrain.drainAndReadGtids(session, step, management.user()));
     } catch (PluginException e) {

@@ -9,7 +9,9 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.PartialTransaction;
 import io.upm.plugin.mysql.client.ServerReader;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
+import io.upm.plugin.mysql.client.WritableServer;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Step;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,25 +35,40 @@ final class MysqlChanges {
       """;
 
   private static final int APPLY_SECONDS = 5;
+  private static final int DISCONNECT_ATTEMPTS = 3;
+  private static final int LOCK_WAIT_TIMEOUT = 1205;
 
   /** The limit for one step. The next step commits the rest. */
   private static final int MAX_EMPTY_TRANSACTIONS = 100;
 
   private MysqlChanges() {}
 
-  static void makeReadOnly(MysqlSession session, MysqlServerState state, Step step)
+  static void makeReadOnly(MysqlSession session, MysqlServerState state, Step step, Nodes nodes)
       throws SQLException {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
-
-      session.run("SET SESSION lock_wait_timeout = ?", SwitchoverObstacles.WRITE_SECONDS);
       if (step.arguments().containsKey(MysqlSteps.END_WRITES)) {
-        // KILL QUERY would acknowledge a commit that waits for a replica.
-        MysqlClients.disconnect(
-            session, SwitchoverObstacles.writers(session, /* minimumSeconds= */ 0).keySet());
+        // A new long write can start right after a disconnect, so there are several attempts.
+        for (int attempt = 0; attempt < DISCONNECT_ATTEMPTS && !tryMakeReadOnly(session); attempt++) {
+          BlockingWriters.disconnect(step, nodes, session);
+        }
       }
+      session.run("SET SESSION lock_wait_timeout = ?", SwitchoverObstacles.WRITE_SECONDS);
     }
     // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");
+  }
+
+  /** Gives running writes a second to end. */
+  private static boolean tryMakeReadOnly(MysqlSession session) throws SQLException {
+    try {
+      WritableServer.runWithShortLockWait(session, "SET GLOBAL super_read_only = ON");
+      return true;
+    } catch (SQLException e) {
+      if (e.getErrorCode() != LOCK_WAIT_TIMEOUT) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   static void makeWritable(MysqlSession session, MysqlServerState state, Step step)

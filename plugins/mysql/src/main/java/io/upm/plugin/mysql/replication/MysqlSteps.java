@@ -11,6 +11,7 @@ import io.upm.spi.topology.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Builds the steps that change one server, as data. {@link MysqlAct} runs them. */
 final class MysqlSteps {
@@ -85,7 +86,7 @@ final class MysqlSteps {
   /** The switchover candidate, on the step that makes the old source read-only. */
   static final String SUCCESSOR = "relievedBy";
 
-  /** The argument and intent note of a switchover that has waited long enough for writers. */
+  /** The argument and intent note that says which {@link BlockingWriters} are disconnected. */
   static final String END_WRITES = "endWrites";
 
   private MysqlSteps() {}
@@ -105,11 +106,9 @@ final class MysqlSteps {
       ReachableServer successor,
       List<ReachableServer> replicas,
       boolean semiSync,
-      boolean endWrites) {
+      Optional<String> endWrites) {
     Map<String, String> arguments = sourceArguments(successor);
-    if (endWrites) {
-      arguments.put(END_WRITES, "true");
-    }
+    endWrites.ifPresent(scope -> arguments.put(END_WRITES, scope));
     arguments.put(SUCCESSOR, successor.name());
     arguments.put(OLD_SOURCE, source.name());
     arguments.put(OLD_SOURCE_UUID, source.uuid());

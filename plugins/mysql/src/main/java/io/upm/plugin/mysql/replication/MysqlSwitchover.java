@@ -161,7 +161,10 @@ final class MysqlSwitchover {
   private static Decision start(MysqlSituation situation, ReachableServer source, String target) {
     var notes = new HashMap<>(Map.of(FROM, source.name(), FROM_UUID, source.uuid()));
     if (situation.observation().switchoverObstacle().isPresent()) {
-      notes.put(MysqlSteps.END_WRITES, "true");
+      notes.put(MysqlSteps.END_WRITES, BlockingWriters.ALL);
+    } else if (situation.memory().fact(LongWriteWait.SINCE).isPresent()) {
+      // A batch job's next statement may be too young to count as an obstacle yet.
+      notes.put(MysqlSteps.END_WRITES, BlockingWriters.RECENT);
     }
     Intent intent = situation.intent(KIND, target, TIMEOUT, notes);
     return new Remember(
@@ -259,7 +262,7 @@ final class MysqlSwitchover {
               candidate,
               InitialReplicas.forSwitchover(situation, oldSource, candidate),
               situation.semiSync(),
-              intent.notes().containsKey(MysqlSteps.END_WRITES)));
+              Optional.ofNullable(intent.notes().get(MysqlSteps.END_WRITES))));
     }
     GtidSet missing = oldSource.executed().minus(candidate.executed());
     if (!missing.isEmpty()) {

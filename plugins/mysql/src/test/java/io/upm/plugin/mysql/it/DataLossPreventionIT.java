@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.topology.Decision;
@@ -177,6 +178,47 @@ final class DataLossPreventionIT {
 
     assertThat(loop.memory().source()).contains("db-1");
     assertThat(trio.b().value("SELECT COUNT(*) FROM shop.batch WHERE id < 100")).isEqualTo("2");
+  }
+
+  /** The topology's own account may not disconnect an administrator. */
+  @Test
+  void anAdministratorsNextLongWriteDoesNotEndASwitchover() throws SQLException {
+    trio.a().run("CREATE TABLE shop.job (id INT PRIMARY KEY)");
+    loop.use(new MysqlAgents(trio.units()));
+    try (MysqlSession session = trio.a().admin()) {
+      session.within(Duration.ofMinutes(5));
+      String id = session.value("SELECT CONNECTION_ID()");
+      String running =
+          "SELECT info FROM information_schema.processlist WHERE id = %s AND time >= ".formatted(id);
+      Thread.startVirtualThread(
+          new FutureTask<>(() -> {
+            try {
+              session.run("INSERT INTO shop.job SELECT SLEEP(200)");
+            } catch (SQLException killed) {
+              session.run("INSERT INTO shop.job SELECT SLEEP(201)");
+            }
+            return true;
+          }));
+      await().until(() -> trio.a().rows(running + 3).toString().contains("200"));
+      prefer(trio.b(), trio.a(), trio.c());
+      loop.settleWaiting("has ended its long write or table lock");
+
+      trio.a().run("KILL QUERY " + id);
+      await().until(() -> trio.a().rows(running + 0).toString().contains("201"));
+      loop.until(_ ->
+          loop.memory().source().orElseThrow().equals("db-1")
+              || new SourceWish(loop.memory()).hasAttempt());
+      // Closing the session would wait for a statement that has survived.
+      trio.a().rows(running + 0).stream()
+          .filter(row -> row.toString().contains("201"))
+          .forEach(_ -> trio.a().run("KILL " + id));
+
+      assertThat(loop.memory().source()).contains("db-1");
+    } finally {
+      loop.use(MysqlAgents.NONE);
+    }
+    loop.settle();
+    assertThat(trio.b().rows("TABLE shop.job")).isEmpty();
   }
 
   @Test

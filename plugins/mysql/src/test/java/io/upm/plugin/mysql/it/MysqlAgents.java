@@ -12,6 +12,7 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeTls;
 import io.upm.spi.topology.Nodes;
+import io.upm.testkit.ForwardingNodes;
 import io.upm.testkit.engine.LiveNodes;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,7 +28,7 @@ record MysqlAgents(List<MysqlUnit> units) {
   Nodes nodes(
       List<Endpoint> endpoints, Map<String, Credential> credentials, Consumer<String> killer) {
     List<Node> well = LiveNodes.well(endpoints, credentials, killer).all();
-    return new LiveNodes(
+    Nodes live = new LiveNodes(
         well.stream()
             .map(node ->
                 unit(node.name())
@@ -37,6 +38,19 @@ record MysqlAgents(List<MysqlUnit> units) {
             .toList(),
         credentials,
         killer);
+    return new ForwardingNodes() {
+      @Override
+      public Nodes own() {
+        return live;
+      }
+
+      @Override
+      public Map<String, String> control(Node node, Map<String, String> request) {
+        return unit(node.name())
+            .map(unit -> unit.lifecycle().control(unit.instance(), request))
+            .orElseGet(() -> live.control(node, request));
+      }
+    };
   }
 
   private Optional<MysqlUnit> unit(String name) {
