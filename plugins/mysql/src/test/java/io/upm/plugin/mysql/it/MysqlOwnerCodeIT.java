@@ -9,6 +9,7 @@ import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.Sql;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.ProcessSpec;
@@ -325,6 +326,26 @@ class MysqlOwnerCodeIT {
     assertThat(unit.rows("SHOW CREATE TABLE copy.`t``'?\\`"))
         .isEqualTo(unit.rows("SHOW CREATE TABLE shop.`t``'?\\`"));
     new CheckData().run(new CheckData.Parameters(null), context);
+  }
+
+  /** A grant on a prefix lets its user choose the rest of a database's name. */
+  @Test
+  void noPartOfADatabasesNameBecomesAStatementOfTheRestore() throws Exception {
+    String name = Sql.quoted("shop_.'\"\\`;\nCREATE DATABASE stray;\n-- */");
+    unit.run("CREATE DATABASE " + name);
+    try {
+      runInShop(
+          "USE %s|CREATE TABLE t AS SELECT 1.5e0 AS f|CREATE TABLE u AS SELECT 2 AS n|CREATE VIEW v AS SELECT n FROM u"
+                  .formatted(name)
+              + "|CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1|CREATE PROCEDURE p () DO 1|CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO DO 1");
+
+      restoreServer(backUp(""));
+
+      assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
+      assertThat(unit.value("SELECT f + n FROM %1$s.t, %1$s.v".formatted(name))).isEqualTo("3.5");
+    } finally {
+      unit.run("DROP DATABASE IF EXISTS " + name);
+    }
   }
 
   /** In Shift JIS, the second byte of the first column's name is a backtick. */

@@ -5,6 +5,7 @@ import static io.upm.plugin.mysql.replication.MysqlModel.preferring;
 import static io.upm.plugin.mysql.replication.MysqlModel.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kit.topology.LongWriteWait;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.spi.topology.Decision;
@@ -15,6 +16,7 @@ import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Step;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +106,17 @@ class MysqlSwitchoverTest extends DecideScene {
     assertThat(model.server("b").waits).isEqualTo(mode.equals("rpl_semi_sync"));
     assertThat(model.server("a").waits).isFalse();
     assertThat(model.open()).extracting(server -> server.name).containsExactly("b");
+  }
+
+  /** Between two statements of a batch job, no write is old enough to be an obstacle. */
+  @Test
+  void disconnectsRecentWritersOnceItHasWaitedForALongWrite() {
+    model.memory = model.memory.with(LongWriteWait.SINCE, Instant.EPOCH.toString());
+
+    var makeReadOnly = (Perform) until(MysqlSteps.MAKE_READ_ONLY);
+
+    assertThat(makeReadOnly.step().arguments())
+        .containsEntry(MysqlSteps.END_WRITES, BlockingWriters.RECENT);
   }
 
   /** Each status update between these steps would keep clients waiting longer. */
