@@ -21,8 +21,8 @@ import java.util.concurrent.FutureTask;
  * table is in use, or until all statements have been short for a while. What counts as short grows
  * with the wait, because a server that always runs a report needs backups too.
  *
- * <p>The statement waits for running writes before it flushes, and a report may start meanwhile.
- * It is then cancelled, which leaves nobody waiting.
+ * <p>The statement waits for running writes before it flushes, and a report may start meanwhile. It
+ * is then cancelled, which leaves nobody waiting.
  */
 final class GlobalReadLock {
   private static final Duration MAX_WAIT = Duration.ofHours(1);

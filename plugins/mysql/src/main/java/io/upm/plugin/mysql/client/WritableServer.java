@@ -43,8 +43,8 @@ public final class WritableServer {
   }
 
   /**
-   * Runs a statement that locks users' tables. Their clients queue behind it while it waits for another
-   * session, so it fails after a second.
+   * Runs a statement that locks users' tables. Their clients queue behind it while it waits for
+   * another session, so it fails after a second.
    */
   public static void runWithShortLockWait(MysqlSession session, String statement)
       throws SQLException {

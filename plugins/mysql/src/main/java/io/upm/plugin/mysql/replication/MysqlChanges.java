@@ -48,7 +48,9 @@ final class MysqlChanges {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
       if (step.arguments().containsKey(MysqlSteps.END_WRITES)) {
         // A new long write can start right after a disconnect, so there are several attempts.
-        for (int attempt = 0; attempt < DISCONNECT_ATTEMPTS && !tryMakeReadOnly(session); attempt++) {
+        for (int attempt = 0;
+            attempt < DISCONNECT_ATTEMPTS && !tryMakeReadOnly(session);
+            attempt++) {
           BlockingWriters.disconnect(step, nodes, session);
         }
       }

@@ -189,7 +189,8 @@ final class DataLossPreventionIT {
       session.within(Duration.ofMinutes(5));
       String id = session.value("SELECT CONNECTION_ID()");
       String running =
-          "SELECT info FROM information_schema.processlist WHERE id = %s AND time >= ".formatted(id);
+          "SELECT info FROM information_schema.processlist WHERE id = %s AND time >= "
+              .formatted(id);
       Thread.startVirtualThread(
           new FutureTask<>(() -> {
             try {

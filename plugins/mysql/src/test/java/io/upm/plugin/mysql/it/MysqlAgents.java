@@ -28,16 +28,18 @@ record MysqlAgents(List<MysqlUnit> units) {
   Nodes nodes(
       List<Endpoint> endpoints, Map<String, Credential> credentials, Consumer<String> killer) {
     List<Node> well = LiveNodes.well(endpoints, credentials, killer).all();
-    Nodes live = new LiveNodes(
-        well.stream()
-            .map(node ->
-                unit(node.name())
-                    .map(unit ->
-                        withTls(new Node(node.endpoint(), true, Optional.of(health(unit))), unit))
-                    .orElse(node))
-            .toList(),
-        credentials,
-        killer);
+    Nodes live =
+        new LiveNodes(
+            well.stream()
+                .map(node ->
+                    unit(node.name())
+                        .map(unit ->
+                            withTls(
+                                new Node(node.endpoint(), true, Optional.of(health(unit))), unit))
+                        .orElse(node))
+                .toList(),
+            credentials,
+            killer);
     return new ForwardingNodes() {
       @Override
       public Nodes own() {
