@@ -30,6 +30,7 @@ class StandbyMutantTest {
           StandbyHistory.themeOf(seed).contains(needed) ? mutant.run(seed) : Optional.empty();
       if (violation.isPresent()) {
         assertThat(StandbyHistory.violationOf(seed)).as("seed %d with the fix", seed).isEmpty();
+        System.out.printf("Seed %d finds the mutant. %s%n", seed, violation.get());
         return violation.get().toString();
       }
     }
