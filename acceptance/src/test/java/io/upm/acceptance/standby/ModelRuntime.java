@@ -36,7 +36,7 @@ final class ModelRuntime {
   Decision decision = new Decision.Nothing();
   List<StandbyNode> polled = List.of();
 
-  /** The annotation of {@code upm promote --accept-data-loss}, which nothing removes. */
+  /** The annotation of {@code upm promote --accept-data-loss}, which only a refusal removes. */
   Optional<Long> forcedEpoch = Optional.empty();
 
   ModelRuntime(ModelSet set) {
@@ -87,6 +87,7 @@ final class ModelRuntime {
     }
     polled = readings.values().stream().flatMap(reading -> reading.value().stream()).toList();
     var standby = new DecideStandby(ModelSet.NAMESPACE, state, polled, now);
+    forcedEpoch = forcedEpoch.filter(_ -> !standby.isPromotionRefused());
     var status = new StandbyReport(standby, readings, ModelSet.NAME);
     report = status.report();
     condition = polled.isEmpty() ? condition : Optional.of(status.condition());

@@ -10,6 +10,7 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.ViewException;
+import io.upm.view.operation.StandbyObservation;
 import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.planner.ForcedPromotionPlanner;
@@ -119,7 +120,13 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
         awaitLimit(session, planner);
       }
       promotion.writes().forEach(runner::send);
-      return await(() -> session.awaitedPrimary(session.observe()), standby);
+      return await(
+          () -> {
+            StandbyObservation now = session.observe();
+            now.requirePromotionRequested();
+            return session.awaitedPrimary(now);
+          },
+          standby);
     }
   }
 

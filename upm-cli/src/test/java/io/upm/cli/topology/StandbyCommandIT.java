@@ -156,6 +156,21 @@ class StandbyCommandIT {
   }
 
   @Test
+  void aWithdrawnPromotionEndsTheCommand() {
+    var command =
+        CompletableFuture.supplyAsync(
+            () -> run("promote orders --accept-data-loss --yes --timeout 1m"));
+    await().atMost(Duration.ofMinutes(1)).until(() -> command.isDone() || isPromoted());
+    topology()
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            json(
+                "{'metadata':{'annotations':null},'status':{'ready':false,'message':'North is the primary.'}}"));
+
+    assertThat(command.join().failure(1)).contains("is withdrawn", "North is the primary.");
+  }
+
+  @Test
   void aRefusedTimeLeavesTheSpecAsItWas() {
     echo(TIME, Target.PASSED);
 

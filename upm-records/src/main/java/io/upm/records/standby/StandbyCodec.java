@@ -29,6 +29,7 @@ public final class StandbyCodec {
   private static final String UNTIL = "applyUntil";
   private static final String TARGET = "applyTarget";
   private static final String DIFFERING_PARAMETERS = "differingParameters";
+  private static final String PROMOTION_REFUSED = "promotionRefused";
   private static final String REFUSAL = "standby.refusal";
   private static final Set<String> FACTS =
       Set.of(
@@ -196,6 +197,7 @@ public final class StandbyCodec {
         StandbyProtocol.DELAY_SETTING,
         Optional.of(reply.delay().toSeconds()).filter(seconds -> seconds > 0));
     putFlag(values, StandbyProtocol.STREAMING, reply.isStreaming());
+    putFlag(values, PROMOTION_REFUSED, reply.isPromotionRefused());
     if (reply.divergence() != Divergence.NONE) {
       values.put(
           StandbyProtocol.DIVERGED, Boolean.toString(reply.divergence() == Divergence.RESEEDABLE));
@@ -259,6 +261,7 @@ public final class StandbyCodec {
                 Boolean.parseBoolean(ready) ? Divergence.RESEEDABLE : Divergence.AWAITS_BACKUP)
             .orElse(Divergence.NONE),
         constant(values, StandbyProtocol.PROMOTION, Promotion.NONE),
+        values.containsKey(PROMOTION_REFUSED),
         decodeRelease(values),
         withPrefix(values, StandbyProtocol.PASSWORD));
   }

@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param position the unit's log position, once it follows
  * @param dataUntil the time up to which it has every commit
  * @param lag includes the intended {@code delay}
+ * @param isPromotionRefused whether the unit doesn't act on the last {@link
+ *     RuntimePoll#forcedEpoch}
  * @param passwords the source's passwords that differ from the Secret's, by user
  */
 public record StandbyReply(
@@ -42,6 +44,7 @@ public record StandbyReply(
     boolean isStreaming,
     Divergence divergence,
     Promotion promotion,
+    boolean isPromotionRefused,
     Optional<Release> release,
     Map<String, String> passwords) {
   /** The reply of a unit whose set has no standby, and is none. */
@@ -110,6 +113,7 @@ public record StandbyReply(
     public boolean isStreaming;
     public Divergence divergence = Divergence.NONE;
     public Promotion promotion = Promotion.NONE;
+    public boolean isPromotionRefused;
     public Optional<Release> release = Optional.empty();
     public Map<String, String> passwords = Map.of();
 
@@ -133,6 +137,7 @@ public record StandbyReply(
           isStreaming,
           divergence,
           promotion,
+          isPromotionRefused,
           release,
           passwords);
     }
@@ -158,6 +163,7 @@ public record StandbyReply(
     draft.isStreaming = isStreaming;
     draft.divergence = divergence;
     draft.promotion = promotion;
+    draft.isPromotionRefused = isPromotionRefused;
     draft.release = release;
     draft.passwords = passwords;
     return draft;

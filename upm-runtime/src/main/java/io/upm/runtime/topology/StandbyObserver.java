@@ -1,10 +1,14 @@
 package io.upm.runtime.topology;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.runtime.topology.catalog.TopologyKind;
 import io.upm.runtime.topology.standby.DecideSource;
 import io.upm.runtime.topology.standby.DecideStandby;
 import io.upm.runtime.topology.standby.LateUnits;
@@ -89,6 +93,9 @@ final class StandbyObserver {
             state,
             readings.values().stream().flatMap(reading -> reading.value().stream()).toList(),
             nodes.now());
+    if (forcedEpoch.isPresent() && standby.isPromotionRefused()) {
+      withdrawPromotion(context);
+    }
     var report = new StandbyReport(standby, readings, object.name());
     if (isActive) {
       context.topology().credentials(spec).stream()
@@ -126,6 +133,25 @@ final class StandbyObserver {
                 .condition()
                 .filter(_ -> standby.units().isEmpty())
                 .orElseGet(report::condition)));
+  }
+
+  /** The agents keep refusing, so a failure is retried. */
+  private void withdrawPromotion(ReconcileContext context) {
+    TopologyResource object = context.object();
+    try {
+      dependencies
+          .client()
+          .genericKubernetesResources(TopologyKind.context(context.topology().kind()))
+          .inNamespace(object.namespace())
+          .withName(object.name())
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"metadata\":{\"annotations\":{\"%s\":null}}}"
+                  .formatted(Names.ANNOTATION_PROMOTE_STANDBY));
+      LOG.info("The promotion of {} is withdrawn, because its units refuse it.", object.key());
+    } catch (KubernetesClientException e) {
+      LOG.warn("The refused promotion of {} can't be withdrawn: {}", object.key(), e.getMessage());
+    }
   }
 
   /** Amends what the plugin's manager has decided for a set that isn't a standby. */

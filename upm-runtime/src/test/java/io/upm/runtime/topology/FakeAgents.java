@@ -24,6 +24,9 @@ final class FakeAgents implements Agents {
   private final List<String> kills = new CopyOnWriteArrayList<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
 
+  /** The answer to every control request. */
+  volatile Map<String, String> controlReply = Map.of();
+
   void say(UnitKey unit, Health health) {
     say(unit, health, Optional.empty());
   }
@@ -59,6 +62,11 @@ final class FakeAgents implements Agents {
   /** Returns one line for each kill request. */
   List<String> kills() {
     return kills;
+  }
+
+  @Override
+  public Map<String, String> control(UnitKey unit, Map<String, String> request) {
+    return controlReply;
   }
 
   @Override

@@ -14,6 +14,8 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ServiceSpec;
 import io.upm.api.TestManifests;
+import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StandbyReply;
 import io.upm.runtime.testing.NewerCrd;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.SetView;
@@ -28,6 +30,36 @@ import org.junit.jupiter.api.Timeout;
 /** How topology objects and their status are written. */
 @Timeout(180)
 final class TopologyObjectsIT extends TopologyScene {
+  @Test
+  void aStandbysRefusedPromotionIsWithdrawn() {
+    units("demo-0");
+    create("demo", "no", "demo-0");
+    awaitReady("demo");
+    loops.close();
+    object("demo")
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"status\":{\"facts\":{\"standby.role\":\"standby\"}}}");
+    annotate("demo", Names.ANNOTATION_PROMOTE_STANDBY, "0");
+    var reply = new StandbyReply.Draft();
+    reply.role = StandbyReply.Role.FOLLOWING;
+    reply.promotion = StandbyReply.Promotion.REQUESTED;
+    agents.controlReply = StandbyCodec.encodeReply(reply.build());
+    loops = newLoops();
+    loops.start();
+    await().until(() -> condition("demo", "Standby").equals("True PromotionPending"));
+    assertThat(object("demo").require().getMetadata().getAnnotations())
+        .containsKey(Names.ANNOTATION_PROMOTE_STANDBY);
+
+    reply.isPromotionRefused = true;
+    agents.controlReply = StandbyCodec.encodeReply(reply.build());
+    await()
+        .untilAsserted(() ->
+            assertThat(object("demo").require().getMetadata().getAnnotations())
+                .doesNotContainKey(Names.ANNOTATION_PROMOTE_STANDBY));
+  }
+
   @Test
   void statusIsOnlyWrittenInTheStateThatWasObserved() throws Exception {
     units("demo-0");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
@@ -137,6 +138,27 @@ public record StandbyObservation(UnitSet set, Optional<Found> topology) {
           throw refusal(
               "The spec of %s is not applied: %s".formatted(role().name(), invalid.getMessage()));
         });
+  }
+
+  /**
+   * Checks that the runtime has not withdrawn a forced promotion, as it does with a refused one.
+   */
+  public void requirePromotionRequested() {
+    boolean isWithdrawn =
+        hasStandbyTopology()
+            && !status("ready").asBoolean()
+            && !role().hasReason(StandbyReasons.PROMOTING)
+            && !topology
+                .orElseThrow()
+                .object()
+                .getMetadata()
+                .getAnnotations()
+                .containsKey(Names.ANNOTATION_PROMOTE_STANDBY);
+    if (isWithdrawn) {
+      throw refusal(
+          "%s was not promoted, and the request is withdrawn. It no longer has spec.standbyOf. It reports: %s"
+              .formatted(role().name(), message()));
+    }
   }
 
   /** Checks that the spec still has the values of a merge patch. */

@@ -48,6 +48,14 @@ public record DecideStandby(
                         .contains(unit.reply().promotion())));
   }
 
+  /**
+   * Whether a forced promotion must be withdrawn. It would otherwise take effect when the user
+   * corrects the spec, and fence a healthy primary.
+   */
+  public boolean isPromotionRefused() {
+    return !isPromoting() && units.stream().anyMatch(unit -> unit.reply().isPromotionRefused());
+  }
+
   /** Whether the set may change its role at any moment. */
   public boolean isChanging() {
     return isPromoting()

@@ -36,7 +36,7 @@ final class ClaimPublisher {
             ? StandbyUnit.folderOf(state.peer().orElseThrow())
             : unit.folder();
     try {
-      PrimaryClaim newest = new RecordReader(unit, loser).newestClaim();
+      PrimaryClaim newest = new RecordReader(unit, loser).newestClaimOfPeer();
       if (!TakeoverRules.isOvertaken(claim, newest, loser.toString(), state)) {
         unit.records(loser).publish(claim, unit);
       } else if (state.isSource() || claim.isHandover()) {

@@ -25,9 +25,11 @@ final class PromotionTracker {
   private Optional<String> refusal = Optional.empty();
   private Optional<PrimaryClaim> promotion = Optional.empty();
 
-  /** The last target time that the unit was seen not to have passed. */
-  private Optional<Instant> reachableTarget = Optional.empty();
+  /** The last target time that the unit has compared its data with. */
+  private Optional<Instant> checkedTarget = Optional.empty();
 
+  private boolean hasPassedTarget;
+  private boolean isRefused;
   private boolean hasAsked;
   private PromotionTimeouts timeouts = new PromotionTimeouts(Instant.EPOCH);
 
@@ -45,18 +47,25 @@ final class PromotionTracker {
     return timeouts;
   }
 
-  /** Returns why the last round did not begin a forced promotion. */
+  /** Whether the last round has refused a forced promotion. */
+  boolean isRefused() {
+    return isRefused;
+  }
+
+  /** Returns why a forced promotion was refused. It outlasts the request, which is withdrawn. */
   Optional<String> refusal() {
     return refusal;
   }
 
   void observeTarget(StandbySettings peer, StandbyProgress progress) {
-    reachableTarget = peer.targetTime().filter(_ -> progress.phase() != Phase.PAST_TARGET);
+    checkedTarget = peer.targetTime();
+    hasPassedTarget = progress.phase() == Phase.PAST_TARGET;
   }
 
   /** Finds out whether a promotion has begun, and begins a forced one. */
   StandbyState advance(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
-    refusal = Optional.empty();
+    refusal = refusal.filter(_ -> before.lastPrimary().isPresent());
+    isRefused = false;
     PrimaryClaim newest = source.claim();
     String loser = source.folder().toString();
     // A request from before this source became the primary has expired.
@@ -68,6 +77,7 @@ final class PromotionTracker {
     hasAsked |= isForced || unit.desired().isEmpty();
     if (state.detachedFrom().isPresent()) {
       // The data of a drill never takes over.
+      isRefused = isForced;
       return state;
     }
     if (promotion.isEmpty()) {
@@ -86,7 +96,13 @@ final class PromotionTracker {
               .map(claim -> isForced ? claim.withoutFinalPosition() : claim);
       return state;
     }
-    return isForced && mayBeForced(state.peer().orElseThrow()) ? force(unit, state, newest) : state;
+    if (!isForced || !isTargetChecked(state.peer().orElseThrow())) {
+      return state;
+    }
+    StandbyState next =
+        mayBeForced(state.peer().orElseThrow()) ? force(unit, state, newest) : state;
+    isRefused = next.equals(state) && promotion.isEmpty();
+    return next;
   }
 
   /** The claim that has replaced the source may expire, or be unreachable in a disaster. */
@@ -101,10 +117,13 @@ final class PromotionTracker {
         : state;
   }
 
+  private boolean isTargetChecked(StandbySettings peer) {
+    return peer.targetTime().isEmpty() || peer.targetTime().equals(checkedTarget);
+  }
+
   /** A promotion to a time must not fence the source for other data than the user has chosen. */
   private boolean mayBeForced(StandbySettings peer) {
-    return !peer.detaches()
-        && (peer.targetTime().isEmpty() || peer.targetTime().equals(reachableTarget));
+    return !peer.detaches() && (peer.targetTime().isEmpty() || !hasPassedTarget);
   }
 
   private StandbyState force(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
@@ -121,7 +140,7 @@ final class PromotionTracker {
               .map(this::wrongSource);
       return state;
     }
-    PrimaryClaim claim = TakeoverRules.forcedClaim(unit, state, newest);
+    PrimaryClaim claim = TakeoverRules.forcedClaim(unit, state, newest, memory.lastReport(unit));
     if (!TakeoverRules.isOvertaken(claim, newest, source.folder().toString(), state)) {
       promotion = Optional.of(claim);
       return state.withUnpublished(promotion);
@@ -133,7 +152,7 @@ final class PromotionTracker {
   }
 
   private String wrongSource(String lastPrimary) {
-    return "It is not promoted, because %s is not known to be the primary, and another set could stay writable. Set spec.standbyOf.source to %s and repeat upm promote. That set is then fenced. To stay a standby, first remove the annotation upm.io/promote-standby from this set's topology object."
+    return "It is not promoted, because %s is not known to be the primary, and another set could stay writable. Set spec.standbyOf.source to %s to follow that set. To fence it instead, then repeat upm promote."
         .formatted(source.folder(), lastPrimary);
   }
 

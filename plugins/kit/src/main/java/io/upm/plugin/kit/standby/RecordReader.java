@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Reads the {@link StandbyRecords} that a unit may act on. It skips a damaged or unauthenticated
@@ -60,11 +61,33 @@ final class RecordReader {
 
   /** Whether the unit's set has claimed the primary role after an epoch. */
   boolean hasOwnClaimAfter(long epoch) {
+    return claimsAfter(epoch).anyMatch(unit::isNamedBy);
+  }
+
+  /**
+   * Returns the newest claim of a set that this one may have handed over to. Until that set has
+   * published its own claim, its folder can still have one that names a third set.
+   */
+  PrimaryClaim newestClaimOfPeer() {
+    PrimaryClaim newest = newestClaim();
+    String peer = records.set().toString();
+    if (newest.names(peer) || newest.names(unit.folder().toString())) {
+      return newest;
+    }
+    return new RecordReader(unit, unit.folder())
+        .claimsAfter(newest.epoch())
+        .filter(claim -> claim.isHandover() && claim.names(peer))
+        .findFirst()
+        .map(PrimaryClaim::withoutFinalPosition)
+        .orElse(newest);
+  }
+
+  private Stream<PrimaryClaim> claimsAfter(long epoch) {
     return records.list().claims().reversed().stream()
         .limit(MAX_RECORDS)
         .flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream())
         .map(Accepted::value)
-        .anyMatch(claim -> claim.epoch() > epoch && unit.isNamedBy(claim));
+        .filter(claim -> claim.epoch() > epoch);
   }
 
   PrimaryClaim newestClaim() {

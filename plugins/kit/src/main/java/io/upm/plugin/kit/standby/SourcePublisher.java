@@ -109,7 +109,6 @@ final class SourcePublisher {
               "Two sets with that folder ask to take over. Delete the copy, or give its BackupStore a prefix of its own.");
       return;
     }
-    long highest = requests.stream().mapToLong(StandbyHeartbeat::epoch).reduce(epoch, Math::max);
     status.notice =
         requests.stream()
             .map(StandbyHeartbeat::obstacle)
@@ -118,8 +117,16 @@ final class SourcePublisher {
     if (status.notice.isEmpty()) {
       status.peer = successor;
       status.successorId = ids.stream().findFirst();
-      status.nextEpoch = Optional.of(highest + 1);
+      status.nextEpoch = Optional.of(highestEpoch(epoch) + 1);
     }
+  }
+
+  /**
+   * The next primary's epoch must exceed that of every standby. Only then do they notice the
+   * change, and their requests for a promotion expire.
+   */
+  private long highestEpoch(long own) {
+    return heartbeats.stream().mapToLong(StandbyHeartbeat::epoch).reduce(own, Math::max);
   }
 
   private void onListing(StandbyUnit unit, OwnFolderWatch.View folder) {
@@ -149,7 +156,7 @@ final class SourcePublisher {
         CertificateFiles.of(unit.instance())
             .flatMap(CertificateFiles::authority)
             .map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
-    values.putAll(SourceReport.values(epoch, successor, ca, unit));
+    values.putAll(SourceReport.values(epoch, highestEpoch(epoch), successor, ca, unit));
     unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
     lastReport = time;
     reportedSuccessor = successor;

@@ -16,6 +16,9 @@ public record SourceReport(BackupManifest manifest) {
   /** The folder in the source's own {@code spec.standbyOf}. */
   private static final String SUCCESSOR = "upm:successor";
 
+  /** A drill raises a standby's epoch above that of its source. */
+  private static final String HIGHEST_EPOCH = "upm:highestEpoch";
+
   static final String CA = "upm:ca";
   private static final String UNAUTHENTICATED_STANDBY = "upm:unauthenticatedStandby";
   private static final String ENCRYPTS = "upm:encrypts";
@@ -23,8 +26,9 @@ public record SourceReport(BackupManifest manifest) {
 
   /** Returns the values that a report has beside the engine's. */
   static Map<String, String> values(
-      long epoch, String successor, Optional<String> ca, StandbyUnit unit) {
+      long epoch, long highestEpoch, String successor, Optional<String> ca, StandbyUnit unit) {
     var values = new HashMap<>(Map.of(EPOCH, Long.toString(epoch), SUCCESSOR, successor));
+    values.put(HIGHEST_EPOCH, Long.toString(highestEpoch));
     values.put(
         UNAUTHENTICATED_STANDBY,
         Boolean.toString(unit.olderPeers().have(OlderPeers.Trait.UNAUTHENTICATED, unit)));
@@ -45,6 +49,11 @@ public record SourceReport(BackupManifest manifest) {
 
   long epoch() {
     return Long.parseLong(value(EPOCH));
+  }
+
+  /** Returns the highest epoch of the source and its standbys; 0 for a source of 0.3.0. */
+  long highestEpoch() {
+    return value(HIGHEST_EPOCH).isEmpty() ? 0 : Long.parseLong(value(HIGHEST_EPOCH));
   }
 
   String successor() {

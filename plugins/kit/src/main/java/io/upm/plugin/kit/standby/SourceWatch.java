@@ -102,7 +102,7 @@ final class SourceWatch {
             .isEmpty()
         || refusal.isPresent()
         || unit.hasElapsed(IDLE_LISTING_INTERVAL, lastListing)) {
-      PrimaryClaim listed = reader.newestClaim();
+      PrimaryClaim listed = reader.newestClaimOfPeer();
       // A claim that can no longer be read still holds.
       claim = reader.refusal().isPresent() && listed.epoch() < claim.epoch() ? claim : listed;
       lastListing = unit.now();

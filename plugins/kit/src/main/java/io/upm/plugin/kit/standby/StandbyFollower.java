@@ -101,6 +101,7 @@ final class StandbyFollower {
     StandbyState state = file.write(unit.instance(), promotion.advance(unit, before, poll));
     var status = new Draft();
     status.refusal = source.refusal();
+    status.isPromotionRefused = promotion.isRefused();
     status.follower =
         new FollowerStatus(
             source.liveness(unit), Optional.empty(), FollowerStatus.Target.NOT_REACHED);

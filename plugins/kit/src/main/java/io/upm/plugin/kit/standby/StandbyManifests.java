@@ -55,7 +55,12 @@ final class StandbyManifests {
   static SourceReport decodeReport(BackupManifest manifest) {
     var report = new SourceReport(SignedManifests.without(BackupManifest.MAC, manifest));
     // A damaged value must fail here, and not at its first use.
-    var _ = List.of(report.epoch(), report.time(), EngineVersion.parse(manifest.version()));
+    var _ =
+        List.of(
+            report.epoch(),
+            report.highestEpoch(),
+            report.time(),
+            EngineVersion.parse(manifest.version()));
     return report;
   }
 

@@ -59,7 +59,7 @@ record StandbyState(
     }
     if (claim.names(unit.folder().toString())) {
       // A unit with a new volume learns here that its set was detached.
-      return (claim.epoch() == epoch ? this : source(claim.epoch()))
+      return (claim.epoch() == epoch ? this : sourceAfter(claim, unit))
           .withDetachedFrom(
               detachedFrom.or(() -> claim.detachedFrom().filter(_ -> unit.isNamedBy(claim))));
     }
@@ -67,6 +67,14 @@ record StandbyState(
             ? following(claim.epoch(), StandbySettings.throughBucket(claim.primary()))
             : fenced(claim.epoch(), claim.primary()))
         .withDetachedFrom(detachedFrom.filter(claim::names));
+  }
+
+  /** A new volume needs the predecessor, to renew the claim that fences that set. */
+  private static StandbyState sourceAfter(PrimaryClaim own, StandbyUnit unit) {
+    return of(
+        Role.SOURCE,
+        own.epoch(),
+        own.predecessor().filter(_ -> unit.isNamedBy(own)).map(StandbySettings::throughBucket));
   }
 
   /**
@@ -97,8 +105,7 @@ record StandbyState(
 
   /** Returns the claim that a primary keeps in its own folder. */
   PrimaryClaim ownClaim(StandbyUnit unit) {
-    boolean hasAppliedPeer =
-        release.promotion() == Promotion.PLANNED || release.promotion() == Promotion.FORCED;
+    boolean hasAppliedPeer = release.promotion() != Promotion.RESUMING;
     return new PrimaryClaim(
         epoch,
         unit.folder().toString(),

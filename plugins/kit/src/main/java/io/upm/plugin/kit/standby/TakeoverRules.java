@@ -38,10 +38,13 @@ final class TakeoverRules {
     return !(isEarlier && (precedesFence || newest.names(claim.primary())));
   }
 
-  /** Returns the claim of a forced promotion. */
-  static PrimaryClaim forcedClaim(StandbyUnit unit, StandbyState state, PrimaryClaim newest) {
+  /** Returns the claim of a forced promotion, with an epoch above all that the unit knows of. */
+  static PrimaryClaim forcedClaim(
+      StandbyUnit unit, StandbyState state, PrimaryClaim newest, Optional<SourceReport> report) {
+    long reported = report.map(SourceReport::highestEpoch).orElse(0L);
     return PrimaryClaim.withoutHandover(
-            Math.max(state.epoch(), newest.epoch()) + 1, unit.folder().toString())
+            Math.max(Math.max(state.epoch(), newest.epoch()), reported) + 1,
+            unit.folder().toString())
         .withSetId(unit.setId());
   }
 

@@ -110,6 +110,13 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     file.write(unit().instance(), StandbyState.following(0, unit().desired().orElseThrow()));
   }
 
+  /** Replaces the data, and keeps the epoch, as the {@link StandbySeeder} does. */
+  void reseed() {
+    file.write(
+        unit().instance(), StandbyState.following(state().epoch(), unit().desired().orElseThrow()));
+    rounds.forgetProgress(unit().instance());
+  }
+
   /** Puts a key that consists of one repeated byte into the store's Secret. */
   void addKey(String name, int fill) throws IOException {
     var key = new byte[32];

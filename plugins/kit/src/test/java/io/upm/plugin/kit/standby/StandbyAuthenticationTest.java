@@ -121,7 +121,7 @@ class StandbyAuthenticationTest {
     run(90, east, west);
     bucket.publish(
         REPORT,
-        east.unit().manifest(SourceReport.values(0, "", Optional.of("foreign"), east.unit())));
+        east.unit().manifest(SourceReport.values(0, 0, "", Optional.of("foreign"), east.unit())));
     run(5, west);
     assertThat(west.followed.flatMap(Upstream::report).orElseThrow().ca()).isEmpty();
     assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains(REPORT + " is ignored");

@@ -8,6 +8,7 @@ import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
+import io.upm.spi.store.BackupManifest;
 import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +74,7 @@ class StandbyDrillTest {
     run(120);
     assertThat(west.state().isSource()).isFalse();
     assertThat(east.writable).isTrue();
+    assertThat(isRefused()).isTrue();
   }
 
   @Test
@@ -102,6 +104,7 @@ class StandbyDrillTest {
     run(60);
     assertThat(east.writable).isTrue();
     assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains("already has commits after");
+    assertThat(isRefused()).isTrue();
   }
 
   @Test
@@ -122,16 +125,7 @@ class StandbyDrillTest {
   void aHandoverDoesNotPromoteACopyOfTheStandby() {
     SimulatedUnit copy = unit("copy/west");
     copy.seedFrom(east);
-    east.settings.put(StandbyProtocol.SOURCE_SETTING, west.folder());
-    west.settings.remove(StandbyProtocol.SOURCE_SETTING);
-    run(15);
-    StandbyReply ready = StandbyCodec.decodeReply(east.status);
-    var claim =
-        new PrimaryClaim(ready.nextEpoch().orElseThrow(), west.folder(), Optional.of("0"))
-            .withSetId(ready.successorId());
-    east.poll.putAll(
-        StandbyCodec.encodePoll(new RuntimePoll(true, Optional.empty(), 0, Optional.of(claim))));
-    run(10);
+    handOver(east, west);
     assertThat(west.state().isSource()).isTrue();
     west.writable = true;
     run(120);
@@ -163,10 +157,15 @@ class StandbyDrillTest {
     west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
     run(60);
     assertThat(west.state().isSource()).isFalse();
+    assertThat(isRefused()).isTrue();
+    west.poll.remove(StandbyProtocol.FORCED_EPOCH);
+    run(5);
+    assertThat(isRefused()).isFalse();
     assertThat(west.status.get(StandbyProtocol.PROBLEM))
         .contains("Set spec.standbyOf.source to " + east.folder());
 
     west.settings.put(StandbyProtocol.SOURCE_SETTING, east.folder());
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
     run(60);
     assertThat(west.state().isSource()).isTrue();
     west.reachesBucket = true;
@@ -278,6 +277,111 @@ class StandbyDrillTest {
                 "north",
                 StandbyState.fenced(3, "north")))
         .isTrue();
+  }
+
+  @ParameterizedTest(name = "by a switchover: {0}")
+  @ValueSource(booleans = {true, false})
+  void aRefusedPromotionOfADrilledStandbyDoesNotFenceTheNextSource(boolean isPlanned) {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    drill();
+    if (isPlanned) {
+      switchOver(east, north);
+    } else {
+      north.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+      run(20);
+      north.writable = true;
+    }
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, Long.toString(west.state().epoch()));
+    run(20);
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(60);
+    assertThat(north.writable).isTrue();
+    assertThat(west.state().isSource()).isFalse();
+  }
+
+  @Test
+  void anOldSourceFencesALostSuccessorWhoseFolderHasAnOlderClaim() {
+    SimulatedUnit north = unit("north");
+    north.seedFrom(east);
+    drill();
+    switchOver(east, north);
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, north.folder());
+    run(60);
+    handOver(north, west);
+    assertThat(west.state().isSource()).isTrue();
+    units.remove(west);
+
+    north.poll.put(StandbyProtocol.FORCED_EPOCH, Long.toString(north.state().epoch()));
+    run(30);
+    assertThat(north.state().isSource()).isTrue();
+    units.add(west);
+    run(15);
+    assertThat(west.state().isFenced()).isTrue();
+  }
+
+  @Test
+  void aNewVolumeOfAPromotedSetRenewsTheFence() {
+    west.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20);
+    west.writable = true;
+    run(5);
+    units.remove(west);
+    SimulatedUnit replacement = unit("new/west");
+    replacement.settings.putAll(west.settings);
+    replacement.writable = true;
+    east.now = east.now.plus(Duration.ofDays(1));
+    run(1);
+    String claim =
+        bucket.list("east/db_standby/claims/").getLast().replace(BackupManifest.NAME, "");
+    assertThat(bucket.manifest(claim).orElseThrow().began()).isEqualTo(east.now.toString());
+    assertThat(replacement.state().ownClaim(replacement.unit()).predecessor())
+        .contains(east.folder());
+  }
+
+  @Test
+  void aPromotionToATimeIsNotRefusedWhileThatTimeIsChecked() {
+    west.settings.put(UNTIL, west.now.toString());
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    for (int second = 0; second < 20; second++) {
+      run(1);
+      assertThat(isRefused()).isFalse();
+    }
+    assertThat(west.state().isSource()).isTrue();
+  }
+
+  private boolean isRefused() {
+    return StandbyCodec.decodeReply(west.status).isPromotionRefused();
+  }
+
+  /** Detaches west, and makes it a reseeded standby again. */
+  private void drill() {
+    detach();
+    west.settings.put(DETACH, "false");
+    run(15);
+    west.reseed();
+    run(90);
+  }
+
+  private void switchOver(SimulatedUnit from, SimulatedUnit to) {
+    handOver(from, to);
+    to.writable = true;
+    run(10);
+  }
+
+  /** Ends before the successor has served, and so before it has published its own claim. */
+  private void handOver(SimulatedUnit from, SimulatedUnit to) {
+    from.settings.put(StandbyProtocol.SOURCE_SETTING, to.folder());
+    to.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    run(15);
+    StandbyReply ready = StandbyCodec.decodeReply(from.status);
+    var claim =
+        new PrimaryClaim(ready.nextEpoch().orElseThrow(), to.folder(), Optional.of("0"))
+            .withSetId(ready.successorId());
+    from.poll.putAll(
+        StandbyCodec.encodePoll(new RuntimePoll(true, Optional.empty(), 0, Optional.of(claim))));
+    run(10);
   }
 
   private FollowerStatus.Liveness liveness() {
