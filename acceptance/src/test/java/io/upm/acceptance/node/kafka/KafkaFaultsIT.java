@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures how faults and changes affect a producer, with UPM's defaults. {@code bench/kafka/run}
- * runs more rounds.
+ * Measures how faults and changes affect a producer, with the short timeouts. {@code
+ * bench/kafka/run} runs more rounds.
  */
 @Tag("kafka")
 @Lengthy
@@ -35,7 +35,8 @@ class KafkaFaultsIT {
 
   private void apart() throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults-apart");
-        var set = new KafkaSet(cluster, KafkaSet.apart(KafkaSet.example("")))) {
+        var set =
+            new KafkaSet(cluster, KafkaSet.apart(KafkaSet.example(KafkaSet.SHORT_TIMEOUTS)))) {
       cluster.await(
           "three voters", () -> cluster.is(KafkaSet.KIND, KafkaSet.QUORUM, "TopologyReady"));
       for (int round = 0; round < 2 * Integer.getInteger("upm.kafka.rounds", 1); round++) {
@@ -53,7 +54,7 @@ class KafkaFaultsIT {
 
   private void combined() throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults");
-        var set = new KafkaSet(cluster, KafkaSet.example(""))) {
+        var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.SHORT_TIMEOUTS))) {
       for (int round = 0; round < Integer.getInteger("upm.kafka.rounds", 1); round++) {
         for (int kill = 0; kill < KILLS; kill++) {
           measure(set, "broker killed", () -> set.kill("Voter"));

@@ -30,13 +30,24 @@ final class KafkaSet implements AutoCloseable {
   static final int PARTITIONS = 6;
 
   /**
-   * Longer timeouts for a machine that is busy with other tests. The JVM flags halve the cost of a
+   * A longer timeout for a machine that is busy with other tests. The JVM flags halve the cost of a
    * start.
    */
   static final String PATIENT =
       """
-        parameters: {broker_session_timeout_ms: 9000, controller_quorum_fetch_timeout_ms: 5000}
+        parameters: {controller_quorum_fetch_timeout_ms: 5000}
         env: [{name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"}]
+      """;
+
+  /** The short timeouts that the manual offers. */
+  static final String SHORT_TIMEOUTS =
+      """
+        parameters:
+          broker.session.timeout.ms: 2000
+          controller.quorum.fetch.timeout.ms: 1000
+          controller.quorum.request.timeout.ms: 1000
+          controller.quorum.election.timeout.ms: 500
+          controller.quorum.election.backoff.max.ms: 500
       """;
 
   private static final String DECLARED =

@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.engine;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.account.NodeLogins;
 import io.upm.plugin.kafka.client.NodeProtocol;
+import io.upm.plugin.kafka.config.KafkaRevisedDefaults;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kit.FileWork;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -120,11 +120,11 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
 
   /**
    * Returns the command that checks a configuration with Kafka's own code. It costs a JVM start, so
-   * there is none if UPM's catalog has checked every parameter.
+   * there is none if UPM's catalog has checked every parameter that the user has set.
    */
   Optional<ProcessSpec> check(Path candidate) {
-    Set<String> names = UnlistedBrokerSettings.read(candidate).keySet();
-    if (names.isEmpty()) {
+    Map<String, String> unlisted = UnlistedBrokerSettings.read(candidate);
+    if (KafkaRevisedDefaults.containsAll(unlisted)) {
       return Optional.empty();
     }
     Path run = instance.layout().run();
@@ -149,7 +149,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
                 classPath(folder),
                 "io.upm.plugin.kafka.embedded.SettingsCheck",
                 properties.toString()));
-    command.addAll(names);
+    command.addAll(unlisted.keySet());
     return Optional.of(new ProcessSpec(command, Map.of(), run));
   }
 

@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kafka.KafkaPlugin;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.PropertiesFile;
 import io.upm.spi.Password;
@@ -21,10 +22,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.VotersRecord;
 import org.apache.kafka.common.record.MemoryRecords;
@@ -72,6 +75,33 @@ class NodeStartTest {
   }
 
   @Test
+  void onlyANewSetHasKafkasOwnTimeoutsAndTheyNeedNoCheck() throws IOException {
+    assertThat(timeouts(starter(Map.of(), Map.of())))
+        .containsExactly("2000", "1000", "1000", "500", "500", "500");
+
+    var parameters = new HashMap<String, String>();
+    new KafkaPlugin().revisedDefaults().forEach(one -> parameters.putAll(one.parameters()));
+    NodeStart newSet = starter(Map.of(), parameters);
+    assertThat(timeouts(newSet)).containsExactly("9000", "2000", "2000", "1000", "1000", "500");
+    assertThat(newSet.check(root.resolve("conf"))).isEmpty();
+
+    parameters.put("controller_quorum_request_timeout_ms", "soon");
+    assertThat(starter(Map.of(), parameters).check(root.resolve("conf"))).isPresent();
+  }
+
+  private static List<String> timeouts(NodeStart starter) {
+    return Stream.of(
+            "broker.session.timeout.ms",
+            "controller.quorum.fetch.timeout.ms",
+            "controller.quorum.request.timeout.ms",
+            "controller.quorum.election.timeout.ms",
+            "controller.quorum.election.backoff.max.ms",
+            "broker.heartbeat.interval.ms")
+        .map(properties(starter.server(NodePlacement.NONE))::get)
+        .toList();
+  }
+
+  @Test
   void theMetadataLogEndsAtItsLastWholeBatch() throws IOException {
     appendVoters(0, 1);
     appendVoters(1, 2);
@@ -116,6 +146,11 @@ class NodeStartTest {
   }
 
   private ProcessSpec start(Map<String, String> environment) throws IOException {
+    return starter(environment, Map.of()).server(NodePlacement.NONE);
+  }
+
+  private NodeStart starter(Map<String, String> environment, Map<String, String> parameters)
+      throws IOException {
     Path configuration = Files.createDirectories(root.resolve("conf"));
     Path run = Files.createDirectories(root.resolve("run"));
     var instance =
@@ -128,15 +163,16 @@ class NodeStartTest {
             environment,
             Map.of(),
             List.of(new Peer("kf-0", 0, "host")));
-    for (ConfigFile file : new KafkaSettings().render(new ConfigInput(instance, Map.of()))) {
+    var input = new ConfigInput(instance, parameters);
+    assertThat(new KafkaSettings().check(input)).isEmpty();
+    for (ConfigFile file : new KafkaSettings().render(input)) {
       Files.writeString(configuration.resolve(file.path()), file.content());
     }
     return new NodeStart(
-            instance,
-            _ -> Optional.of(Password.of("secret")),
-            (_, _, _) -> {
-              throw new AssertionError("only a founder runs a program");
-            })
-        .server(NodePlacement.NONE);
+        instance,
+        _ -> Optional.of(Password.of("secret")),
+        (_, _, _) -> {
+          throw new AssertionError("only a founder runs a program");
+        });
   }
 }
