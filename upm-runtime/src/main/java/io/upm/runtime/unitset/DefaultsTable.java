@@ -10,11 +10,12 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -166,24 +167,43 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
   }
 
   private boolean needsRestart(String name) {
-    return findParameter(name).filter(one -> one.impact() == Impact.RESTART).isPresent();
+    return catalog()
+        .flatMap(catalog -> catalog.find(name))
+        .filter(one -> one.impact() == Impact.RESTART)
+        .isPresent();
   }
 
   /** Returns the values of the parameters that the engine has, and that the spec doesn't set. */
   private SortedMap<String, JsonNode> omittedOf(Map<String, String> values) {
-    var known = new TreeMap<String, JsonNode>();
-    values.forEach((name, value) ->
-        findParameter(name).ifPresent(_ -> known.put(name, TextNode.valueOf(value))));
-    Map<String, JsonNode> own = set.getSpec().parameters();
-    SortedMap<String, JsonNode> omitted = ParameterValues.merged(known, own);
-    omitted.keySet().removeAll(own.keySet());
+    var omitted = new TreeMap<String, JsonNode>();
+    ParameterCatalog catalog = values.isEmpty() ? null : catalog().orElse(null);
+    if (catalog == null) {
+      return omitted;
+    }
+    Set<String> own =
+        set.getSpec().parameters().keySet().stream()
+            .map(name -> comparableName(catalog, name))
+            .collect(Collectors.toSet());
+    values.forEach((name, value) -> {
+      if (catalog.find(name).isPresent() && !own.contains(comparableName(catalog, name))) {
+        omitted.put(name, TextNode.valueOf(value));
+      }
+    });
     return omitted;
   }
 
-  private Optional<Parameter> findParameter(String name) {
-    return engine
-        .flatMap(one -> one.supportedVersion(set.getSpec()).map(one::parameters))
-        .flatMap(catalog -> catalog.find(name));
+  /** A default beside the user's value in another spelling would make the set invalid. */
+  private static String comparableName(ParameterCatalog catalog, String name) {
+    return catalog
+        .find(name)
+        .map(Parameter::name)
+        .orElse(name)
+        .replaceAll("[-.]", "_")
+        .toLowerCase(Locale.ROOT);
+  }
+
+  private Optional<ParameterCatalog> catalog() {
+    return engine.flatMap(one -> one.supportedVersion(set.getSpec()).map(one::parameters));
   }
 
   private DefaultParameters parameters() {

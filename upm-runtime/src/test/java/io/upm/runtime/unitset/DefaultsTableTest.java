@@ -10,6 +10,8 @@ import io.upm.spi.engine.RevisedDefault;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which sets get a revised default. */
 class DefaultsTableTest {
@@ -32,15 +34,16 @@ class DefaultsTableTest {
     assertThat(world.unit(3).getSpec().parameters()).hasToString("{max_links=\"7\"}");
   }
 
-  @Test
-  void theSpecWinsInAnySpelling() {
-    world.edit("spec/parameters={Max-Links: 9}").run();
+  @ParameterizedTest
+  @ValueSource(strings = {"Max-Links", "max.links", "maxLinks"})
+  void theSpecWinsInAnySpelling(String name) {
+    world.edit("spec/parameters={%s: 9}".formatted(name)).run();
     world.engine.revise(LINKS);
     assertThat(outdated()).isEmpty();
 
     adopt("Links");
 
-    assertThat(world.unit(0).getSpec().parameters()).containsOnlyKeys("Max-Links");
+    assertThat(world.unit(0).getSpec().parameters()).containsOnlyKeys(name);
   }
 
   @Test
