@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the plugin to observe a topology and to perform steps. Every call has a timeout. */
@@ -283,10 +284,12 @@ final class TopologyObserver {
    */
   private List<String> slowProxies(ObservedNodes nodes) {
     return unresponsive.recent().stream()
-        .filter(name ->
-            nodes.isFollower()
-                && nodes.find(name).flatMap(Node::health).filter(Health::alive).isPresent())
+        .filter(name -> nodes.isFollower() && isAlive(nodes, name))
         .toList();
+  }
+
+  private static boolean isAlive(ObservedNodes nodes, String name) {
+    return nodes.find(name).flatMap(Node::health).filter(Health::alive).isPresent();
   }
 
   /** Closes the cached sessions before a long delay, and returns the delay to use. */
@@ -323,7 +326,11 @@ final class TopologyObserver {
   private Object observe(
       ManagedTopology topology, Record spec, ObservedNodes nodes, Optional<String> stopping)
       throws InterruptedException {
-    var recentlyUnresponsive = new HashSet<>(unresponsive.recent());
+    var recentlyUnresponsive =
+        new HashSet<>(
+            unresponsive.notAwaited(
+                nodes.all().stream().map(Node::name).collect(Collectors.toSet()),
+                name -> isAlive(nodes, name)));
     recentlyUnresponsive.removeAll(slowProxies(nodes));
     stopping.ifPresent(nodes::skipStopped);
     nodes.withUnresponsive(recentlyUnresponsive, followsImmediately);

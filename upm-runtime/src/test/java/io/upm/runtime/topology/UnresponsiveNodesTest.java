@@ -21,6 +21,24 @@ class UnresponsiveNodesTest {
   }
 
   @Test
+  void aSlowNodeIsWaitedForOnceItsAgentWouldHaveNoticedAFailure() {
+    Set<String> all = Set.of("slow", "frozen", "fast");
+    silence.update(Set.of("slow", "frozen"));
+    assertThat(silence.notAwaited(all, _ -> true)).containsOnly("slow", "frozen");
+
+    now = now.plus(UnresponsiveNodes.AGENT_DETECTION_TIME);
+    assertThat(silence.notAwaited(all, "slow"::equals)).containsOnly("frozen");
+  }
+
+  @Test
+  void slowNodesAreWaitedForIfNoneAnswers() {
+    Set<String> all = Set.of("slow", "frozen");
+    silence.update(all);
+
+    assertThat(silence.notAwaited(all, "slow"::equals)).containsOnly("frozen");
+  }
+
+  @Test
   void nodeThatAnswersInBetweenStartsOver() {
     silence.update(Set.of("near"));
     silence.update(Set.of());
