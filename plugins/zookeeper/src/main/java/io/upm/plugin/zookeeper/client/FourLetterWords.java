@@ -61,9 +61,15 @@ public record FourLetterWords(
 
   /**
    * Returns empty if the server is not serving requests, because it has no leader or is syncing.
+   * Its two commands share the timeout.
    */
   public Optional<ServingMember> read() throws IOException {
-    return ServingMember.parse(send("srvr"), send("conf"));
+    long began = System.nanoTime();
+    String srvr = send("srvr");
+    // A socket's timeout of 0 would be none.
+    long leftMillis = Math.max(1, timeout.minusNanos(System.nanoTime() - began).toMillis());
+    var rest = new FourLetterWords(host, port, tlsOnly, Duration.ofMillis(leftMillis));
+    return ServingMember.parse(srvr, rest.send("conf"));
   }
 
   /** Parses the lines of a reply that have a name and a value. */

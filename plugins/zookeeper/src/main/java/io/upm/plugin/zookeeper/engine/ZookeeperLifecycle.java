@@ -40,8 +40,8 @@ import java.util.Optional;
  * topology makes it bootstrap or join an ensemble.
  */
 public final class ZookeeperLifecycle implements EngineLifecycle {
-  /** The timeout for each of the probe's two connections and two replies. */
-  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
+  /** A probe may take 3 s. On a busy node, a garbage collection can take a good part of that. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(2800);
 
   private static final String UNWRITABLE = "the data volume can't be used";
 

@@ -26,10 +26,14 @@ import io.upm.spi.instance.Peer;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.testkit.engine.BenchContext;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +61,29 @@ class LocalChecksTest {
     @Override
     public Clock clock() {
       return Clock.systemUTC();
+    }
+  }
+
+  @Test
+  void aServerThatAnswersSlowlyIsAlive() throws Exception {
+    try (var server = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+      Thread.startVirtualThread(() -> {
+        answerAfter(server, Duration.ofSeconds(1));
+        answerAfter(server, Duration.ZERO);
+      });
+      Map<String, Integer> ports = Map.of("zookeeper", server.getLocalPort());
+
+      assertThat(lifecycle.probe(instance("", 0, "host", ports)).alive()).isTrue();
+    }
+  }
+
+  private static void answerAfter(ServerSocket server, Duration pause) {
+    try (Socket client = server.accept()) {
+      client.getInputStream().readNBytes(4);
+      Thread.sleep(pause);
+      client.getOutputStream().write("not currently serving requests".getBytes(UTF_8));
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 
@@ -315,6 +342,10 @@ class LocalChecksTest {
   }
 
   private Instance instance(String mode, int ordinal, String host) {
+    return instance(mode, ordinal, host, Map.of());
+  }
+
+  private Instance instance(String mode, int ordinal, String host, Map<String, Integer> ports) {
     return new Instance(
         new Instance.Identity("shop", "zk", "zk-" + ordinal, ordinal, host),
         EngineVersion.parse("3.9.7"),
@@ -322,7 +353,7 @@ class LocalChecksTest {
         Limits.NONE,
         new Layout(root, root.resolve("conf"), root.resolve("run"), Map.of()),
         Map.of(),
-        Map.of(),
+        ports,
         List.of(new Peer("zk-0", 0, "a"), new Peer("zk-1", 1, "b")));
   }
 }
