@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
  */
 final class CpuHogs implements AutoCloseable {
   private static final int PODS_PER_NODE = 4;
+  private static final int LOOPS_PER_CORE = 4;
+  private static final String LOOP = "while :; do :; done & ";
   private static final double SHARE_OF_FREE_CPU = 0.9;
   private static final String POD =
       """
@@ -32,43 +36,48 @@ final class CpuHogs implements AutoCloseable {
         containers:
           - name: hog
             image: "%s"
-            command: [sh, -c, "for loop in 1 2 3 4; do for core in `seq %d`; do while :; do :; done & done; done; wait"]
+            command: [/bin/sh, -c, "%swait"]
             resources: {requests: {cpu: %dm}}
       """;
 
   private final Cluster cluster;
   private final List<String> names = new ArrayList<>();
-  private final long[] ticksAtStart;
+  private long[] ticksAtStart;
+  private long requestedMillicores;
+
+  CpuHogs(Cluster cluster) {
+    this.cluster = cluster;
+  }
 
   /**
-   * @param image has a shell, and is on those nodes
+   * @param neighbors the Pods whose nodes get hogs. Their images must have a shell
    * @param limit ends the Pods even if this process is killed
    */
-  CpuHogs(Cluster cluster, List<String> nodes, String image, Duration limit) throws IOException {
-    this.cluster = cluster;
-    for (String node : nodes) {
-      double cores =
-          cores(
-              cluster
-                  .client
-                  .nodes()
-                  .withName(node)
-                  .require()
-                  .getStatus()
-                  .getAllocatable()
-                  .get("cpu"));
+  void start(List<Pod> neighbors, Duration limit) throws IOException {
+    var imagesByNode = new TreeMap<String, String>();
+    neighbors.stream()
+        .map(Pod::getSpec)
+        .forEach(
+            pod -> imagesByNode.put(pod.getNodeName(), pod.getContainers().getFirst().getImage()));
+    imagesByNode.forEach((name, image) -> {
+      Node node = cluster.client.nodes().withName(name).require();
       long millicores =
-          (long) ((cores - requestedCores(node)) * SHARE_OF_FREE_CPU * 1000 / PODS_PER_NODE);
+          (long) (freeCores(cluster, node) * SHARE_OF_FREE_CPU * 1000 / PODS_PER_NODE);
+      int loops = LOOPS_PER_CORE * (int) Math.ceil(allocatableCores(node));
       for (int index = 0; index < PODS_PER_NODE; index++) {
-        String name = "cpu-hog-" + names.size();
-        names.add(name);
-        cluster.applyOnce(
+        names.add("cpu-hog-" + names.size());
+        requestedMillicores += millicores;
+        cluster.apply(
             POD.formatted(
-                name, node, limit.toSeconds(), image, (int) Math.ceil(cores), millicores));
+                names.getLast(), name, limit.toSeconds(), image, LOOP.repeat(loops), millicores));
       }
-    }
+    });
     cluster.await("the CPU hogs run", this::allRun);
     ticksAtStart = readCpuTicks();
+  }
+
+  long requestedMillicores() {
+    return requestedMillicores;
   }
 
   boolean allRun() {
@@ -96,7 +105,17 @@ final class CpuHogs implements AutoCloseable {
         .toArray();
   }
 
-  private double requestedCores(String node) {
+  /** Returns the CPU that no Pod on the node has requested. */
+  static double freeCores(Cluster cluster, Node node) {
+    return Math.max(
+        0, allocatableCores(node) - requestedCores(cluster, node.getMetadata().getName()));
+  }
+
+  private static double allocatableCores(Node node) {
+    return cores(node.getStatus().getAllocatable().get("cpu"));
+  }
+
+  private static double requestedCores(Cluster cluster, String node) {
     return cluster
         .client
         .pods()
