@@ -75,6 +75,7 @@ class PlanEndpointIT {
   private final List<HasMetadata> roles;
   private final String token;
   private final HttpClient http;
+  private final CompletableFuture<String> agentAnswer = new CompletableFuture<>();
   private volatile Instant now = Instant.now();
   private @Nullable WebhookServer server;
 
@@ -268,6 +269,22 @@ class PlanEndpointIT {
     }
   }
 
+  @Test
+  void aHungAgentDelaysNoPlan() throws Exception {
+    start(PluginTrust.DEFAULT, new PlanLimits(1, Duration.ofSeconds(1), LIMIT));
+    String body = "{\"activity\": {\"namespace\": \"shop\", \"unit\": \"db-0\"}}";
+    CompletableFuture<HttpResponse<String>> stuck =
+        http.sendAsync(
+            request(token).POST(BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
+    try {
+      await().atMost(LIMIT).until(() -> agentAnswer.getNumberOfDependents() > 0);
+      assertThat(post(token, "{}")).startsWith("400");
+    } finally {
+      agentAnswer.complete("{}");
+    }
+    assertThat(stuck.get().statusCode()).isEqualTo(200);
+  }
+
   private void start(PluginTrust trust, PlanLimits limits) throws InterruptedException {
     scene.start(trust);
     RunningPlugins runtime = scene.runtime();
@@ -282,7 +299,11 @@ class PlanEndpointIT {
                 Set::of));
     var requests =
         new PlanRequests(
-            client, runtime.plugins(), runtime.installed(), root.resolve("plans"), (_, _) -> "{}");
+            client,
+            runtime.plugins(),
+            runtime.installed(),
+            root.resolve("plans"),
+            (_, _) -> agentAnswer.join());
     started.addHandler(PlanEndpoint.PATH, new PlanEndpoint(client, () -> now, requests, limits));
     started.start();
     server = started;

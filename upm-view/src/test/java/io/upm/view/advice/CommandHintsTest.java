@@ -3,6 +3,7 @@ package io.upm.view.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.view.advice.ProblemFinder.Subject;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,5 +27,12 @@ class CommandHintsTest {
       })
   void sayWhereAndWhat(String sentence, String typed) {
     assertThat(CommandHints.complete(TOPOLOGY, sentence)).isEqualTo(typed);
+  }
+
+  @Test
+  void kindsThatOtherOperatorsDefineAreQualified() {
+    assertThat(Hint.BACKUPS.render(TOPOLOGY)).endsWith("get backups.upm.syntropycloud.io");
+    assertThat(Hint.PARAMETERS.render(new Subject("Database", "shop", "app")))
+        .endsWith("edit database.upm.syntropycloud.io app");
   }
 }
