@@ -73,7 +73,7 @@ class LocalChecksTest {
       });
       Map<String, Integer> ports = Map.of("zookeeper", server.getLocalPort());
 
-      assertThat(lifecycle.probe(instance("", 0, "host", ports)).alive()).isTrue();
+      assertThat(lifecycle.probe(instance("ensemble", 0, "host", ports)).alive()).isTrue();
     }
   }
 
