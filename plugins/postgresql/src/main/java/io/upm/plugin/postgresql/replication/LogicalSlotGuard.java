@@ -30,7 +30,8 @@ record LogicalSlotGuard(PostgresSituation situation) {
   private static final NamesFact PRIMARY_SLOTS = new NamesFact("logicalSlots");
 
   private static final String ADVANCE_ADVICE =
-      "Run the slot's consumer: a new copy becomes usable once it has confirmed newer changes";
+      "Run the slot's consumer: a new copy becomes usable once it has confirmed newer changes."
+          + " If nothing writes, also call pg_log_standby_snapshot() on the primary a few times";
 
   Optional<Decision> recordSlots(ReachableServer primary) {
     return PRIMARY_SLOTS
@@ -74,15 +75,16 @@ record LogicalSlotGuard(PostgresSituation situation) {
                     : ADVANCE_ADVICE + alternative + ". " + dropAdvice(slot, primary)));
   }
 
-  /** Repeats the check just before the primary stops. An unreachable target has no known copy. */
-  Optional<String> shutdownObstacle(ReachableServer primary, String target) {
+  /**
+   * Repeats the check just before the primary stops, and returns the slot's name. An unreachable
+   * target has no known copy.
+   */
+  Optional<String> findUnconfirmedCopy(ReachableServer primary, String target) {
     return slots(primary)
         .filter(LogicalSlot::failsOver)
         .filter(slot -> situation.known(target).filter(one -> hasCopy(one, slot.name())).isEmpty())
         .findFirst()
-        .map(slot ->
-            "%s is not known to have a usable copy of logical slot %s"
-                .formatted(target, slot.name()));
+        .map(LogicalSlot::name);
   }
 
   /** Returns the recorded slots that consumers won't find if this server becomes the primary. */

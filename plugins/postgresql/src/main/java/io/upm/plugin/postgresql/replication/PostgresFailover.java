@@ -179,12 +179,21 @@ record PostgresFailover(PostgresSituation situation) {
     if (!stillNeeded || isPastDeadline(intent)) {
       return abort(intent, primary.name() + " is still writable");
     }
-    Optional<String> slotObstacle =
+    Optional<String> uncopiedSlot =
         intent.kind().equals(SWITCHOVER)
-            ? new LogicalSlotGuard(situation).shutdownObstacle(primary, intent.target())
+            ? new LogicalSlotGuard(situation).findUnconfirmedCopy(primary, intent.target())
             : Optional.empty();
-    if (slotObstacle.isPresent()) {
-      return abort(intent, slotObstacle.get());
+    if (uncopiedSlot.isPresent()) {
+      // One slow answer must not postpone the switchover by minutes.
+      return situation.known(intent.target()).isEmpty()
+          ? waitUntil(
+              intent,
+              "%s is reachable, so that its copy of logical slot %s can be checked"
+                  .formatted(intent.target(), uncopiedSlot.get()))
+          : abort(
+              intent,
+              "%s has no usable copy of logical slot %s"
+                  .formatted(intent.target(), uncopiedSlot.get()));
     }
     if (situation.observation().armed().contains(primary.name())) {
       return situation.steps().shutDown(primary, inSyncStandbys());
@@ -234,7 +243,9 @@ record PostgresFailover(PostgresSituation situation) {
     if (!awaitingTarget
         && haveAllCommits(detached, mayRelyOnQuorum)
         && best.filter(ReachableServer::belongs).isPresent()) {
-      return recordNewPrimary(best.get(), intent, situation.memoryWithIdentityOf(best.get()));
+      return awaitOldPrimaryForSlots(intent, best.get(), detached)
+          .orElseGet(() ->
+              recordNewPrimary(best.get(), intent, situation.memoryWithIdentityOf(best.get())));
     }
     return detachStandbys()
         .or(this::unblockReplay)
@@ -244,6 +255,27 @@ record PostgresFailover(PostgresSituation situation) {
                     + " be promoted",
                 intent.deadline(),
                 "no action is needed, unless that standby is fenced: then unfence it"));
+  }
+
+  /**
+   * A switchover's target may miss the last WAL, so that another standby is the best one. If that
+   * would cost a logical slot, the old primary is the better choice, and it is already restarting.
+   */
+  private Optional<Decision> awaitOldPrimaryForSlots(
+      Intent intent, ReachableServer best, List<ReachableServer> detached) {
+    if (!intent.kind().equals(SWITCHOVER) || includesOldPrimary(detached)) {
+      return Optional.empty();
+    }
+    var guard = new LogicalSlotGuard(situation);
+    Set<String> lost = guard.lostByPromoting(best);
+    situation.known(intent.target()).map(guard::lostByPromoting).ifPresent(lost::removeAll);
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    String predicate =
+        "%s is back. Promoting %s instead would lose these logical slots: %s"
+            .formatted(situation.primaryName(), best.name(), String.join(", ", lost));
+    return detachStandbys().or(() -> Optional.of(waitUntil(intent, predicate)));
   }
 
   /**

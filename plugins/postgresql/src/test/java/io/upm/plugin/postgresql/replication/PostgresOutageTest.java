@@ -392,6 +392,50 @@ class PostgresOutageTest {
   }
 
   @Test
+  void aSwitchoverOutlastsOneSlowAnswerOfItsTarget() {
+    servers.forEach(server -> server.logicalSlots = List.of(FEED));
+    preferred = "b";
+    assertThat(decide()).isInstanceOf(Call.class);
+    a.armed = true;
+    unreachable.add("b");
+    assertThat(((WaitFor) decide()).predicate()).startsWith("b is reachable");
+
+    unreachable.clear();
+    assertThat(step().kind()).isEqualTo(PostgresSteps.SHUT_DOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, a", "false, c"})
+  void aSwitchoverWhoseTargetMissesTheLastWalWaitsForTheSlotsOfTheOldPrimary(
+      boolean returnsInTime, String promoted) {
+    a.logicalSlots = List.of(FEED);
+    b.logicalSlots = List.of(FEED);
+    preferred = "b";
+    assertThat(decide()).isInstanceOf(Call.class);
+    a.log.add(2);
+    c.log.add(2);
+    unreachable.add("a");
+    detachStandbys();
+    assertThat(decide())
+        .isInstanceOfSatisfying(
+            WaitFor.class, wait -> assertThat(wait.predicate()).endsWith("logical slots: feed"));
+
+    if (returnsInTime) {
+      unreachable.clear();
+      a.restart();
+      a.replayed = a.log.size();
+    } else {
+      now = now.plus(PostgresFailover.TIMEOUT);
+    }
+    detachStandbys();
+    a.epoch = memory.epoch();
+
+    assertThat(step().node()).isEqualTo(promoted);
+    assertThat(memory.intent().orElseThrow().notes().containsKey(Intent.LOSS))
+        .isNotEqualTo(returnsInTime);
+  }
+
+  @Test
   void aFailoverPrefersTheStandbyWithACopyAndNamesTheLostSlots() {
     a.logicalSlots = List.of(FEED, LOCAL);
     c.logicalSlots = List.of(FEED);
