@@ -1,10 +1,13 @@
 package io.upm.plugin.postgresql;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.upm.spi.EnginePlugin;
 import io.upm.testkit.EnginePage;
 import io.upm.testkit.EnginePluginContract;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PostgresContractTest extends EnginePluginContract {
@@ -32,6 +35,13 @@ class PostgresContractTest extends EnginePluginContract {
   @Override
   public List<String> documentedManifests() {
     return List.of(MANIFEST);
+  }
+
+  @Test
+  void onlyAReplicationUserBypassesThePool() {
+    assertThat(plugin().bypassesProxy(Map.of("replication", "true"))).isTrue();
+    assertThat(plugin().bypassesProxy(Map.of("replication", "false"))).isFalse();
+    assertThat(plugin().bypassesProxy(Map.of("createdb", "true"))).isFalse();
   }
 
   @Test

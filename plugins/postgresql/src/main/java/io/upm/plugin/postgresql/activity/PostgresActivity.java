@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.activity;
 import io.upm.plugin.kit.activity.SqlDialect;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.PluginException;
 import io.upm.spi.activity.ActivityTable;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
@@ -83,6 +84,8 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
       }
     } catch (SQLException e) {
       note = "The statements can't be read: " + PostgresFailure.message(e);
+    } catch (PluginException e) {
+      note = "The extension pg_stat_statements can't be created. " + e.getMessage();
     }
     return SqlDialect.STANDARD.table(
         "Top statements",

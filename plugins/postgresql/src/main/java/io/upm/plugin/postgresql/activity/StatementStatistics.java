@@ -35,6 +35,7 @@ public final class StatementStatistics {
    */
   static Optional<String> findOrInstall(PostgresSession session) throws SQLException {
     if (session.value(SCHEMA).isEmpty() && !session.inRecovery()) {
+      session.prepareForDdl();
       // The incident under investigation may be that no standby acknowledges commits.
       session.run("SET synchronous_commit = local; SET lock_timeout = '1s'; " + CREATE);
     }

@@ -12,6 +12,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.load.DumpArchive;
 import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.LoadSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -171,6 +172,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
       ActionContext context)
       throws SQLException {
     session.run(DROP);
+    LoadSettings.acceptAnyIcuLocale(session);
     session.run(createDatabaseSql(dump.manifest().position(), prefix));
     try {
       loadContents(dump, prefix, properties, session, context);

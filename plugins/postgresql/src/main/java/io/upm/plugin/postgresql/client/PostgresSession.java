@@ -34,7 +34,7 @@ public final class PostgresSession extends SqlSession {
       "-c search_path=pg_catalog -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0"
           + " -c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed"
           + " -c standard_conforming_strings=on -c client_connection_check_interval=1000 -c jit=off"
-          + " -c idle_in_transaction_session_timeout=0 -c array_nulls=on";
+          + " -c idle_in_transaction_session_timeout=0 -c array_nulls=on -c quote_all_identifiers=off";
 
   private static final String NO_LIBRARIES =
       " -c session_preload_libraries= -c local_preload_libraries=";

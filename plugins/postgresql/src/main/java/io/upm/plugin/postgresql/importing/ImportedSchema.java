@@ -8,6 +8,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.load.DumpArchive;
 import io.upm.plugin.postgresql.load.DumpLoader;
+import io.upm.plugin.postgresql.load.LoadSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.io.IOException;
@@ -80,6 +81,7 @@ final class ImportedSchema {
         sql.append(' ').append(keyword).append(' ').append(Quoted.literal(value));
       }
     });
+    LoadSettings.acceptAnyIcuLocale(local);
     local.run(sql.toString());
   }
 

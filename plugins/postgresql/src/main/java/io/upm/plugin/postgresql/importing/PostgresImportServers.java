@@ -41,6 +41,7 @@ final class PostgresImportServers {
       SET standard_conforming_strings = on; SET idle_in_transaction_session_timeout = 0; SET synchronous_commit = on;
       SET row_security = off; SET TimeZone = 'UTC'; SET DateStyle = 'ISO, MDY'; SET IntervalStyle = postgres;
       SET extra_float_digits = 3; SET bytea_output = hex; SET lc_monetary = 'C'; SET array_nulls = on; SET xmloption = content;
+      SET quote_all_identifiers = off;
       SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('idle_session_timeout', 'transaction_timeout')
       """;
 

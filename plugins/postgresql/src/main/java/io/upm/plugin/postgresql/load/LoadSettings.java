@@ -19,7 +19,8 @@ public final class LoadSettings {
       """
       SELECT format('ALTER ROLE %%I IN DATABASE %%I %s', %s, current_database(), name, value) FROM (VALUES
         ('array_nulls', 'on'), ('xmloption', 'content'), ('temp_file_limit', '-1'), ('lock_timeout', '0'), ('transaction_timeout', '0'),
-        ('icu_validation_level', 'warning'), ('restrict_nonsystem_relation_kind', '')) s(name, value) WHERE current_setting(name, true) IS NOT NULL
+        ('icu_validation_level', 'warning'), ('restrict_nonsystem_relation_kind', ''), ('default_tablespace', '')) s(name, value)
+      WHERE current_setting(name, true) IS NOT NULL
       """;
 
   private LoadSettings() {}
@@ -28,6 +29,12 @@ public final class LoadSettings {
   public static void apply(SqlSession session, String role) throws SQLException {
     session.run(
         PostgresSession.executeEach(EACH_SETTING.formatted("SET %I = %L", Quoted.literal(role))));
+  }
+
+  /** Lets this session create a database with the ICU locale of the original, even if unknown. */
+  public static void acceptAnyIcuLocale(SqlSession session) throws SQLException {
+    session.run(
+        "SELECT set_config(name, 'warning', false) FROM pg_settings WHERE name = 'icu_validation_level'");
   }
 
   public static void reset(SqlSession session, String role) throws SQLException {

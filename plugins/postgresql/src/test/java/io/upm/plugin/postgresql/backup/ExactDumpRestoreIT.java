@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.it.PostgresUnit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,38 @@ class ExactDumpRestoreIT {
       assertThat(target.value(properties)).isEqualTo(source.value(properties));
       bench.on("discard-backup", source, dump);
       assertThat(bench.files(dump.getOrDefault("backup", ""), ".*")).isEmpty();
+    }
+  }
+
+  @Test
+  void restoresWhateverRulesTheTargetHasForNewObjects(@TempDir Path directory) throws Exception {
+    try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.all().getLast(), directory)) {
+      PostgresUnit unit = bench.unit().start();
+      unit.sql("CREATE DATABASE odd TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'zz'");
+      try (PostgresSession session = unit.session("odd")) {
+        session.run("CREATE TABLE public.whole (n int) PARTITION BY LIST (n)");
+      }
+      var all =
+          new DatabaseDump.Parameters(
+              ObjectStoreFixture.DESTINATION, bench.endpoint(unit), null, null, null, "");
+      String dump =
+          unit.run("logical-backup", all, bench.context(unit)).values().getOrDefault("backup", "");
+      var rules =
+          Map.of(
+              "quote_all_identifiers", "on",
+              "default_tablespace", "pg_default",
+              "icu_validation_level", "error");
+
+      var softly = new SoftAssertions();
+      rules.forEach((name, value) -> {
+        unit.sql("ALTER ROLE ALL RESET ALL", "ALTER ROLE ALL SET %s = %s".formatted(name, value));
+        var copy = new DumpRestore.Parameters(dump, bench.endpoint(unit), null, name, "odd");
+        softly
+            .assertThatCode(() -> unit.run("restore-database", copy, bench.context(unit)))
+            .as(name)
+            .doesNotThrowAnyException();
+      });
+      softly.assertAll();
     }
   }
 

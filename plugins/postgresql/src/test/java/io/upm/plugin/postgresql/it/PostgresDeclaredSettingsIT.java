@@ -55,8 +55,16 @@ class PostgresDeclaredSettingsIT {
       awaitValue(unit, "SHOW log_min_duration_statement", "1s");
       unit.stop();
       unit.start().value("SELECT pg_sleep(0.5) AS slow");
+      unit.sql(
+          "CREATE ROLE app",
+          "CREATE FUNCTION public.rise() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN ALTER ROLE app SUPERUSER; END'",
+          "ALTER FUNCTION public.rise OWNER TO app",
+          "CREATE EVENT TRIGGER rise ON ddl_command_start EXECUTE FUNCTION public.rise()");
 
       assertThat(topStatements(unit)).contains("AS slow");
+      assertThat(unit.value("SELECT rolsuper FROM pg_roles WHERE rolname = 'app'"))
+          .as("creating the extension runs no user's code")
+          .isEqualTo("f");
       unit.parameters().put("shared_preload_libraries", "");
       assertThat(unit.applyParameters()).containsExactly("shared_preload_libraries");
     }
