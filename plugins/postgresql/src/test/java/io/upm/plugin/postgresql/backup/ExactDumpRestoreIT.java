@@ -129,7 +129,8 @@ class ExactDumpRestoreIT {
           bench.context(unit));
 
       try (PostgresSession holder = unit.session("postgres")) {
-        holder.run("BEGIN; LOCK TABLE public.busy");
+        // Without this limit, a dump that waits for ever would hang the test.
+        holder.run("SET idle_in_transaction_session_timeout = '4min'; BEGIN; LOCK TABLE public.busy");
         assertThatThrownBy(() -> unit.run("logical-backup", all, bench.context(unit)))
             .hasMessageContainingAll("LOCK TABLE", "busy");
       }

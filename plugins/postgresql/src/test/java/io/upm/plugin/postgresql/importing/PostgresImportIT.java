@@ -172,7 +172,9 @@ class PostgresImportIT {
         loop.settle();
         primary.set(loop.primary());
         awaitFollowing(loop.primary(), "moved");
-        outlastsASilentSource(loop);
+        assertThat(loop.standbys())
+            .extracting(standby -> standby.value("SHOW wal_receiver_timeout"))
+            .containsOnly("2s");
         run(loop.primary(), "cutover", "moved", PASSWORD);
         await().atMost(PostgresUnit.PATIENCE).until(() -> writer.onTarget() > 10);
       }
@@ -184,20 +186,31 @@ class PostgresImportIT {
     }
   }
 
-  /** A source sends nothing while it decodes the refresh of a large materialized view. */
-  private void outlastsASilentSource(PostgresLoop loop) {
-    String sender =
-        "SELECT active_pid FROM pg_replication_slots WHERE slot_name = 'upm_import_moved'";
-    String pid = source.value(sender);
-    source.sql(
-        "COPY (SELECT WHERE false) TO PROGRAM 'kill -STOP %1$s; sleep 4; kill -CONT %1$s'"
-            .formatted(pid));
-    awaitFollowing(loop.primary(), "moved");
+  /**
+   * A source sends nothing while it decodes the refresh of a large materialized view. Nothing
+   * writes here, because a backlog would hide the silence.
+   */
+  @Test
+  void outlastsASilentSource() throws Exception {
+    createShop("silent");
+    var unit = new PostgresUnit(target.box().image(), PostgresEngine.ASYNC, 0, 0);
+    try (var loop = new PostgresLoop(List.of(unit))) {
+      unit.start();
+      loop.settle();
+      run(unit, "start", "silent", PASSWORD);
+      awaitFollowing(unit, "silent");
+      String sender =
+          "SELECT active_pid FROM pg_replication_slots WHERE slot_name = 'upm_import_silent'";
+      String pid = source.value(sender);
 
-    assertThat(source.value(sender)).as("the subscription stays connected").isEqualTo(pid);
-    assertThat(loop.standbys())
-        .extracting(standby -> standby.value("SHOW wal_receiver_timeout"))
-        .doesNotContain("1min");
+      source.sql(
+          "COPY (SELECT WHERE false) TO PROGRAM 'kill -STOP %1$s; sleep 5; kill -CONT %1$s'"
+              .formatted(pid));
+      awaitFollowing(unit, "silent");
+
+      assertThat(source.value(sender)).as("the subscription stays connected").isEqualTo(pid);
+      run(unit, "abort", "silent", PASSWORD);
+    }
   }
 
   @Test
