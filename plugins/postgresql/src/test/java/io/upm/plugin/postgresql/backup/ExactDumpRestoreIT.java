@@ -130,7 +130,8 @@ class ExactDumpRestoreIT {
 
       try (PostgresSession holder = unit.session("postgres")) {
         // Without this limit, a dump that waits for ever would hang the test.
-        holder.run("SET idle_in_transaction_session_timeout = '4min'; BEGIN; LOCK TABLE public.busy");
+        holder.run(
+            "SET idle_in_transaction_session_timeout = '4min'; BEGIN; LOCK TABLE public.busy");
         assertThatThrownBy(() -> unit.run("logical-backup", all, bench.context(unit)))
             .hasMessageContainingAll("LOCK TABLE", "busy");
       }
