@@ -17,13 +17,16 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,13 +40,15 @@ import org.postgresql.Driver;
 class PgbouncerStandbyIT {
   private static final int EAST = 5432;
   private static final int WEST = 5433;
+  private static final int CLIENTS = 4;
   private static final String READY = "All proxies follow";
   private static final FollowedTopology PRIMARY = FollowedSamples.of(Phase.STEADY, "P--");
   private static final FollowedTopology STANDBY = FollowedSamples.standby("R--");
 
+  /** From 18 on, PostgreSQL reports its search path, which a pooler can then restore. */
   @AutoClose
   private final EngineBox servers =
-      new EngineBox(new LocalImages("postgres").all().getLast(), "postgres", 1024, 0);
+      new EngineBox(new LocalImages("postgres").all().getFirst(), "postgres", 1024, 0);
 
   @AutoClose private final EngineBox eastBox = proxyBox();
   @AutoClose private final EngineBox westBox = proxyBox();
@@ -121,24 +126,40 @@ class PgbouncerStandbyIT {
     }
   }
 
-  /** Returns the current schemas that a client of the pool has seen. */
+  /** Returns the current schemas that the pool's clients have seen, during or after a migration. */
   private Set<String> pooledSchemasWhileMigrating(String address, String schema) throws Exception {
     String url = "jdbc:postgresql://" + address + "/postgres";
-    var flyway =
-        new FutureTask<>(() ->
-            ClientTools.run("flyway", url, "app", "app", schema, "CREATE TABLE items (n int)"));
+    var seen = new HashSet<String>();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<?> flyway =
+          threads.submit(() ->
+              ClientTools.run("flyway", url, "app", "app", schema, "CREATE TABLE items (n int)"));
+      // These clients keep Flyway's transactions from all using the same server connection.
+      Callable<Set<String>> client = () -> schemasUntil(flyway);
+      for (Future<Set<String>> schemas : threads.invokeAll(Collections.nCopies(CLIENTS, client))) {
+        seen.addAll(schemas.get());
+      }
+      flyway.get();
+      // So many overlapping queries reach the idle server connections too.
+      for (Future<Set<String>> schemas :
+          threads.invokeAll(Collections.nCopies(CLIENTS * 2, client))) {
+        seen.addAll(schemas.get());
+      }
+    }
+    return seen;
+  }
+
+  private Set<String> schemasUntil(Future<?> migration) throws SQLException {
     var seen = new HashSet<String>();
     try (Connection client = connect(eastBox.port(), 20);
-        var query = client.prepareStatement("SELECT current_schema(), pg_sleep(0.001)")) {
-      Thread.ofPlatform().start(flyway);
-      while (!flyway.isDone()) {
+        var query = client.prepareStatement("SELECT current_schema(), pg_sleep(0.01)")) {
+      for (int afterwards = 0; afterwards < 20; afterwards += migration.isDone() ? 1 : 0) {
         try (var row = query.executeQuery()) {
           row.next();
           seen.add(row.getString(1));
         }
       }
     }
-    flyway.get();
     return seen;
   }
 
