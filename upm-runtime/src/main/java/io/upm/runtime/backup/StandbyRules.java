@@ -132,6 +132,7 @@ public final class StandbyRules {
                 SetBackupRules.STORE,
                 plan.backup().store(),
                 "give this store a prefix of its own, because this set and spec.standbyOf.source would both use "
-                    + one.sourceFolder()));
+                    + one.sourceFolder()
+                    + ". If this set is that source, remove spec.standbyOf instead"));
   }
 }

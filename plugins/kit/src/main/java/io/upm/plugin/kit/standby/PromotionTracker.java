@@ -75,8 +75,9 @@ final class PromotionTracker {
             : rememberSuccessor(unit, before, newest);
     boolean isForced = poll.forcesPromotionAt(state.epoch());
     hasAsked |= isForced || unit.desired().isEmpty();
-    if (state.detachedFrom().isPresent()) {
-      // The data of a drill never takes over.
+    if (state.detachedFrom().isPresent()
+        || TakeoverRules.folderOfSource(unit, source.folder()).isPresent()) {
+      // The data of a drill never takes over, and a set can't fence its own folder.
       isRefused = isForced;
       return state;
     }

@@ -132,7 +132,9 @@ final class StandbyFollower {
   private Round follow(StandbyUnit unit, StandbyState state, RuntimePoll poll, Draft status) {
     StandbySettings peer = state.peer().orElseThrow();
     Optional<String> obstacle =
-        TakeoverRules.takeoverByCopy(unit, state, source.claim()).or(() -> source.obstacle(unit));
+        TakeoverRules.folderOfSource(unit, source.folder())
+            .or(() -> TakeoverRules.takeoverByCopy(unit, state, source.claim()))
+            .or(() -> source.obstacle(unit));
     Upstream upstream = followedUpstream(unit, state);
     status.delay = peer.delay();
     status.differingParameters =

@@ -109,7 +109,7 @@ final class StandbyRounds {
           Optional.of(
               file.write(
                   unit.instance(),
-                  StandbyState.source(0).afterClaim(claim.withoutFinalPosition(), unit)));
+                  afterStoredClaim(StandbyState.source(0), claim.withoutFinalPosition(), unit)));
     }
     doubtsRole = false;
     StandbyState state = stored.get();
@@ -182,11 +182,17 @@ final class StandbyRounds {
     follower = Optional.empty();
     OwnFolderWatch.View folder = ownFolder.read(unit, maxListingAge(unit, before, health));
     StandbyState state =
-        file.write(unit.instance(), before.afterClaim(folder.claim().value(), unit));
+        file.write(unit.instance(), afterStoredClaim(before, folder.claim().value(), unit));
     hasReadClaims = true;
     return state.isSource()
         ? serveStandbys(unit, state, folder, health)
         : new Round(StandbyReply.NONE, Duration.ZERO);
+  }
+
+  private static StandbyState afterStoredClaim(
+      StandbyState source, PrimaryClaim claim, StandbyUnit unit) {
+    StandbyState next = source.afterClaim(claim, unit);
+    return next.isSource() || !PreviousFolder.isNamedBy(claim, unit) ? next : source;
   }
 
   private Duration maxListingAge(StandbyUnit unit, StandbyState state, Health health) {

@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.PrimaryClaim;
 import java.util.Optional;
 
@@ -46,6 +47,19 @@ final class TakeoverRules {
             Math.max(Math.max(state.epoch(), newest.epoch()), reported) + 1,
             unit.folder().toString())
         .withSetId(unit.setId());
+  }
+
+  /**
+   * Returns the problem of a standby that has got its source's BackupStore. Its claim would name
+   * the source's own folder, and so fence nothing.
+   */
+  static Optional<String> folderOfSource(StandbyUnit unit, Place source) {
+    if (!source.equals(unit.folder())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "This set has the same backup folder as its source, so it can't take over. Give its BackupStore a prefix of its own again, and set spec.standbyOf.source to "
+            + source);
   }
 
   /** Returns the problem of a unit whose folder a claim names, although it is not promoted. */

@@ -65,6 +65,10 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   long archived;
   long applied;
   String name = "db-0";
+
+  /** It decides the backup folder, as a BackupStore's prefix does. */
+  String namespace;
+
   String refusal = "";
   int archiveReads;
   Instant nextRound = Instant.EPOCH;
@@ -77,13 +81,14 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   SimulatedUnit(Path volume, ObjectStore bucket) {
     this.volume = volume;
+    this.namespace = volume.getFileName().toString();
     this.bucket = bucket;
   }
 
   StandbyUnit unit() {
     return new StandbyUnit(
         new Instance(
-            new Instance.Identity(volume.getFileName().toString(), "db", name, 0, "db-0"),
+            new Instance.Identity(namespace, "db", name, 0, "db-0"),
             EngineVersion.parse(version),
             "",
             Limits.NONE,

@@ -66,6 +66,58 @@ class StandbyDrillTest {
   }
 
   @Test
+  void productionKeepsWritingWithTheManifestsOfADrilledStandby() {
+    detach();
+    west.settings.put(DETACH, "false");
+    run(15);
+    assertKeepsWritingWithStandbysManifests(east, west);
+  }
+
+  @Test
+  void productionKeepsWritingWithTheManifestsOfItsPreviousSource() {
+    handOver(east, west);
+    west.writable = true;
+    run(15);
+    assertKeepsWritingWithStandbysManifests(west, east);
+  }
+
+  private void assertKeepsWritingWithStandbysManifests(
+      SimulatedUnit production, SimulatedUnit standby) {
+    String own = production.namespace;
+    production.settings.put(StandbyProtocol.SOURCE_SETTING, production.folder());
+    production.namespace = standby.namespace;
+    run(90);
+    production.restartAgent();
+    run(90);
+    assertThat(production.writable).isTrue();
+
+    production.namespace = own;
+    production.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    run(90);
+    assertThat(production.state().isSource()).isTrue();
+    assertThat(production.ownership().mayWrite()).isTrue();
+    assertThat(standby.state().isSource()).isFalse();
+  }
+
+  @Test
+  void aStandbyWithProductionsManifestsIsNotPromotedBesideIt() {
+    west.namespace = east.namespace;
+    west.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(90);
+    assertThat(west.state().isSource()).isFalse();
+    assertThat(isRefused()).isTrue();
+    assertThat(west.status.get(StandbyProtocol.PROBLEM)).contains("prefix of its own");
+
+    west.poll.remove(StandbyProtocol.FORCED_EPOCH);
+    west.namespace = "west";
+    west.settings.put(StandbyProtocol.SOURCE_SETTING, east.folder());
+    run(90);
+    assertThat(west.status).doesNotContainKey(StandbyProtocol.PROBLEM);
+    assertThat(east.writable).isTrue();
+  }
+
+  @Test
   void theDataOfADrillIsNeverPromoted() {
     detach();
     west.settings.put(DETACH, "false");
