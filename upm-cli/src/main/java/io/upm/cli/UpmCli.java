@@ -37,6 +37,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.ProcessTerminal;
 import io.upm.cli.support.ProtectedProjectRefusal;
+import io.upm.cli.support.SuggestedCommands;
 import io.upm.cli.support.UserTerminal;
 import io.upm.cli.ticket.TicketCommand;
 import io.upm.cli.topology.FenceCommand;
@@ -189,7 +190,7 @@ public final class UpmCli implements UserTerminal.Source {
         };
     String message =
         e instanceof KubernetesClientException apiError ? describe(apiError) : e.getMessage();
-    command.getErr().println("upm: " + message);
+    command.getErr().println(SuggestedCommands.inContext(command, "upm: " + message));
     command.getErr().flush();
     return code;
   }

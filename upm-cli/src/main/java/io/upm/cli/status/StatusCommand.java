@@ -9,6 +9,7 @@ import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.SuggestedCommands;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.StatusText.Options;
 import io.upm.cli.text.Style;
@@ -115,8 +116,10 @@ public final class StatusCommand extends BaseCommand {
           case JSON -> json(view);
           case YAML -> Serialization.asYaml(view);
           case TEXT, WIDE ->
-              StatusText.render(
-                  view, new Options(output == Format.WIDE, Style.detect(), Instant.now()));
+              SuggestedCommands.inContext(
+                  spec.commandLine(),
+                  StatusText.render(
+                      view, new Options(output == Format.WIDE, Style.detect(), Instant.now())));
         });
     out.flush();
   }

@@ -79,7 +79,10 @@ public final class PlanRunner {
   private boolean show(String line) {
     boolean isNew = shown.add(line);
     if (isNew) {
-      command.commandLine().getErr().println(Printable.line(line));
+      command
+          .commandLine()
+          .getErr()
+          .println(Printable.line(SuggestedCommands.inContext(command.commandLine(), line)));
       command.commandLine().getErr().flush();
     }
     return isNew;
@@ -222,7 +225,10 @@ public final class PlanRunner {
   }
 
   public void print(String line) {
-    command.commandLine().getOut().println(line);
+    command
+        .commandLine()
+        .getOut()
+        .println(SuggestedCommands.inContext(command.commandLine(), line));
     command.commandLine().getOut().flush();
   }
 }

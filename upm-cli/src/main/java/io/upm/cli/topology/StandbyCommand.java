@@ -156,7 +156,10 @@ public final class StandbyCommand {
 
     @Override
     String result(StandbyObservation now) {
-      return "%s is a standby of %s.".formatted(name, now.source()) + describeData(now);
+      return "%s is a standby of %s.".formatted(name, now.source())
+          + describeData(now)
+          + " To see its lag while it catches up, run: "
+          + now.role().command("topology");
     }
   }
 
