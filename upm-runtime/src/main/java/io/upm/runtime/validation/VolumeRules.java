@@ -124,7 +124,7 @@ final class VolumeRules {
           new Problem(
               field + ".storageClassName",
               storageClass,
-              "keep the existing volume's class (%s), because Kubernetes can't move a volume"
+              "keep the existing volume's class (%s), because Kubernetes can't move a volume. With spec.storagePolicy.allowReplacement, UPM re-clones a primary and its replicas on new volumes"
                   .formatted(
                       existing.storageClass().isEmpty()
                           ? "none"
