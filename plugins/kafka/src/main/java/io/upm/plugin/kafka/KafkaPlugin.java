@@ -53,7 +53,7 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public List<RevisedDefault> revisedDefaults() {
-    return KafkaRevisedDefaults.ALL;
+    return KafkaRevisedDefaults.all();
   }
 
   @Override

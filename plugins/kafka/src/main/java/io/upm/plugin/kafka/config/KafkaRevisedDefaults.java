@@ -10,25 +10,27 @@ public final class KafkaRevisedDefaults {
    * Apache Kafka's own values. Brokers keep their heartbeat of 500 ms, because Kafka's 2 s would
    * get them fenced by a controller that still has the session timeout of 2 s.
    */
-  private static final RevisedDefault TIMEOUTS =
-      new RevisedDefault(
-          "StandardTimeouts",
-          "Slow brokers and controllers keep their roles, and a failed broker's partitions wait longer.",
-          Map.of(
-              "broker_session_timeout_ms", "9000",
-              "controller_quorum_fetch_timeout_ms", "2000",
-              "controller_quorum_request_timeout_ms", "2000",
-              "controller_quorum_election_timeout_ms", "1000",
-              "controller_quorum_election_backoff_max_ms", "1000"));
-
-  public static final List<RevisedDefault> ALL = List.of(TIMEOUTS);
+  private static final Map<String, String> TIMEOUTS =
+      Map.of(
+          "broker_session_timeout_ms", "9000",
+          "controller_quorum_fetch_timeout_ms", "2000",
+          "controller_quorum_request_timeout_ms", "2000",
+          "controller_quorum_election_timeout_ms", "1000",
+          "controller_quorum_election_backoff_max_ms", "1000");
 
   private KafkaRevisedDefaults() {}
 
+  /** This is not a constant, because an agent of 0.3.0 loads this class, and lacks that type. */
+  public static List<RevisedDefault> all() {
+    return List.of(
+        new RevisedDefault(
+            "StandardTimeouts",
+            "Slow brokers and controllers keep their roles, and a failed broker's partitions wait longer.",
+            TIMEOUTS));
+  }
+
   /** Whether these settings, by Kafka's names, are all UPM's own defaults. */
   public static boolean containsAll(Map<String, String> settings) {
-    return KafkaSettings.forServer(TIMEOUTS.parameters())
-        .entrySet()
-        .containsAll(settings.entrySet());
+    return KafkaSettings.forServer(TIMEOUTS).entrySet().containsAll(settings.entrySet());
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.kit.topology.GuardedStep;
+import io.upm.plugin.mysql.client.BlockingWriters;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlClients;
@@ -51,7 +52,8 @@ final class MysqlChanges {
         for (int attempt = 0;
             attempt < DISCONNECT_ATTEMPTS && !tryMakeReadOnly(session);
             attempt++) {
-          BlockingWriters.disconnect(step, nodes, session);
+          BlockingWriters.disconnect(
+              step.argument(MysqlSteps.END_WRITES), step.node(), nodes, session);
         }
       }
       session.run("SET SESSION lock_wait_timeout = ?", SwitchoverObstacles.WRITE_SECONDS);

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.replication;
 import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.ServerIdentity;
+import io.upm.plugin.mysql.client.BlockingWriters;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.kit.topology.LongWriteWait;
 import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.mysql.client.BlockingWriters;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MessageText;

@@ -1,15 +1,12 @@
 package io.upm.plugin.mysql.replication;
 
+import io.upm.plugin.mysql.client.BlockingWriters;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.topology.Decision.WaitFor;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
 /** Finds what would keep a switchover's clients waiting, before any of them is held. */
 final class SwitchoverObstacles {
@@ -19,22 +16,6 @@ final class SwitchoverObstacles {
    */
   static final int WRITE_SECONDS = 2;
 
-  /** A writing statement holds the global lock, but an idle transaction doesn't. */
-  private static final String WRITE_LOCKS =
-      """
-      SELECT processlist_id AS id, COALESCE(processlist_time, 0) AS seconds FROM performance_schema.metadata_locks
-      JOIN performance_schema.threads ON thread_id = owner_thread_id
-      WHERE lock_status = 'GRANTED' AND processlist_id IS NOT NULL
-        AND (lock_type = 'SHARED_NO_READ_WRITE' OR object_type = 'GLOBAL' AND lock_type = 'INTENTION_EXCLUSIVE' AND processlist_time >= %d)
-      """;
-
-  /** This is for servers without the performance schema. */
-  private static final String WRITES =
-      """
-      SELECT id, time AS seconds FROM information_schema.processlist WHERE time >= %d
-        AND LEFT(info, 99) REGEXP '^[[:space:]]*(insert|update|delete|replace|load|alter|create|optimize)'
-      """;
-
   /** It makes {@code STOP REPLICA} fail. */
   private static final String BACKUP_LOCK =
       """
@@ -43,9 +24,6 @@ final class SwitchoverObstacles {
       WHERE lock_status = 'GRANTED' AND processlist_id IS NOT NULL AND object_type = 'BACKUP LOCK' AND lock_type = 'SHARED'
       ORDER BY processlist_time DESC LIMIT 1
       """;
-
-  /** The errors for a missing table privilege and a missing PROCESS privilege. */
-  private static final Set<Integer> ACCESS_DENIED = Set.of(1142, 1227);
 
   private SwitchoverObstacles() {}
 
@@ -61,26 +39,12 @@ final class SwitchoverObstacles {
 
   static Optional<MysqlObservation.Obstacle> oldestWrite(MysqlSession session, String name)
       throws SQLException {
-    return writers(session, WRITE_SECONDS).entrySet().stream()
+    return BlockingWriters.ages(session, WRITE_SECONDS).entrySet().stream()
         .max(Map.Entry.comparingByValue())
         .map(oldest ->
             new MysqlObservation.Obstacle(
                 awaitSession(oldest.getKey(), name, "long write or table lock"),
                 Optional.of(oldest.getValue())));
-  }
-
-  /** Returns the age of each session's write or table lock, by session id. */
-  static Map<String, Duration> writers(MysqlSession session, int minimumSeconds)
-      throws SQLException {
-    var ages = new TreeMap<String, Duration>();
-    for (String sql : List.of(WRITE_LOCKS, WRITES)) {
-      for (Map<String, String> row : rowsIfAllowed(session, sql.formatted(minimumSeconds))) {
-        ages.put(
-            row.getOrDefault("id", ""),
-            Duration.ofSeconds(Long.parseLong(row.getOrDefault("seconds", "0"))));
-      }
-    }
-    return ages;
   }
 
   /**
@@ -103,7 +67,7 @@ final class SwitchoverObstacles {
       return OpenWrite.readAll(session).stream()
           .anyMatch(write -> write.isDetached() && write.seconds() >= 5);
     } catch (SQLException e) {
-      if (ACCESS_DENIED.contains(e.getErrorCode())) {
+      if (BlockingWriters.isAccessDenied(e)) {
         return false;
       }
       throw e;
@@ -123,19 +87,9 @@ final class SwitchoverObstacles {
 
   /** Returns the first value. The account of an adopted server may not see any. */
   static Optional<String> queryIfAllowed(MysqlSession session, String sql) throws SQLException {
-    return rowsIfAllowed(session, sql).stream().flatMap(row -> row.values().stream()).findFirst();
-  }
-
-  private static List<Map<String, String>> rowsIfAllowed(MysqlSession session, String sql)
-      throws SQLException {
-    try {
-      return session.rows(sql);
-    } catch (SQLException e) {
-      if (!ACCESS_DENIED.contains(e.getErrorCode())) {
-        throw e;
-      }
-      return List.of();
-    }
+    return BlockingWriters.rowsIfAllowed(session, sql).stream()
+        .flatMap(row -> row.values().stream())
+        .findFirst();
   }
 
   private static WaitFor awaitSession(String id, String server, String activity) {

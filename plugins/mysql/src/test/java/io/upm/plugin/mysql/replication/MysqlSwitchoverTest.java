@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.topology.LongWriteWait;
 import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.mysql.client.BlockingWriters;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Nothing;
