@@ -47,6 +47,9 @@ final class AppliedTopologyObjects implements TopologyObjects {
     /** Returns empty if the object doesn't exist or isn't managed by this process. */
     Optional<TopologyResource> find(String kind, ObjectKey key);
 
+    /** Whether this process has reconciled the object, and its last observation succeeded. */
+    boolean hasObserved(String kind, ObjectKey key);
+
     /** Whether the object's last reconciliation observed the node's current engine process. */
     boolean hasObservedEngine(String kind, ObjectKey key, String node);
 
@@ -322,7 +325,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
   private TopologyState state(ManagedObject managed) {
     TopologyResource object = managed.object();
     var status = object.status();
-    boolean current = status.path("observedGeneration").asLong(-1) == object.generation();
+    String kind = managed.topology().kind().name();
+    var restarted = new HashSet<String>();
     var nodes = new HashSet<String>();
     var pending = new HashSet<String>();
     status
@@ -330,20 +334,23 @@ final class AppliedTopologyObjects implements TopologyObjects {
         .properties()
         .forEach(node -> {
           nodes.add(node.getKey());
-          if (!node.getValue().path("ready").asBoolean(false)
-              || !cache.hasObservedEngine(
-                  managed.topology().kind().name(), object.key(), node.getKey())) {
+          if (!node.getValue().path("ready").asBoolean(false)) {
             pending.add(node.getKey());
           }
+          if (!cache.hasObservedEngine(kind, object.key(), node.getKey())) {
+            restarted.add(node.getKey());
+          }
         });
+    pending.addAll(restarted);
     return new TopologyState(
-        current && status.path("ready").asBoolean(false),
+        isObserved(object) && status.path("ready").asBoolean(false),
         status.path("message").asText(""),
         status.path("source").asText(""),
         nodes,
         pending,
         object.neededNodes(),
-        StandbyRole.of(MemoryFields.read(status), status));
+        StandbyRole.of(MemoryFields.read(status), status),
+        isObserved(object) && restarted.isEmpty() && cache.hasObserved(kind, object.key()));
   }
 
   private static Optional<String> successor(ManagedObject managed, ObjectKey key, String node) {

@@ -154,6 +154,11 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
     return reconciler != null && reconciler.hasObservedEngine(node);
   }
 
+  boolean hasObserved(ObjectKey key) {
+    TopologyReconciler reconciler = reconcilers.get(key);
+    return reconciler != null && reconciler.hasObserved();
+  }
+
   Optional<ReplacementCheck> replacementCheck(ObjectKey key) {
     return Optional.ofNullable(reconcilers.get(key)).map(TopologyReconciler::replacementCheck);
   }

@@ -85,6 +85,11 @@ final class TopologyControllers implements AutoCloseable {
     return controller != null && controller.hasObservedEngine(key, node);
   }
 
+  boolean hasObserved(String kind, ObjectKey key) {
+    TopologyController controller = controllers.get(kind);
+    return controller != null && controller.hasObserved(key);
+  }
+
   void requestReconcile(UnitKey unit) {
     controllers.values().forEach(kind -> kind.requestReconcile(unit));
   }

@@ -214,6 +214,12 @@ public final class TopologyLoops implements AutoCloseable {
     }
 
     @Override
+    public boolean hasObserved(String kind, ObjectKey key) {
+      TopologyControllers current = controllers;
+      return current != null && current.hasObserved(kind, key);
+    }
+
+    @Override
     public boolean hasObservedEngine(String kind, ObjectKey key, String node) {
       TopologyControllers current = controllers;
       return current != null && current.hasObservedEngine(kind, key, node);

@@ -71,6 +71,8 @@ public interface TopologyObjects {
    * @param nodes the names of its nodes at the last reconciliation
    * @param pending the nodes that it hasn't observed to be ready since their engine started
    * @param needed each node's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, if it has one
+   * @param current whether the status describes the current spec and engine processes. It doesn't
+   *     until this runtime has observed them, or while its observations fail
    */
   record TopologyState(
       boolean ready,
@@ -79,7 +81,20 @@ public interface TopologyObjects {
       Set<String> nodes,
       Set<String> pending,
       Map<String, String> needed,
-      StandbyRole standby) {
+      StandbyRole standby,
+      boolean current) {
+    /** Creates a current state. */
+    public TopologyState(
+        boolean ready,
+        String message,
+        String source,
+        Set<String> nodes,
+        Set<String> pending,
+        Map<String, String> needed,
+        StandbyRole standby) {
+      this(ready, message, source, nodes, pending, needed, standby, /* current= */ true);
+    }
+
     /** Creates the state of a set that has nothing to do with other clusters. */
     public TopologyState(
         boolean ready,

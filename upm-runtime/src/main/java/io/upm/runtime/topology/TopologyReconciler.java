@@ -57,7 +57,7 @@ final class TopologyReconciler implements AutoCloseable {
 
     Collection<String> objectNames(String namespace);
 
-    /** Called after the first reconciliation that observed a node's new engine process. */
+    /** Called after the first reconciliation that observed a new engine process, or succeeded again. */
     void onEnginesObserved(ObjectKey key);
   }
 
@@ -82,6 +82,7 @@ final class TopologyReconciler implements AutoCloseable {
   private final Thread thread;
   private volatile Set<String> nodeNames = Set.of();
   private volatile @Nullable ObservedEngines observedEngines;
+  private volatile boolean observed;
   private volatile boolean nodeChanged;
   private volatile boolean closed;
   private @Nullable TopologyFailure lastFailure;
@@ -137,6 +138,11 @@ final class TopologyReconciler implements AutoCloseable {
 
   boolean hasNode(String node) {
     return nodeNames.contains(node);
+  }
+
+  /** Whether the last reconciliation succeeded. After a failure, status keeps its old nodes. */
+  boolean hasObserved() {
+    return observed;
   }
 
   /** Whether a completed reconciliation observed the node's current engine process. */
@@ -202,10 +208,12 @@ final class TopologyReconciler implements AutoCloseable {
       LOG.debug("topology {}: {}", key, e.getMessage());
       return requeue.afterConflict();
     } catch (KubernetesClientException e) {
+      observed = false;
       LOG.warn("topology {}: {}", key, e.getMessage());
       statusWriter.invalidate();
       return requeue.afterFailure();
     } catch (RuntimeException e) {
+      observed = false;
       LOG.error("the reconciliation of topology {} failed", key, e);
       statusWriter.invalidate();
       return requeue.afterFailure();
@@ -249,6 +257,7 @@ final class TopologyReconciler implements AutoCloseable {
       recordObservedEngines(result.nodes().engines());
       return delay;
     } catch (InvalidSpecException | PluginException | PluginFault e) {
+      observed = false;
       TopologyFailure topologyFailure =
           TopologyFailure.of(e, context.topology().plugin(), Optional.empty());
       logFailure(topologyFailure, e);
@@ -262,8 +271,9 @@ final class TopologyReconciler implements AutoCloseable {
   }
 
   private void recordObservedEngines(ObservedEngines engines) {
-    ObservedEngines before = observedEngines;
+    ObservedEngines before = observed ? observedEngines : null;
     observedEngines = engines;
+    observed = true;
     if (before == null || !before.sameAs(engines)) {
       controller.onEnginesObserved(key);
     }

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *       unknown, and no ready unit is removed while the topology of the remaining ones isn't ready.
  *   <li>A changed template is rolled out in {@link RollingOrder}. All other changes reach every
  *       unit at once.
+ *   <li>An outdated status of the topology permits no removal, and no restart of a healthy unit.
  * </ol>
  */
 public final class DecideUnitSet {
@@ -183,12 +184,15 @@ public final class DecideUnitSet {
     Map<String, String> needed =
         new HashMap<>(view.topology().state().map(state -> state.needed()).orElse(Map.of()));
     needed.putAll(holds);
-    return replicasFirst.orElseGet(() ->
+    RollingOrder.Rollout rollout = replicasFirst.orElseGet(() ->
         DeferredRollout.plan(
             view,
             plan,
             candidates,
             due -> RollingOrder.nextBatch(due, strategy, primary(), needed)));
+    return view.isTopologyOutdated() && !strategy.onDelete()
+        ? RollingOrder.withoutCurrentStatus(rollout, candidates, view.primary())
+        : rollout;
   }
 
   /**
@@ -229,6 +233,7 @@ public final class DecideUnitSet {
     String name = unit.getMetadata().getName();
     boolean outdatedPod = !unit.getSpec().replacesPod() && !UnitState.isUpdated(unit);
     boolean outdatedTemplate = !plan.inputsHash(name).equals(UnitObjects.inputsHash(unit));
+    boolean pending = unit.getSpec().running() && isPending(name);
     return new RollingOrder.Candidate(
         name,
         UnitLabels.ordinal(unit),
@@ -236,7 +241,8 @@ public final class DecideUnitSet {
         UnitState.isReady(unit),
         UnitState.isSettled(unit)
             && !UnitState.isWithinMinReady(unit, plan.spec().minReady(), view.now())
-            && !(unit.getSpec().running() && isPending(name)));
+            && !pending,
+ pending);
   }
 
   /**

@@ -53,7 +53,8 @@ final class DeferredRollout {
                             unit.ordinal(),
                             /* outdated= */ false,
                             unit.ready(),
-                            /* updatedAndRejoined= */ true)
+                            /* updatedAndRejoined= */ true,
+ unit.pending())
                         : unit)
                 .toList());
     return urgent.updateNow().isEmpty() && urgent.remaining().isEmpty() ? deferred.get() : urgent;

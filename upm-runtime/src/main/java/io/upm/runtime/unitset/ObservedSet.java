@@ -209,6 +209,12 @@ public record ObservedSet(
     return set.getSpec().topology() != null && topology.state().isEmpty();
   }
 
+  /** Whether the set's topology has a status that may no longer be true. */
+  boolean isTopologyOutdated() {
+    return set.getSpec().topology() != null
+        && topology.state().filter(state -> !state.current()).isPresent();
+  }
+
   /**
    * Returns until when a promoted set's backups wait, because the calls that apply its users would
    * queue behind them.

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *   <li>At most {@code maxUnavailable} units are unavailable at a time. An updated unit that isn't
  *       ready counts, so the first one that doesn't recover halts the rollout.
  *   <li>Units that are already unavailable come first. Updating them costs nothing, and a reverted
- *       spec reaches the broken unit before any healthy one.
+ *       spec reaches the broken unit before any healthy one. Replicas that are ready but that the
+ *       topology reports as unhealthy or unknown follow, because they can't stand in for another.
  *   <li>Replicas come next, highest ordinal first. The primary is last and alone, and only when all
  *       others are ready and have caught up. If another unit can take over, a switchover happens
  *       first, and the old primary is then updated as a replica.
@@ -43,9 +44,10 @@ final class RollingOrder {
    * @param ready whether it is ready now
    * @param updatedAndRejoined whether it has become ready with its current template, and has
    *     rejoined its topology
+   * @param pending whether its topology doesn't know it to be healthy
    */
   record Candidate(
-      String name, int ordinal, boolean outdated, boolean ready, boolean updatedAndRejoined) {}
+      String name, int ordinal, boolean outdated, boolean ready, boolean updatedAndRejoined, boolean pending) {}
 
   /**
    * The next step of a rollout.
@@ -169,10 +171,17 @@ final class RollingOrder {
     if (unavailable == units.size() && unsettled == 0) {
       return new Batch(new TreeSet<>(outdatedOrdinals(eligible)), Optional.empty());
     }
+    // A primary may be unhealthy only for lack of the replica that waits for the update.
+    long pendingPrimaries =
+        units.stream()
+            .filter(unit -> unit.name().equals(primary.name()))
+            .filter(unit -> !unit.outdated() && unit.ready() && unit.pending() && !unit.updatedAndRejoined())
+            .count();
     var updateNow = new TreeSet<Integer>();
     for (Candidate unit : eligible) {
       boolean isPrimary = unit.ready() && unit.name().equals(primary.name());
-      if (unsettled + updateNow.size() >= maxUnavailable
+      long awaited = unit.ready() && !unit.pending() ? unsettled : unsettled - pendingPrimaries;
+      if (awaited + updateNow.size() >= maxUnavailable
           || (isPrimary && !(onlyOneLeft && canRestartPrimary(unit, units, primary)))) {
         break;
       }
@@ -213,6 +222,30 @@ final class RollingOrder {
         : Optional.of(new Rollout(outdatedOrdinals(units), List.of(), ""));
   }
 
+  /**
+   * Holds back the ready units of a rollout while the topology's status is outdated, because the
+   * other units may have failed since. A replica that alone is pending is still updated: it may be
+   * why observations fail, and a reverted spec must reach it.
+   */
+  static Rollout withoutCurrentStatus(Rollout rollout, List<Candidate> units, String primary) {
+    List<Candidate> pending = units.stream().filter(Candidate::pending).toList();
+    List<Candidate> held =
+        units.stream()
+            .filter(unit -> unit.ready() && rollout.updateNow().contains(unit.ordinal()))
+            .filter(unit -> unit.name().equals(primary) || !pending.equals(List.of(unit)))
+            .toList();
+    if (held.isEmpty()) {
+      return rollout;
+    }
+    var updateNow = new TreeSet<>(rollout.updateNow());
+    updateNow.removeAll(outdatedOrdinals(held));
+    return new Rollout(
+        updateNow,
+        Stream.concat(held.stream().map(Candidate::name), rollout.remaining().stream()).toList(),
+        "a current status of the topology. If that lasts, fix the problem that the topology"
+            + " reports, or set spec.updateStrategy.type to OnDelete and restart the units yourself");
+  }
+
   private static Set<Integer> outdatedOrdinals(List<Candidate> units) {
     return units.stream()
         .filter(Candidate::outdated)
@@ -231,6 +264,7 @@ final class RollingOrder {
   private static Comparator<Candidate> restartOrder(String primary) {
     return Comparator.comparing(Candidate::ready)
         .thenComparing(unit -> unit.name().equals(primary))
+        .thenComparing(unit -> !unit.pending())
         .thenComparing(Candidate::ordinal, Comparator.reverseOrder());
   }
 

@@ -50,8 +50,11 @@ record ScaleIn(
     String refusal =
         primary.isPresent() && steppingDown.isEmpty() ? refusal(view, primary.get()) : "";
     boolean terminating = last.getMetadata().getDeletionTimestamp() != null;
-    if (UnitLabels.ordinal(last) < count || terminating || isNeeded(last, view)) {
+    if (UnitLabels.ordinal(last) < count || terminating || view.isTopologyOutdated() || isNeeded(last, view)) {
       return keep(count, refusal, steppingDown);
+    }
+    if (deletesClaims(plan) && isTopologyUnready(view)) {
+      return keep(count, unreadyTopologyRefusal(last), steppingDown);
     }
     // The Unit must own its PVCs before it is deleted, if they are to be deleted with it.
     boolean ready = !deletesClaims(plan) || ownsClaims(last);
@@ -77,6 +80,19 @@ record ScaleIn(
             .filter(state ->
                 state.nodes().contains(name) || (UnitState.isReady(unit) && !state.ready()))
             .isPresent();
+  }
+
+  private static boolean isTopologyUnready(ObservedSet view) {
+    return view.set().getSpec().topology() != null
+        && view.topology().state().filter(state -> !state.ready()).isPresent();
+  }
+
+  /** A unit that isn't ready may only be unreachable, and have the last copy of some writes. */
+  private static String unreadyTopologyRefusal(Unit unit) {
+    return ("%s is not removed while the topology isn't ready, because its PVCs would be deleted and"
+            + " may have data that the other units lack. Fix the topology, or set"
+            + " spec.persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
+        .formatted(unit.getMetadata().getName());
   }
 
   private static ScaleIn keep(int count, String refusal, Optional<String> steppingDown) {

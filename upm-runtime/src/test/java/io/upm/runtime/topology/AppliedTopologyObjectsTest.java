@@ -34,6 +34,7 @@ final class AppliedTopologyObjectsTest {
   private final KubernetesClient client = new KubernetesClientBuilder().build();
   private Optional<TopologyResource> known = Optional.empty();
   private Set<String> seen = Set.of();
+  private boolean observed = true;
   private PluginDirectory plugins;
   private AppliedTopologyObjects objects;
 
@@ -59,6 +60,11 @@ final class AppliedTopologyObjectsTest {
     @Override
     public Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
       return Optional.empty();
+    }
+
+    @Override
+    public boolean hasObserved(String kind, ObjectKey key) {
+      return observed;
     }
 
     @Override
@@ -111,6 +117,7 @@ final class AppliedTopologyObjectsTest {
   @Test
   void reportsTheStateWithoutThePlugin() {
     known = Optional.of(object("error"));
+    seen = Set.of("demo-0", "demo-1", "demo-2");
     long faults = plugins.engines().getFirst().faults();
 
     assertThat(objects.state("toy", "here", "demo"))
@@ -120,7 +127,7 @@ final class AppliedTopologyObjectsTest {
                 "all is well",
                 "demo-0",
                 Set.of("demo-0", "demo-1", "demo-2"),
-                Set.of("demo-0", "demo-1", "demo-2")));
+                Set.of("demo-2")));
     assertThat(plugins.engines().getFirst().faults()).isEqualTo(faults);
   }
 
@@ -134,6 +141,27 @@ final class AppliedTopologyObjectsTest {
             assertThat(state.pending())
                 .as("nobody looked at demo-1, demo-2 isn't well")
                 .containsExactlyInAnyOrder("demo-1", "demo-2"));
+  }
+
+  @Test
+  void theStateIsCurrentOnlyAfterTheSpecAndAllEnginesWereObserved() {
+    known = Optional.of(object("no"));
+    seen = Set.of("demo-0", "demo-1");
+    assertThat(isCurrent()).as("demo-2 has restarted").isFalse();
+
+    seen = Set.of("demo-0", "demo-1", "demo-2");
+    assertThat(isCurrent()).isTrue();
+
+    observed = false;
+    assertThat(isCurrent()).as("the observation failed").isFalse();
+
+    observed = true;
+    known.orElseThrow().raw().getMetadata().setGeneration(2L);
+    assertThat(isCurrent()).as("the spec has changed").isFalse();
+  }
+
+  private boolean isCurrent() {
+    return objects.state("toy", "here", "demo").orElseThrow().current();
   }
 
   @Test

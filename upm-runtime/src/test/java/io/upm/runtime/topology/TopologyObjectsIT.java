@@ -109,6 +109,27 @@ final class TopologyObjectsIT extends TopologyScene {
     await().untilAsserted(() -> assertThat(obstacle("demo-2")).contains("is paused"));
   }
 
+  @Test
+  void theStateIsNotCurrentWhileThePluginFails() {
+    units("demo-0");
+    create("demo", "no", "demo-0");
+    awaitReady("demo");
+    await().until(this::isCurrent);
+
+    edit("demo", spec("error", "demo-0"));
+    await().until(() -> condition("demo", "Degraded").equals("True PluginFault"));
+    await().until(() -> loops.objects().state("toy", api.namespace(), "demo").orElseThrow().message().equals(status("demo").path("message").asText()));
+    assertThat(node("demo", "demo-0").path("ready").asBoolean()).as("the old entry").isTrue();
+    assertThat(isCurrent()).isFalse();
+
+    edit("demo", spec("no", "demo-0"));
+    await().until(this::isCurrent);
+  }
+
+  private boolean isCurrent() {
+    return loops.objects().state("toy", api.namespace(), "demo").filter(TopologyObjects.TopologyState::current).isPresent();
+  }
+
   private String obstacle(String node) {
     return loops.objects().replacementObstacle("toy", api.namespace(), "demo", node).orElse("");
   }

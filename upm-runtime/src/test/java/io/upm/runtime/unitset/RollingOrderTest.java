@@ -35,7 +35,8 @@ class RollingOrderTest {
               at,
               state == 'o' || state == 'O',
               state == 'o' || state == 'n',
-              state == 'n' || state == 's' || state == 'o'));
+              state == 'n' || state == 's' || state == 'o',
+ /* pending= */ false));
     }
     return units;
   }
