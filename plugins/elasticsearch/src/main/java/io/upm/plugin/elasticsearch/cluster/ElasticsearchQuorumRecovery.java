@@ -35,6 +35,11 @@ record ElasticsearchQuorumRecovery(ElasticsearchSituation situation) {
     return VOTERS.in(situation.memory()).stream().anyMatch(voter -> voter.startsWith(unit + "/"));
   }
 
+  boolean hadVoterIn(String unitSet) {
+    return VOTERS.in(situation.memory()).stream()
+        .anyMatch(voter -> voter.replaceFirst("-\\d+/.*", "").equals(unitSet));
+  }
+
   boolean hasVotersInOtherSets() {
     return VOTERS.in(situation.memory()).stream().anyMatch(voter -> voter.endsWith("/"));
   }

@@ -35,6 +35,9 @@ record MasterOutage(ElasticsearchSituation situation) {
           ? Optional.empty()
           : remember(memory.with(REJOIN_DEADLINE, NO_MASTER), "The cluster has no elected master.");
     }
+    if (isUnknown()) {
+      return Optional.empty();
+    }
     Instant now = situation.observed().now();
     if (outageRecorded) {
       return remember(
@@ -52,11 +55,17 @@ record MasterOutage(ElasticsearchSituation situation) {
    * Returns why the unit must not restart now. A voter is never blocked here, because its restart
    * may restore the quorum.
    */
-  Optional<String> restartBlocker(String unit) {
+  Optional<String> restartBlocker(String unit, String howToOverride) {
     if (!situation.belongsToRecordedCluster(unit)
         || situation.agentHealth(unit).filter(Health::alive).isEmpty()
         || new ElasticsearchQuorumRecovery(situation).wasVoter(unit)) {
       return Optional.empty();
+    }
+    if (isUnknown()) {
+      return Optional.of(
+          ("it is unknown whether UnitSet %1$s has an elected master. Check it with: upm status %1$s."
+                  + " If it doesn't come back, %2$s")
+              .formatted(situation.spec().joins().orElseThrow(), howToOverride));
     }
     return isOngoing()
         ? situation.spec().joins().map("UnitSet %s has no elected master"::formatted)
@@ -72,6 +81,16 @@ record MasterOutage(ElasticsearchSituation situation) {
         && situation.joinedSetDetail(ElasticsearchReport.SHARDS).isEmpty()
         && cluster.isPresent()
         && cluster.equals(situation.memory().fact(ElasticsearchSituation.CLUSTER_UUID));
+  }
+
+  /**
+   * Whether the masters' UnitSet doesn't report, and no unit knows the cluster state. A UnitSet that
+   * had no voter doesn't count: its name may be a mistake, which a restart must be able to correct.
+   */
+  private boolean isUnknown() {
+    return situation.clusterState().isEmpty()
+        && situation.observed().joined().isEmpty()
+        && situation.spec().joins().filter(new ElasticsearchQuorumRecovery(situation)::hadVoterIn).isPresent();
   }
 
   private boolean haveAllRejoined() {

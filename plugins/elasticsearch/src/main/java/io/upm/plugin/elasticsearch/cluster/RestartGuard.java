@@ -18,14 +18,14 @@ record RestartGuard(ElasticsearchSituation situation) {
         && !situation.spec().drainingUnits().contains(unit)) {
       return Optional.empty();
     }
-    return new MasterOutage(situation).restartBlocker(unit).or(() -> clusterBlocker(unit));
+    return new MasterOutage(situation).restartBlocker(unit, howToOverride()).or(() -> clusterBlocker(unit));
   }
 
   private Optional<String> clusterBlocker(String unit) {
     Optional<ClusterState> observedState = situation.clusterState();
     if (observedState.isEmpty()) {
       boolean mayServe = situation.isReady(unit) || situation.stateWithMaster(unit).isPresent();
-      return mayServe && situation.units().size() > 1
+      return mayServe
           ? Optional.of("the state of the cluster is unknown. If that lasts, " + howToOverride())
           : Optional.empty();
     }

@@ -7,10 +7,12 @@ import io.upm.plugin.elasticsearch.config.VolumeState;
 import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
+import io.upm.testkit.simulation.GuardProperty.Guard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -144,13 +146,37 @@ class ElasticsearchDecideTest {
   void randomScalingAndOutagesLoseNoDataAndConverge() {
     for (int seed = 0; seed < Integer.getInteger("upm.simulation.histories", 300); seed++) {
       var random = new Random(seed);
-      assertThatCode(() -> runHistory(random)).as("seed %d", seed).doesNotThrowAnyException();
+      assertThatCode(() -> runHistory(random, _ -> {})).as("seed %d", seed).doesNotThrowAnyException();
     }
   }
 
-  private static void runHistory(Random random) {
+  @Test
+  void knowingLessNeverAllowsMore() {
+    var guards = SimulatedNodeSet.guards();
+    for (int seed = 0; seed < 10; seed++) {
+      var random = new Random(seed);
+      assertThatCode(() -> runHistory(random, model -> model.check(guards)))
+          .as("seed %d", seed)
+          .doesNotThrowAnyException();
+    }
+    assertThat(guards.exercised()).containsExactly(Guard.values());
+  }
+
+  @Test
+  void onlyUnitOfASetStaysGuardedWhileTheClusterStateIsUnknown() {
+    SimulatedNodeSet model = formed(1);
+    model.activity = Optional.of("shards are recovering");
+
+    assertThat(model.restartBlocker(0)).isEqualTo("shards are recovering");
+    model.check(SimulatedNodeSet.guards());
+  }
+
+  private static void runHistory(Random random, Consumer<SimulatedNodeSet> check) {
     var model = new SimulatedNodeSet(3);
     for (int event = 0; event < 200; event++) {
+      if (event % 4 == 0) {
+ check.accept(model);
+}
       switch (random.nextInt(16)) {
         case 0 -> model.units = 1 + random.nextInt(5);
         case 1 -> model.down.add("es-" + random.nextInt(5));

@@ -41,7 +41,7 @@ class JoinedSetTest {
             Reading.unknown(Instant.EPOCH, ""),
             details,
             Instant.EPOCH),
-        Memory.EMPTY.with(Map.of("clusterUuid", "uuid", "joins", "masters")));
+        Memory.EMPTY.with(Map.of("clusterUuid", "uuid", "joins", "masters", "voters", "masters-0/")));
   }
 
   @Test
@@ -62,6 +62,28 @@ class JoinedSetTest {
     assertThat(
             new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid", "shards", 0)))
                 .restartBlocker("hot-0"))
+        .isEmpty();
+  }
+
+  @Test
+  void isNotRestartedWhileTheMastersDoNotReport() {
+    ElasticsearchSituation outage = whileMastersReport(Map.of("clusterUuid", "uuid"));
+    ElasticsearchSituation unknown = whileMastersReport(Map.of());
+
+    SimulatedNodeSet.guards().check(outage.spec(), outage.observed(), outage.memory());
+    assertThat(new RestartGuard(unknown).restartBlocker("hot-0").orElseThrow())
+        .contains("upm status masters", "allowUnavailableShards");
+    assertThat(new MasterOutage(at(unknown, remembered(outage), Instant.EPOCH)).next())
+        .as("the recorded outage doesn't end")
+        .isEmpty();
+  }
+
+  @Test
+  void isRestartedIfItNamesTheWrongCluster() {
+    ElasticsearchSituation unknown = whileMastersReport(Map.of());
+    Memory ofAnotherCluster = unknown.memory().with("voters", "masters-old-0/");
+
+    assertThat(new RestartGuard(at(unknown, ofAnotherCluster, Instant.EPOCH)).restartBlocker("hot-0"))
         .isEmpty();
   }
 

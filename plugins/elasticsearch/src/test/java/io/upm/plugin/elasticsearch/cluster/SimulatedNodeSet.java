@@ -17,6 +17,7 @@ import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.SetView;
 import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
+import io.upm.testkit.simulation.GuardProperty;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,6 +96,24 @@ final class SimulatedNodeSet {
       default -> {}
     }
     return decision;
+  }
+
+  static GuardProperty<ElasticsearchClusterSpec, ElasticsearchObservation> guards() {
+    return new GuardProperty<>(new ElasticsearchCluster())
+        .withNodeSource("agents")
+        .withNodeSource("states")
+        .withClusterSource("clusterState")
+        .withClusterSource("joined")
+        .withDestructiveDecisions((decision, before) ->
+            decision instanceof Decision.Remember next
+                ? !ElasticsearchSituation.RELEASED
+                    .in(before)
+                    .containsAll(ElasticsearchSituation.RELEASED.in(next.memory()))
+                : decision instanceof Decision.Call call && !call.action().equals(AdmitNode.NAME));
+  }
+
+  void check(GuardProperty<ElasticsearchClusterSpec, ElasticsearchObservation> guards) {
+    guards.check(spec(), observe(), memory);
   }
 
   Set<String> voterNames() {
