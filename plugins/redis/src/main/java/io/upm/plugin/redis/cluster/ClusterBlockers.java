@@ -21,6 +21,7 @@ final class ClusterBlockers {
     var blockers = new ClusterBlockers(cluster);
     return Questions.<Decision>first(
         blockers::awaitUnreachableMaster,
+        blockers::awaitUnreachableMigrationTarget,
         cluster.situation()::awaitUnknown,
         blockers::awaitEmptyNewServer,
         blockers::awaitBlockedSlot,
@@ -55,6 +56,19 @@ final class ClusterBlockers {
                           + " every other server. Its slots are reassigned once it is back without"
                           + " data, or is removed from the spec"));
         });
+  }
+
+  private Optional<Decision> awaitUnreachableMigrationTarget() {
+    return cluster.servers().stream()
+        .flatMap(server -> new TreeMap<>(server.state().self().migrating()).entrySet().stream())
+        .filter(migration -> cluster.reachable(migration.getValue()).isEmpty())
+        .findFirst()
+        .map(migration ->
+            situation.waitFor(
+                "%s, which may have keys of slot %d, is reachable"
+                    .formatted(situation.nameOf(migration.getValue()), migration.getKey()),
+                "restore it with its volume; to accept losing those keys instead, run CLUSTER FORGET %s on every other server"
+                    .formatted(migration.getValue())));
   }
 
   private Optional<Decision> awaitEmptyNewServer() {

@@ -30,6 +30,10 @@ final class NodeRemoval {
   }
 
   private Optional<Decision> forgetRemovedServer() {
+    // An unreachable owner may have begun to migrate a slot to the server.
+    if (cluster.table().owners().stream().anyMatch(id -> cluster.reachable(id).isEmpty())) {
+      return Optional.empty();
+    }
     for (ShardMember member : cluster.situation().members()) {
       Optional<String> id = cluster.situation().facts().id(member.name());
       if (!member.belongs()
@@ -75,11 +79,12 @@ final class NodeRemoval {
         && remaining.stream().noneMatch(server -> server.state().isReplicaOf(id));
   }
 
-  /** The target of an unfinished migration already has some of the slot's keys. */
+  /** The target of an unfinished migration has some of the slot's keys, even if it is unreachable. */
   private boolean isMigrationTarget(String id) {
-    return cluster.reachable(id).isPresent()
-        && remaining.stream()
-            .anyMatch(server -> server.state().self().migrating().containsValue(id));
+    return cluster.servers().stream()
+        .anyMatch(server ->
+            server.state().self().migrating().containsValue(id)
+                || (server.id().equals(id) && !server.state().self().importing().isEmpty()));
   }
 
   private Optional<ReachableServer> peerThatKnows(String id) {

@@ -216,6 +216,11 @@ class ClusterDecideTest {
     model.settle();
     assertThat(waiting()).startsWith("slot 16383 can be migrated");
     assertThat(model.servers).containsKey("db-6");
+    ClusterModel.guards().check(model.spec, model.observe(), model.memory);
+
+    server(6).up = false;
+    assertThat(waiting()).isEqualTo("db-6, which may have keys of slot 16383, is reachable");
+    model.restart(server(6), false);
 
     model.relieve();
     model.settle();

@@ -1,11 +1,13 @@
 package io.upm.plugin.redis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.upm.plugin.redis.cluster.Bus.Server;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Outside;
+import io.upm.testkit.simulation.GuardProperty.Guard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,26 @@ class ClusterHistoryTest {
       moves += history.moves;
     }
     assertThat(moves).as("steps that moved slots").isGreaterThan(HISTORIES / 2);
+  }
+
+  @Test
+  void knowingLessNeverAllowsMore() {
+    var guards = ClusterModel.guards();
+    for (long seed = 0; seed < HISTORIES / 6; seed++) {
+      var history = new History(seed);
+      ClusterModel model = history.model;
+      model.settle();
+      for (int event = 0; event < EVENTS; event++) {
+        if (event % 4 == 0) {
+          assertThatCode(() -> guards.check(model.spec, model.observe(), model.memory))
+              .as(history::toString)
+              .doesNotThrowAnyException();
+        }
+        history.happen();
+      }
+    }
+    assertThat(guards.exercised())
+        .contains(Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   /** Checks that the histories detect deliberate bugs, so that a passing run means something. */

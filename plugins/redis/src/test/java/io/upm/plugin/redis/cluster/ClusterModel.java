@@ -8,6 +8,8 @@ import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.SetView;
 import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
+import io.upm.testkit.simulation.GuardProperty.Guard;
+import io.upm.testkit.simulation.GuardProperty;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -104,6 +106,19 @@ final class ClusterModel extends Bus {
         spec.leaving(),
         spec.service(),
         Optional.of(new RedisClusterSpec.Rebalance(by, approved)));
+  }
+
+  /** Returns the guard property. A removed unit may go once the others have forgotten it. */
+  static GuardProperty<RedisClusterSpec, ClusterObservation> guards() {
+    return new GuardProperty<>(new RedisCluster())
+        .withNodeSource("servers")
+        .withDestructiveDecisions((decision, _) ->
+            decision instanceof Decision.Perform(Step step)
+                && List.of(ClusterSteps.FORGET, ClusterSteps.REPLICATE, ClusterSteps.RESET_REPLICA)
+                    .contains(step.kind()))
+        // A deposed master looks healthy without the servers that know better. Those aren't ready
+        // then, so the topology isn't either.
+        .except(opening -> opening.guard() == Guard.NODE_READY);
   }
 
   TopologyReport report() {
