@@ -1,8 +1,12 @@
 package io.upm.plugin.mysql.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Step;
+import io.upm.testkit.simulation.GuardProperty.Guard;
+import io.upm.testkit.simulation.GuardProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -23,6 +27,33 @@ class GroupHistoryTest {
     for (long seed = 0; seed < HISTORIES; seed++) {
       new History(seed).run();
     }
+  }
+
+  @Test
+  void knowingLessNeverAllowsMore() {
+    var guards =
+        new GuardProperty<>(new MysqlGroupReplication())
+            .withNodeSource("members")
+            .withDestructiveDecisions((decision, _) ->
+                decision instanceof Decision.Perform(Step step)
+                    && List.of(GroupSteps.BOOTSTRAP, GroupSteps.FORCE_MEMBERS, GroupSteps.LEAVE)
+                        .contains(step.kind()));
+    for (long seed = 0; seed < HISTORIES / 5; seed++) {
+      var history = new History(seed);
+      GroupModel model = history.model;
+      model.settle();
+      for (int event = 0; event < EVENTS; event++) {
+        assertThatCode(() -> guards.check(model.spec, model.observe(), model.memory))
+            .as(history::toString)
+            .doesNotThrowAnyException();
+        history.happen();
+        if (history.random.nextInt(3) > 0) {
+          model.expel();
+        }
+      }
+    }
+    assertThat(guards.exercised())
+        .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   private static final class History {

@@ -2,6 +2,8 @@ package io.upm.plugin.mysql.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.mysql.action.CutLog;
+import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlObservation;
 import io.upm.plugin.mysql.replication.MysqlReplication;
@@ -9,6 +11,8 @@ import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.testkit.simulation.Decider;
+import io.upm.testkit.simulation.GuardProperty.Guard;
+import io.upm.testkit.simulation.GuardProperty;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -80,6 +84,32 @@ class MysqlReplicationSimulationTest {
         .as("what was come across")
         .containsEntry("histories", HISTORIES)
         .containsKeys(mode.equals("rpl_semi_sync") ? FAILOVER : SWITCHOVER);
+  }
+
+  @Test
+  void knowingLessNeverAllowsMore() {
+    var guards =
+        new GuardProperty<>(new MysqlReplication())
+            .withNodeSource("servers", "commitWaits", "evidence.caughtUp")
+            .withNodeSource("heldAtStart", "evidence.agentConnected", "evidence.events")
+            .withDestructiveDecisions((decision, _) ->
+                decision instanceof Decision.Call call
+                    && (call.action().equals(CloneUnit.NAME)
+                        || call.parameters().containsKey(CutLog.KNOWN)))
+            // Users isolate a dead server so that nothing waits for it.
+            .except(opening -> opening.guard() == Guard.TOPOLOGY_READY
+                && opening.spec().replica().stream().anyMatch(replica -> replica.isolated() && opening.hidden().contains(replica.name())));
+
+    for (String mode : List.of("rpl_async", "rpl_semi_sync")) {
+      var simulation =
+          new Simulation<>(
+              world -> new Servers(world, mode, List.of("a", "b", "c"), false),
+              guards::decide,
+              TROUBLED);
+      assertThat(simulation.run(FIRST, Math.max(30, HISTORIES / 50)).failure()).as(mode).isEmpty();
+    }
+    assertThat(guards.exercised())
+        .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   /** The source's commits wait for one or two of the replicas. */

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Step;
 import io.upm.testkit.simulation.Decider;
+import io.upm.testkit.simulation.GuardProperty.Guard;
+import io.upm.testkit.simulation.GuardProperty;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import io.upm.testkit.simulation.World;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Simulates replication under faults. No acknowledged write is lost, no old primary acknowledges
@@ -97,6 +101,22 @@ class PostgresSimulationTest {
   void keepsThemInOtherSets(String mode, int units) {
     assertThat(run(mode, units, new PostgresReplication()::decide, FIRST, HISTORIES / 3).failure())
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rpl_sync", "rpl_async"})
+  void knowingLessNeverAllowsMore(String mode) {
+    var guards =
+        new GuardProperty<>(new PostgresReplication())
+            .withNodeSource("servers", "refusals", "armed", "longWrites")
+            .withDestructiveDecisions((decision, _) ->
+                decision instanceof Decision.Call
+                    || (decision instanceof Decision.Perform(Step step)
+                        && step.kind().equals(PostgresSteps.SHUT_DOWN)));
+
+    assertThat(run(mode, 3, guards::decide, FIRST, Math.max(30, HISTORIES / 20)).failure()).isEmpty();
+    assertThat(guards.exercised())
+        .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   @Test

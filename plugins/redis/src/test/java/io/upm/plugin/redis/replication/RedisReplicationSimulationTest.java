@@ -2,6 +2,7 @@ package io.upm.plugin.redis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -55,6 +56,20 @@ class RedisReplicationSimulationTest {
   @Test
   void keepsThemWithFiveServers() {
     assertThat(of("a", "b", "c", "d", "e").run(FIRST, HISTORIES / 3).failure()).isEmpty();
+  }
+
+  @Test
+  void knowingLessNeverAllowsMore() {
+    var guards = RedisGuards.create();
+    var simulation =
+        new Simulation<>(
+            world -> new SimulatedServers(world, List.of("a", "b", "c"), Set.of()),
+            guards::decide,
+            TROUBLED);
+
+    assertThat(simulation.run(FIRST, Math.max(30, HISTORIES / 20)).failure()).isEmpty();
+    assertThat(guards.exercised())
+        .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   /** Checks that the simulation detects deliberate bugs, so that a passing run means something. */

@@ -6,7 +6,11 @@ import io.upm.plugin.zookeeper.client.ServingMember;
 import io.upm.plugin.zookeeper.cluster.EnsembleObservation;
 import io.upm.plugin.zookeeper.cluster.EnsembleSpec;
 import io.upm.plugin.zookeeper.cluster.ZookeeperEnsemble;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Step;
 import io.upm.testkit.simulation.Decider;
+import io.upm.testkit.simulation.GuardProperty.Guard;
+import io.upm.testkit.simulation.GuardProperty;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -34,6 +38,22 @@ class EnsembleSimulationTest {
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.tally())
         .containsKeys("give-vote", "list-as-observer", "strike", "join", "data lost", "recovered");
+  }
+
+  @Test
+  void knowingLessNeverAllowsMore() {
+    var guards =
+        new GuardProperty<>(new ZookeeperEnsemble())
+            .withNodeSource("servers")
+            .withNodeSource("volumes", "storedData")
+            .withDestructiveDecisions((decision, _) ->
+                decision instanceof Decision.Call
+                    || (decision instanceof Decision.Perform(Step step)
+                        && step.kind().equals("strike")));
+
+    assertThat(of(guards::decide).run(FIRST, Math.max(10, HISTORIES / 50)).failure()).isEmpty();
+    assertThat(guards.exercised())
+        .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   @ParameterizedTest

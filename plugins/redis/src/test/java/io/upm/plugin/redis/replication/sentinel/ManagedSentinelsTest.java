@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.redis.replication.Address;
 import io.upm.plugin.redis.replication.FencingDelay;
+import io.upm.plugin.redis.replication.RedisGuards;
 import io.upm.plugin.redis.replication.RedisModel;
 import io.upm.plugin.redis.replication.RedisObservation;
 import io.upm.plugin.redis.replication.RedisReplication;
@@ -101,7 +102,7 @@ class ManagedSentinelsTest {
       seen.put(unit.name(), reading(servers.get(unit.name())));
       heard.put(unit.name(), reading(sentinels.get(unit.name())));
     }
-    return manager.decide(
+    return RedisGuards.create().decide(
         spec,
         new RedisObservation(now, seen, Set.of(), Set.of(), heard, Map.of(), Map.of()),
         memory);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.plugin.kit.topology.ClientServices;
 import io.upm.plugin.redis.replication.Address;
 import io.upm.plugin.redis.replication.FencingDelay;
+import io.upm.plugin.redis.replication.RedisGuards;
 import io.upm.plugin.redis.replication.RedisModel;
 import io.upm.plugin.redis.replication.RedisObservation;
 import io.upm.plugin.redis.replication.RedisReplication;
@@ -121,10 +122,10 @@ class StandaloneSentinelsTest {
   }
 
   private Decision settle() {
-    Decision decision = manager.decide(spec(), seen(), memory);
+    Decision decision = RedisGuards.create().decide(spec(), seen(), memory);
     while (decision instanceof Decision.Remember remember) {
       memory = remember.memory();
-      decision = manager.decide(spec(), seen(), memory);
+      decision = RedisGuards.create().decide(spec(), seen(), memory);
     }
     return decision;
   }
