@@ -10,12 +10,12 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -194,12 +194,8 @@ public record DefaultsTable(UnitSet set, Optional<Engine> engine, List<Unit> uni
 
   /** A default beside the user's value in another spelling would make the set invalid. */
   private static String comparableName(ParameterCatalog catalog, String name) {
-    return catalog
-        .find(name)
-        .map(Parameter::name)
-        .orElse(name)
-        .replaceAll("[-.]", "_")
-        .toLowerCase(Locale.ROOT);
+    return ParameterValues.normalize(catalog.find(name).map(Parameter::name).orElse(name))
+        .replace('.', '_');
   }
 
   private Optional<ParameterCatalog> catalog() {

@@ -43,7 +43,7 @@ public final class ParameterValues {
   }
 
   /** Parameter names ignore case, and treat dashes and underscores alike. */
-  private static String normalize(String name) {
+  public static String normalize(String name) {
     return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.FutureTask;
  * with the wait, because a server that always runs a report needs backups too.
  *
  * <p>The statement waits for running writes before it flushes, and a report may start meanwhile. It
- * is then cancelled, which leaves nobody waiting.
+ * is then cancelled, so that no client waits behind it.
  */
 final class GlobalReadLock {
   private static final Duration MAX_WAIT = Duration.ofHours(1);

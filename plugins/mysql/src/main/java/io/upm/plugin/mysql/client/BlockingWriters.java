@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -48,9 +47,6 @@ public final class BlockingWriters {
         AND LEFT(info, 99) REGEXP '^[[:space:]]*(insert|update|delete|replace|load|alter|create|optimize)'
       """;
 
-  /** The errors for a missing table privilege and a missing PROCESS privilege. */
-  private static final Set<Integer> ACCESS_DENIED = Set.of(1142, 1227);
-
   private BlockingWriters() {}
 
   /** Returns the age of each session's write or table lock, by session id. */
@@ -58,30 +54,13 @@ public final class BlockingWriters {
       throws SQLException {
     var ages = new TreeMap<String, Duration>();
     for (String sql : List.of(WRITE_LOCKS, WRITES)) {
-      for (Map<String, String> row : rowsIfAllowed(session, sql.formatted(minimumSeconds))) {
+      for (Map<String, String> row : session.rowsIfAllowed(sql.formatted(minimumSeconds))) {
         ages.put(
             row.getOrDefault("id", ""),
             Duration.ofSeconds(Long.parseLong(row.getOrDefault("seconds", "0"))));
       }
     }
     return ages;
-  }
-
-  /** Returns no rows if the account of an adopted server may not see them. */
-  public static List<Map<String, String>> rowsIfAllowed(MysqlSession session, String sql)
-      throws SQLException {
-    try {
-      return session.rows(sql);
-    } catch (SQLException e) {
-      if (!isAccessDenied(e)) {
-        throw e;
-      }
-      return List.of();
-    }
-  }
-
-  public static boolean isAccessDenied(SQLException e) {
-    return ACCESS_DENIED.contains(e.getErrorCode());
   }
 
   /** Uses the topology's own session if the source has no agent, or its agent fails. */

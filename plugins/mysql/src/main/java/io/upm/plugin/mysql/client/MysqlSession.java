@@ -7,6 +7,9 @@ import io.upm.plugin.kit.client.SqlSession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A connection to one server, with a deadline for all statements. It starts no thread and registers
@@ -31,6 +34,9 @@ public final class MysqlSession extends SqlSession {
           + " 0, SESSION transaction_read_only = 0, SESSION max_execution_time = 0, SESSION"
           + " lock_wait_timeout = 31536000, SESSION wait_timeout = 28800, SESSION sql_big_selects = 1,"
           + " SESSION sql_select_limit = 18446744073709551615";
+
+  /** The errors for a missing table privilege and a missing PROCESS privilege. */
+  private static final Set<Integer> MISSING_PRIVILEGE = Set.of(1142, 1227);
 
   /**
    * Whether the server is known not to run with a persisted rpl_semi_sync_replica_enabled. Only a
@@ -106,6 +112,23 @@ public final class MysqlSession extends SqlSession {
   @Override
   protected void reset() throws SQLException {
     run(SESSION_SETTINGS);
+  }
+
+  /** Returns no rows if the account of an adopted server may not see them. */
+  public List<Map<String, String>> rowsIfAllowed(String sql) throws SQLException {
+    try {
+      return rows(sql);
+    } catch (SQLException e) {
+      if (!isMissingPrivilege(e)) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  /** Whether a statement was denied. {@link MysqlFailure#isAccessDenied} is about the login. */
+  public static boolean isMissingPrivilege(SQLException failure) {
+    return MISSING_PRIVILEGE.contains(failure.getErrorCode());
   }
 
   /** Returns a global variable. The name is put into the statement without escaping. */

@@ -67,7 +67,7 @@ final class SwitchoverObstacles {
       return OpenWrite.readAll(session).stream()
           .anyMatch(write -> write.isDetached() && write.seconds() >= 5);
     } catch (SQLException e) {
-      if (BlockingWriters.isAccessDenied(e)) {
+      if (MysqlSession.isMissingPrivilege(e)) {
         return false;
       }
       throw e;
@@ -87,9 +87,7 @@ final class SwitchoverObstacles {
 
   /** Returns the first value. The account of an adopted server may not see any. */
   static Optional<String> queryIfAllowed(MysqlSession session, String sql) throws SQLException {
-    return BlockingWriters.rowsIfAllowed(session, sql).stream()
-        .flatMap(row -> row.values().stream())
-        .findFirst();
+    return session.rowsIfAllowed(sql).stream().flatMap(row -> row.values().stream()).findFirst();
   }
 
   private static WaitFor awaitSession(String id, String server, String activity) {

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.TopologyCondition;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,29 @@ record LogicalSlotGuard(PostgresSituation situation) {
         .filter(slot -> situation.known(target).filter(one -> hasCopy(one, slot.name())).isEmpty())
         .findFirst()
         .map(LogicalSlot::name);
+  }
+
+  /**
+   * A switchover's target may miss the last WAL, so that another standby is the best one. If that
+   * would cost a logical slot, the old primary is the better choice, and it is already restarting.
+   */
+  Optional<Decision> awaitOldPrimary(
+      Intent intent, ReachableServer best, List<ReachableServer> candidates) {
+    if (!intent.kind().equals(PostgresFailover.SWITCHOVER)
+        || candidates.stream().anyMatch(one -> one.name().equals(situation.primaryName()))) {
+      return Optional.empty();
+    }
+    Set<String> lost = lostByPromoting(best);
+    situation.known(intent.target()).map(this::lostByPromoting).ifPresent(lost::removeAll);
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Decision.WaitFor(
+            "%s is back. Promoting %s instead would lose these logical slots: %s"
+                .formatted(situation.primaryName(), best.name(), String.join(", ", lost)),
+            intent.deadline(),
+            "no action is needed"));
   }
 
   /** Returns the recorded slots that consumers won't find if this server becomes the primary. */

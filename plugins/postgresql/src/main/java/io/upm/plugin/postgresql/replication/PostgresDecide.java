@@ -179,7 +179,7 @@ record PostgresDecide(PostgresSituation situation) {
         memory = memory.with(PostgresSituation.TIMELINE, Integer.toString(archived.getAsInt()));
       }
     }
-    return new PostgresFailover(situation)
+    return new PostgresPromotion(situation)
         .recordNewPrimary(
             best,
             situation.intent(

@@ -11,7 +11,6 @@ import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +28,7 @@ import java.util.stream.Collectors;
  *   <li>The standbys are detached: they stop receiving WAL, and refuse steps of earlier epochs.
  *   <li>The detached standbys are proven to have all acknowledged commits if they include the old
  *       primary, or enough members of the {@link CommitQuorum}.
- *   <li>The most advanced one is recorded as the primary, with a timeline that no server has used.
- *       PostgreSQL would choose its highest known timeline + 1, which a lost primary may have used.
- *   <li>It is promoted, and the other standbys follow it.
+ *   <li>The most advanced one gets its {@link PostgresPromotion}.
  * </ol>
  *
  * <p>The invariant is that no acknowledged commit is lost, unless the user has accepted data loss.
@@ -46,9 +43,6 @@ record PostgresFailover(PostgresSituation situation) {
 
   /** The old primary restarts as a standby, and is promoted again. */
   static final String RESTART = "restart";
-
-  /** Key of the intent's note with the run id of the chosen server. */
-  static final String CHOSEN_RUN_ID = "chosen";
 
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -74,8 +68,8 @@ record PostgresFailover(PostgresSituation situation) {
     if (!Set.of(FAILOVER, SWITCHOVER, PROMOTION, RESTART).contains(intent.get().kind())) {
       return situation.awaitForeign("the " + intent.get().kind());
     }
-    if (intent.get().notes().containsKey(CHOSEN_RUN_ID)) {
-      return promoteChosen(intent.get());
+    if (intent.get().notes().containsKey(PostgresPromotion.CHOSEN_RUN_ID)) {
+      return promotion().promoteChosen(intent.get());
     }
     return situation
         .writablePrimary()
@@ -243,9 +237,13 @@ record PostgresFailover(PostgresSituation situation) {
     if (!awaitingTarget
         && haveAllCommits(detached, mayRelyOnQuorum)
         && best.filter(ReachableServer::belongs).isPresent()) {
-      return awaitOldPrimaryForSlots(intent, best.get(), detached)
+      return new LogicalSlotGuard(situation)
+          .awaitOldPrimary(intent, best.get(), detached)
+          .map(wait -> detachStandbys().orElse(wait))
           .orElseGet(() ->
-              recordNewPrimary(best.get(), intent, situation.memoryWithIdentityOf(best.get())));
+              promotion()
+                  .recordNewPrimary(
+                      best.get(), intent, situation.memoryWithIdentityOf(best.get())));
     }
     return detachStandbys()
         .or(this::unblockReplay)
@@ -255,27 +253,6 @@ record PostgresFailover(PostgresSituation situation) {
                     + " be promoted",
                 intent.deadline(),
                 "no action is needed, unless that standby is fenced: then unfence it"));
-  }
-
-  /**
-   * A switchover's target may miss the last WAL, so that another standby is the best one. If that
-   * would cost a logical slot, the old primary is the better choice, and it is already restarting.
-   */
-  private Optional<Decision> awaitOldPrimaryForSlots(
-      Intent intent, ReachableServer best, List<ReachableServer> detached) {
-    if (!intent.kind().equals(SWITCHOVER) || includesOldPrimary(detached)) {
-      return Optional.empty();
-    }
-    var guard = new LogicalSlotGuard(situation);
-    Set<String> lost = guard.lostByPromoting(best);
-    situation.known(intent.target()).map(guard::lostByPromoting).ifPresent(lost::removeAll);
-    if (lost.isEmpty()) {
-      return Optional.empty();
-    }
-    String predicate =
-        "%s is back. Promoting %s instead would lose these logical slots: %s"
-            .formatted(situation.primaryName(), best.name(), String.join(", ", lost));
-    return detachStandbys().or(() -> Optional.of(waitUntil(intent, predicate)));
   }
 
   /**
@@ -327,13 +304,15 @@ record PostgresFailover(PostgresSituation situation) {
    */
   private Decision forcePromotion(Intent intent, ReachableServer target) {
     Set<String> group =
-        situation.where(server -> server.equals(target) || canFollow(server, target)).stream()
+        situation
+            .where(server -> server.equals(target) || promotion().canFollow(server, target))
+            .stream()
             .map(ReachableServer::name)
             .collect(Collectors.toSet());
     Memory memory = new CommitQuorum(group, 0).writeTo(situation.memoryWithIdentityOf(target));
     return PostgresDecide.fenceStalePrimaries(situation, target.name())
         .or(this::detachStandbys)
-        .orElseGet(() -> recordNewPrimary(target, intent, memory));
+        .orElseGet(() -> promotion().recordNewPrimary(target, intent, memory));
   }
 
   private Optional<Decision> detachStandbys() {
@@ -347,133 +326,6 @@ record PostgresFailover(PostgresSituation situation) {
                 .steps()
                 .stopReceiving(
                     attached, "the standbys must stop acknowledging commits of the old primary"));
-  }
-
-  /** Records the server as the primary, with its new timeline. This is the point of no return. */
-  Decision recordNewPrimary(ReachableServer server, Intent intent, Memory memory) {
-    int timeline = Integer.parseInt(memory.fact(PostgresSituation.TIMELINE).orElseThrow());
-    for (ReachableServer other :
-        situation.where(other -> other.state().systemId().equals(server.state().systemId()))) {
-      timeline = Math.max(timeline, other.wal().newestTimeline());
-    }
-    if (situation.isSameCluster(server) && !server.isPrimary()) {
-      timeline = Math.max(timeline, situation.highestTimeline());
-    }
-    var notes = new HashMap<>(intent.notes());
-    notes.put(CHOSEN_RUN_ID, server.state().runId());
-    if (intent.target().equals(server.name())) {
-      notes.put(Intent.SUCCESSOR, server.name());
-    }
-    situation
-        .known()
-        .forEach(other -> notes.put("position." + other.name(), other.wal().toString()));
-    // Before a server is chosen, this note would mean that the user has accepted data loss.
-    Optional<String> lostSlots = new LogicalSlotGuard(situation).describeLoss(server);
-    lostSlots.ifPresent(
-        loss -> notes.merge(Intent.LOSS, loss, (commits, slots) -> commits + "; " + slots));
-    Memory next = memory;
-    if (intent.kind().equals(SWITCHOVER) && !intent.target().equals(server.name())) {
-      next =
-          ((Remember)
-                  new SourceWish(memory)
-                      .abandon(intent, server.name() + " had more WAL", situation.at()))
-              .memory();
-    } else if (!server.name().equals(situation.primaryName())
-        || memory.fact(PostgresSituation.WAS_STANDBY).isPresent()) {
-      next =
-          new SourceWish(memory.without(PostgresSituation.WAS_STANDBY))
-              .settled(situation.preferredPrimary());
-    }
-    return new Remember(
-        next.withSource(server.name())
-            .with(
-                PostgresSituation.TIMELINE,
-                Integer.toString(server.isPrimary() ? timeline : timeline + 1))
-            .withIntent(
-                new Intent(
-                    intent.kind(),
-                    server.name(),
-                    memory.epoch() + 1,
-                    intent.began(),
-                    situation.at().plus(TIMEOUT),
-                    notes)),
-        "%s is chosen as the primary; it is at %s".formatted(server.name(), server.wal())
-            + lostSlots.map(loss -> ". " + loss).orElse(""));
-  }
-
-  private Decision promoteChosen(Intent intent) {
-    Optional<ReachableServer> chosen =
-        situation
-            .known(situation.primaryName())
-            .filter(server -> server.state().runId().equals(intent.notes().get(CHOSEN_RUN_ID)));
-    if (isPastDeadline(intent) && chosen.filter(this::isReplayingForPromotion).isPresent()) {
-      return new PostgresWaits(situation).overduePromotion();
-    }
-    CommitQuorum quorum = CommitQuorum.readFrom(situation.memory());
-    String synchronousStandbys =
-        (quorum.requiredAcks() > 0
-                ? quorum
-                : CommitQuorum.desired(situation, quorum.group(), situation.primaryName()))
-            .synchronousStandbyNames(situation.primaryName());
-    // The user's choice may already be a primary, whose commits wait for other standbys.
-    boolean forced = intent.kind().equals(PROMOTION) && intent.notes().containsKey(Intent.LOSS);
-    return chosen
-        .filter(server ->
-            !server.isPrimary()
-                || ((forced || blocksAllCommits(server))
-                    && !server
-                        .state()
-                        .commits()
-                        .synchronousStandbyNames()
-                        .equals(synchronousStandbys)))
-        .map(server ->
-            situation
-                .steps()
-                .promote(
-                    server,
-                    situation.timeline(),
-                    synchronousStandbys,
-                    situation.where(other -> canFollow(other, server))))
-        .orElseGet(() ->
-            new Remember(
-                situation.memory().withoutIntent(),
-                situation.primaryName()
-                    + (chosen.isPresent() ? " is the primary" : " was lost during its promotion")));
-  }
-
-  /**
-   * Whether the server has received the promote step and is still replaying, so that repeating the
-   * step can't help.
-   */
-  private boolean isReplayingForPromotion(ReachableServer server) {
-    return hasStoppedReceiving(server)
-        && !server.isPrimary()
-        && server.state().isReplayProgressing();
-  }
-
-  /**
-   * Whether a standby was detached for this election, and can follow the chosen server without a
-   * rewind.
-   */
-  private boolean canFollow(ReachableServer server, ReachableServer chosen) {
-    return !server.equals(chosen)
-        && server.belongs()
-        && server.state().systemId().equals(chosen.state().systemId())
-        && server.state().restoreId().equals(chosen.state().restoreId())
-        && !server.hasUserSuppliedData()
-        && server.state().hasFinalWalPosition()
-        && hasStoppedReceiving(server, situation.memory().epoch() - 1)
-        && WalPosition.ORDER.compare(server.wal(), chosen.wal()) <= 0
-        && server.wal().isAncestorOf(chosen.wal(), server.wal().end());
-  }
-
-  /** A promotion may have been interrupted before it wrote its settings. */
-  private static boolean blocksAllCommits(ReachableServer server) {
-    return server
-        .state()
-        .commits()
-        .synchronousStandbyNames()
-        .equals(CommitQuorum.BLOCK_ALL_COMMITS);
   }
 
   /** Aborts at a new epoch, which cancels a restart that hasn't started yet. */
@@ -528,11 +380,11 @@ record PostgresFailover(PostgresSituation situation) {
   }
 
   private boolean hasStoppedReceiving(ReachableServer server) {
-    return hasStoppedReceiving(server, situation.memory().epoch());
+    return server.hasStoppedReceiving(situation.memory().epoch());
   }
 
-  private static boolean hasStoppedReceiving(ReachableServer server, long epoch) {
-    return server.state().epoch() >= epoch && server.state().recovery().primaryConninfo().isEmpty();
+  private PostgresPromotion promotion() {
+    return new PostgresPromotion(situation);
   }
 
   private boolean isPastDeadline(Intent intent) {

@@ -81,6 +81,11 @@ final class PostgresSituation
       return state.dataMarker().isEmpty() || (isMarkedEmpty() && !isEmpty());
     }
 
+    /** Whether a step of this epoch, or of a later one, has detached it from its primary. */
+    boolean hasStoppedReceiving(long epoch) {
+      return state.epoch() >= epoch && state.recovery().primaryConninfo().isEmpty();
+    }
+
     WalPosition wal() {
       return state.wal();
     }
