@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -96,6 +97,18 @@ public final class Snapshots {
             List.of(read("database-user.yaml", DatabaseUser.class)),
             readAll("calls.yaml", GrpcCall.class),
             stores));
+  }
+
+  public static Snapshot withBackup(Snapshot snapshot, Backup backup) {
+    return new Snapshot(
+        snapshot.set(),
+        snapshot.units(),
+        snapshot.pods(),
+        snapshot.topologies(),
+        snapshot.services(),
+        snapshot.slices(),
+        snapshot.warnings(),
+        new RelatedObjects(List.of(backup), List.of(), List.of(), List.of(), List.of(), List.of()));
   }
 
   public static Snapshot external() {

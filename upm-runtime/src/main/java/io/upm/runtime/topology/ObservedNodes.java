@@ -152,8 +152,9 @@ final class ObservedNodes implements Nodes {
     skipped = Set.of(name);
   }
 
+  /** Adds a listener for {@link #reportWritable}. */
   void onWritable(Consumer<String> listener) {
-    onWritable = listener;
+    onWritable = onWritable.andThen(listener);
   }
 
   @Override
@@ -228,7 +229,7 @@ final class ObservedNodes implements Nodes {
       tasks.forEach((name, task) -> {
         if (unresponsive.contains(name) == last) {
           Duration left = Duration.ofNanos(until - System.nanoTime());
-          outcomes.put(name, await(task, left, last ? extraTime : timeout));
+          outcomes.put(name, await(task, left, last ? notAwaitedReason(name) : timedOut(timeout)));
         }
       });
     }
@@ -270,7 +271,7 @@ final class ObservedNodes implements Nodes {
     Node found =
         find(node)
             .orElseThrow(() -> PluginException.internal("there is no node \"" + node + "\"", null));
-    Outcome<T> outcome = await(start("on", found, call), timeout, timeout);
+    Outcome<T> outcome = await(start("on", found, call), timeout, timedOut(timeout));
     Exception failure = outcome.failure();
     if (failure == null) {
       return outcome.value();
@@ -355,11 +356,21 @@ final class ObservedNodes implements Nodes {
     }
   }
 
-  private static <T> Outcome<T> await(TimedTask<Outcome<T>> task, Duration left, Duration timeout) {
+  private static String timedOut(Duration timeout) {
+    return "no answer within " + timeout.toMillis() + " ms";
+  }
+
+  /** A healthy server can miss such a short wait, so its length says nothing about the server. */
+  private String notAwaitedReason(String name) {
+    return nodesWithoutPod().contains(name) ? "its Pod is not running" : "it has not answered yet";
+  }
+
+  private static <T> Outcome<T> await(
+      TimedTask<Outcome<T>> task, Duration left, String timeoutReason) {
     try {
       return task.awaitResult(left);
     } catch (TimeoutException e) {
-      return failed(new IOException("no answer within " + timeout.toMillis() + " ms"));
+      return failed(new IOException(timeoutReason));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof PluginDrainedException drained) {
         throw drained;

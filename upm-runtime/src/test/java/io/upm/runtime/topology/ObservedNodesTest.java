@@ -95,7 +95,7 @@ final class ObservedNodesTest {
 
     assertThat(Objects.requireNonNull(readings.get("a")).value()).contains("a");
     assertThat(Objects.requireNonNull(readings.get("b")).why())
-        .isEqualTo("no answer within 100 ms");
+        .isEqualTo("it has not answered yet");
   }
 
   @Test
@@ -106,10 +106,13 @@ final class ObservedNodesTest {
 
     var look = plugin.call("observe", any -> nodes.readAll(Duration.ofMinutes(1), call));
     nodes.forStep(() -> {});
+    long began = System.nanoTime();
     var step = plugin.call("act", any -> nodes.readAll(Duration.ofMinutes(1), call));
+    Duration stepTime = Duration.ofNanos(System.nanoTime() - began);
 
-    assertThat(Objects.requireNonNull(look.get("b")).why()).isEqualTo("no answer within 20 ms");
-    assertThat(Objects.requireNonNull(step.get("b")).why()).isEqualTo("no answer within 100 ms");
+    assertThat(Objects.requireNonNull(look.get("b")).why()).isEqualTo("it has not answered yet");
+    assertThat(Objects.requireNonNull(step.get("b")).why()).isEqualTo("it has not answered yet");
+    assertThat(stepTime).isGreaterThanOrEqualTo(Duration.ofMillis(100));
   }
 
   @Test
@@ -127,7 +130,7 @@ final class ObservedNodesTest {
 
     var readings = plugin.call("observe", any -> reached.readAll(Duration.ofMinutes(1), call));
 
-    assertThat(Objects.requireNonNull(readings.get("b")).why()).isEqualTo("no answer within 20 ms");
+    assertThat(Objects.requireNonNull(readings.get("b")).why()).isEqualTo("its Pod is not running");
     assertThat(reached.unreachable()).containsExactly("b");
     assertThat(reached.hasReachableNodeWithoutPod()).isFalse();
   }

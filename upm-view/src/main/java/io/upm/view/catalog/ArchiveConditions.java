@@ -54,6 +54,13 @@ public final class ArchiveConditions {
     return Conditions.find(conditions, ConditionTypes.RESTORABLE_UNTIL);
   }
 
+  /** Whether the Unit is a primary that has found no backup for its logs to continue. */
+  public static boolean reportsNoBackup(Unit unit) {
+    return conditions(List.of(unit), ConditionTypes.RESTORABLE_UNTIL)
+        .map(current -> parse(current, /* lastObserved= */ null))
+        .anyMatch(report -> ArchiveReport.Start.NONE.equals(report.start()));
+  }
+
   /** Returns the most cautious of the current reports, or else the newest outdated one. */
   static Optional<ArchiveReport> fromUnits(List<Unit> units) {
     return conditions(units, ConditionTypes.RESTORABLE_UNTIL)

@@ -23,6 +23,7 @@ import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.Subject;
 import io.upm.view.StatusView.TopologyRow;
 import io.upm.view.StatusView.UnitRow;
+import io.upm.view.advice.FirstBackup;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RootCauseFilter;
@@ -177,12 +178,13 @@ public final class StatusAssembly {
 
   private List<Concern> concerns() {
     var concerns = new ArrayList<Concern>();
+    var firstBackup = new FirstBackup(snapshot);
     for (var unit : snapshot.units()) {
-      concerns.addAll(
-          ProblemFinder.inConditions(
+      ProblemFinder.inConditions(
               ProblemFinder.Subject.of(unit),
               PodWarnings.conditionsWithWarning(snapshot.warnings(), unit),
-              false));
+              false)
+          .forEach(concern -> concerns.add(firstBackup.withHintToWait(unit, concern)));
     }
     var starting = new StartingUnits(snapshot);
     for (GenericKubernetesResource topology : snapshot.topologies()) {

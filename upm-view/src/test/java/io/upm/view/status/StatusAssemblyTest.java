@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.Conditions;
+import io.upm.api.UnitStatus;
 import io.upm.view.Fields;
 import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
@@ -24,6 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusAssemblyTest {
   @Test
@@ -57,6 +61,42 @@ class StatusAssemblyTest {
     assertThat(view.warnings()).containsExactly("Lost.");
     assertThat(view.healthy()).isTrue();
     assertThat(planner.switchover("orders-1").warnings()).contains("Lost.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "none,                 Pending, Wait for Backup first",
+    "none,                 Running, Wait for Backup first",
+    "none,                 Failed,  Follow the instructions",
+    "2026-03-01T11:00:00Z, Running, Follow the instructions"
+  })
+  void advisesWaitingForAFirstBackupThatIsInProgress(String oldest, String phase, String advice) {
+    Snapshot warned = Snapshots.withEngineWarning();
+    warned
+        .units()
+        .getLast()
+        .setStatus(
+            Serialization.unmarshal(
+                """
+                conditions:
+                - {type: Healthy, status: "False", reason: NeedsAttention, message: x}
+                - {type: RestorableUntil, status: "True", message: backup oldest=%s}
+                """
+                    .formatted(oldest),
+                UnitStatus.class));
+    Backup backup =
+        Serialization.unmarshal(
+            """
+            metadata: {name: first, creationTimestamp: "2026-03-01T11:59:00Z"}
+            spec: {unitSet: orders, type: engine, action: physical-backup}
+            status: {phase: %s}
+            """
+                .formatted(phase),
+            Backup.class);
+
+    assertThat(StatusAssembly.assemble(Snapshots.withBackup(warned, backup)).concerns())
+        .singleElement()
+        .satisfies(concern -> assertThat(concern.advice()).startsWith(advice));
   }
 
   @Test

@@ -143,6 +143,11 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
         .toList();
   }
 
+  /** Returns the recorded source if it is listed and unreachable. It may still accept writes. */
+  public final Optional<String> unknownSource() {
+    return memory.source().filter(name -> member(name).isPresent() && known(name).isEmpty());
+  }
+
   /**
    * Returns an intent that starts now, at the next epoch.
    *
@@ -197,7 +202,8 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
         .map(name ->
             waitFor(
                 "%s is reachable".formatted(name),
-                "bring the server back. If you no longer need it, remove it from its UnitSet or topology"));
+                "no action is needed while UPM restarts it or replaces its volumes. Otherwise start it,"
+                    + " or remove it from its UnitSet or topology if you no longer need it"));
   }
 
   /**

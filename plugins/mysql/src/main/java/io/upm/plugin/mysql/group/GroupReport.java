@@ -60,11 +60,16 @@ final class GroupReport {
   }
 
   private Optional<String> problem(List<NodeReport> nodes) {
-    if (group.isEmpty()) {
+    if (group.isEmpty() && situation.any(server -> !server.state().isOutsideGroup())) {
+      return Optional.of("the group has no majority, so it can't accept writes");
+    }
+    if (!NodeReports.anyTakesWrites(nodes) && !situation.unknown().isEmpty()) {
       return Optional.of(
-          situation.any(server -> !server.state().isOutsideGroup())
-              ? "the group has no majority, so it can't accept writes"
-              : "no server is in a group");
+          "the state of %s is unknown, and no other server is writable"
+              .formatted(String.join(", ", situation.unknown())));
+    }
+    if (group.isEmpty()) {
+      return Optional.of("no server is in a group");
     }
     if (!NodeReports.anyTakesWrites(nodes)) {
       return Optional.of("no member is writable");

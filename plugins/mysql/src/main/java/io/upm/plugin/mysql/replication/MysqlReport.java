@@ -50,7 +50,10 @@ final class MysqlReport {
 
   private String message(List<NodeReport> nodes, boolean writable, boolean sourceAsDesired) {
     if (!writable) {
-      return "no server is writable";
+      return situation
+          .unknownSource()
+          .map("the state of source %s is unknown"::formatted)
+          .orElse("no server is writable");
     }
     if (!sourceAsDesired) {
       return "the source is %s, but the spec prefers %s"
@@ -137,7 +140,12 @@ final class MysqlReport {
 
   private NodeReport reportReplica(ReachableServer server) {
     if (source.isEmpty()) {
-      return node(server, NONE, "it has no reachable source", readRoute(server), lag(server));
+      String problem =
+          situation
+              .unknownSource()
+              .map("the state of its source %s is unknown"::formatted)
+              .orElse("it has no reachable source");
+      return node(server, NONE, problem, readRoute(server), lag(server));
     }
     var replication = ReplicaHealth.of(situation, source.get(), server);
     OptionalLong lag = lag(server);

@@ -131,10 +131,14 @@ class GroupDecideTest {
     running();
     model.servers.values().forEach(server -> server.reachable = false);
     waitsFor("is unreachable");
+    assertThat(GroupReport.report(model.situation()).message())
+        .startsWith("the state of a, b, c is unknown");
 
     model.server("b").reachable = true;
 
     waitsFor("a is reachable");
+    assertThat(GroupReport.report(model.situation()).message())
+        .startsWith("the state of a, c is unknown");
     assertThat(GroupReport.report(model.situation()).nodes().get(1).route())
         .contains(Route.READONLY);
   }

@@ -38,6 +38,14 @@ class MysqlReportTest {
   }
 
   @Test
+  void aSourceThatWasNotReadIsUnknownAndMayBeWritable() {
+    model.server("a").reachable = false;
+
+    assertThat(report().message()).isEqualTo("the state of source a is unknown");
+    assertThat(report("b").problem()).isEqualTo("the state of its source a is unknown");
+  }
+
+  @Test
   void reportsTheObservedState() {
     TopologyReport report = report();
 

@@ -49,7 +49,9 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
             : BaseBackups.of(setLocation, generation, store).findFirst();
     if (newest.isEmpty()) {
       return new Result(
-          NOT_RESTORABLE.formatted(setLocation + " has no base backup of this data", BACK_UP),
+          NOT_RESTORABLE.formatted(
+              setLocation + " has no base backup of this data",
+              BACK_UP + ", or wait if one is in progress"),
           findGaps(history, backups, store),
           /* hasBaseBackup= */ false,
           start);

@@ -79,7 +79,7 @@ record PostgresReport(PostgresSituation situation) {
         situation
             .memory()
             .intent()
-            .filter(one -> one.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID));
+            .filter(one -> one.notes().containsKey(PostgresPromotion.CHOSEN_RUN_ID));
     if (promotion.isPresent()
         && server.name().equals(situation.primaryName())
         && !server.isPrimary()) {
@@ -94,6 +94,8 @@ record PostgresReport(PostgresSituation situation) {
         .map(_ ->
             "its primary %s is running, but UPM can't log in to it"
                 .formatted(situation.primaryName()))
+        .or(() ->
+            situation.unknownSource().map("the state of its primary %s is unknown"::formatted))
         .orElse("there is no primary");
   }
 

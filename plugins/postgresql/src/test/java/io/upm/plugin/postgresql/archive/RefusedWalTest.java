@@ -38,7 +38,7 @@ class RefusedWalTest extends WalBucketFixture {
     new RollbackGuard(this).checkEndOfArchive(settings, ready);
     assertThat(ArchiveGeneration.of(ready.data())).startsWith("0-");
     assertThat(new ArchiveAudit(settings, this, new KnownBaseBackups()).run(ready).advice())
-        .contains("has no base backup of this data", "take a physical-backup");
+        .contains("has no base backup of this data", "take a physical-backup, or wait if");
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
 import java.time.Instant;
@@ -164,6 +165,19 @@ class PostgresOutageTest {
 
     memory = Memory.EMPTY;
     assertThat(advice()).contains(words);
+  }
+
+  @Test
+  void aPrimaryThatWasNotReadIsUnknownAndNotMissing() {
+    unreachable.add("a");
+    standbysStillStream();
+
+    assertThat(new PostgresReplication().report(spec(), observe(), memory).nodes())
+        .extracting(NodeReport::problem)
+        .containsExactly(
+            "its state is unknown: lost",
+            "the state of its primary a is unknown",
+            "the state of its primary a is unknown");
   }
 
   @Test

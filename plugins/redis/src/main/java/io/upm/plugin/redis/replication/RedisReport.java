@@ -58,6 +58,7 @@ final class RedisReport {
           .memory()
           .source()
           .flatMap(name -> situation.busyWith(name).map(busy -> "%s is %s".formatted(name, busy)))
+          .or(() -> situation.unknownSource().map("the state of source %s is unknown"::formatted))
           .orElse("no server accepts writes");
     }
     String name = source.get().name();
@@ -116,7 +117,10 @@ final class RedisReport {
       return "it is loading its data";
     }
     if (!replicates) {
-      return "it doesn't replicate from the source";
+      return situation
+          .unknownSource()
+          .map("the state of its source %s is unknown"::formatted)
+          .orElse("it doesn't replicate from the source");
     }
     if (server.state().syncing()) {
       return "a full sync is in progress";

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.NodeReport.Route;
+import io.upm.spi.topology.Reading;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RedisDecideTest {
@@ -399,6 +402,22 @@ class RedisDecideTest {
     model.server("c").up = false;
     model.settle();
     assertThat(model.writable()).containsExactly("a");
+  }
+
+  @Test
+  void aSourceThatWasNotReadIsUnknownAndMayAcceptWrites() {
+    running();
+    var observed = new HashMap<String, Reading<RedisServerState>>();
+    model.servers.forEach(
+        (name, server) -> observed.put(name, Reading.of(server.state(), model.now)));
+    observed.put("a", Reading.unknown(model.now, "it is slow"));
+    var seen = new RedisObservation(model.now, observed, Set.of());
+
+    var report = RedisReport.report(new RedisSituation(model.preferring("a"), seen, model.memory));
+
+    assertThat(report.message()).isEqualTo("the state of source a is unknown");
+    assertThat(report.nodes().getLast().problem())
+        .isEqualTo("the state of its source a is unknown");
   }
 
   @Test

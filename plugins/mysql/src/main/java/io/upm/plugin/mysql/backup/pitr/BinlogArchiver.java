@@ -121,7 +121,7 @@ public final class BinlogArchiver implements BackgroundWork {
   }
 
   static String backupAdvice(Instance instance) {
-    return "Take a full backup: upm backup %s -n %s"
+    return "Take a full backup, unless one is in progress: upm backup %s -n %s"
         .formatted(instance.identity().set(), instance.identity().namespace());
   }
 

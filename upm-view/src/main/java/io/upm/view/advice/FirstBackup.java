@@ -1,0 +1,39 @@
+package io.upm.view.advice;
+
+import io.upm.api.Backup;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Unit;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView.Concern;
+import io.upm.view.catalog.ArchiveConditions;
+import java.util.Optional;
+
+/**
+ * Replaces the hint of a primary that has no backup while one is in progress. Its agent reports
+ * that, and doesn't know of Backup objects. It does no I/O.
+ */
+public record FirstBackup(Snapshot snapshot) {
+
+  /** Returns a problem of a unit, with a hint to wait if it is about the missing backup. */
+  public Concern withHintToWait(Unit unit, Concern concern) {
+    if (!concern.condition().equals(ConditionTypes.HEALTHY + "=False")
+        || !ArchiveConditions.reportsNoBackup(unit)) {
+      return concern;
+    }
+    return inProgress()
+        .map(backup ->
+            concern.withAdvice(
+                "Wait for Backup %s, which is in progress. You don't need to take another one."
+                    .formatted(backup.getMetadata().getName())))
+        .orElse(concern);
+  }
+
+  private Optional<Backup> inProgress() {
+    return snapshot.related().backups().stream()
+        .filter(backup ->
+            backup.getStatus() == null
+                || backup.getStatus().phase() == null
+                || !backup.getStatus().phase().isOver())
+        .findFirst();
+  }
+}
