@@ -117,6 +117,9 @@ public final class Names {
   /** On a Unit: its set's {@code spec.storagePolicy}, as JSON. */
   public static final String ANNOTATION_STORAGE_POLICY = "upm.io/storage-policy";
 
+  /** On a PVC: UPM deletes it to replace the unit's volumes. */
+  public static final String ANNOTATION_REPLACING = "upm.io/replacing";
+
   /** On a Unit: its set's {@code spec.standbyOf}, as JSON. */
   public static final String ANNOTATION_STANDBY_OF = "upm.io/standby-of";
 

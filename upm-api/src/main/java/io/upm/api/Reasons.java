@@ -37,6 +37,9 @@ public final class Reasons {
    */
   public static final String NEEDS_REPLACEMENT = "NeedsReplacement";
 
+  /** {@link ConditionTypes#VOLUMES_KEPT}: UPM itself has deleted the PVCs, to replace them. */
+  public static final String REPLACING = "Replacing";
+
   /** A UnitSet's rollout waits for its maintenance window. */
   public static final String DEFERRED = "Deferred";
 

@@ -138,6 +138,8 @@ class PvcChangesIT extends WithControllers {
     NoTopologies.OBSTACLES.remove(namespace);
     await().atMost(SOON).until(() -> namespace.equals(pvc(2).getSpec().getStorageClassName()));
     assertThat(List.of(uid(0), uid(1))).isEqualTo(before.subList(0, 2));
+    assertThat(client().v1().events().inNamespace(namespace).list().getItems())
+        .noneMatch(event -> "BeingDeleted".equals(event.getReason()));
   }
 
   private void awaitRefusal(String message, List<String> uids) {

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Names;
+import io.upm.api.Reasons;
 import io.upm.runtime.unit.DecidePod.Verdict;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
@@ -23,6 +25,11 @@ final class TerminatingClaims {
   /** Returns the condition {@code VolumesKept}, only while a PVC is being deleted. */
   static Optional<DesiredCondition> condition(UnitView view) {
     List<PersistentVolumeClaim> terminating = terminatingClaims(view);
+    if (isReplacement(terminating)) {
+      return Optional.of(
+          DesiredCondition.not(
+              ConditionTypes.VOLUMES_KEPT, Reasons.REPLACING, describeReplacement(terminating)));
+    }
     return terminating.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -43,6 +50,8 @@ final class TerminatingClaims {
     }
     return switch (verdict.step()) {
       case PodStep.Create create -> Verdict.await(Awaited.of(describe(terminating)));
+      case PodStep.Delete delete when isReplacement(terminating) && !isTerminating(delete.pod()) ->
+          keepPod(view, delete.pod(), Awaited.of(describeReplacement(terminating)));
       case PodStep.Delete delete when !isTerminating(delete.pod()) ->
           keepPod(
               view,
@@ -76,6 +85,21 @@ final class TerminatingClaims {
         .filter(Objects::nonNull)
         .filter(claim -> claim.getMetadata().getDeletionTimestamp() != null)
         .toList();
+  }
+
+  private static boolean isReplacement(List<PersistentVolumeClaim> claims) {
+    return !claims.isEmpty()
+        && claims.stream()
+            .allMatch(
+                one -> one.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_REPLACING));
+  }
+
+  private static String describeReplacement(List<PersistentVolumeClaim> claims) {
+    return "UPM is replacing PVC %s to change the storage class or size. The unit is then re-cloned"
+        .formatted(
+            claims.stream()
+                .map(claim -> claim.getMetadata().getName())
+                .collect(Collectors.joining(" and ")));
   }
 
   private static String describe(List<PersistentVolumeClaim> claims) {

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.VolumeClaimTemplate;
@@ -53,9 +55,24 @@ record VolumeReplacer(KubernetesClient client, TopologyObjects topologies) {
     for (HasMetadata object : findObjectsToDelete(unit, view)) {
       LOG.info(
           "deleting {} {} to replace volumes", object.getKind(), object.getMetadata().getName());
+      if (object instanceof PersistentVolumeClaim claim) {
+        markAsReplaced(claim);
+      }
       client.resource(object).delete();
     }
     return Optional.empty();
+  }
+
+  /** Without this annotation, the Unit would report the deletion as an accident. */
+  private void markAsReplaced(PersistentVolumeClaim claim) {
+    client
+        .persistentVolumeClaims()
+        .inNamespace(claim.getMetadata().getNamespace())
+        .withName(claim.getMetadata().getName())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\": {\"annotations\": {\"%s\": \"true\"}}}"
+                .formatted(Names.ANNOTATION_REPLACING));
   }
 
   /** Returns the unit's PVCs and then its Pod, or nothing if the decision is outdated. */

@@ -28,6 +28,26 @@ class TerminatingClaimsTest {
   }
 
   @Test
+  void saysThatAVolumeIsBeingReplacedAndGivesNoAdviceToKeepIt() {
+    PersistentVolumeClaim replaced = pvc("2026-11-21T11:59:00Z");
+    replaced.getMetadata().setAnnotations(Map.of("upm.io/replacing", "true"));
+    views.claims = Map.of("solo-0-data", replaced);
+
+    assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT))
+        .get()
+        .satisfies(condition -> {
+          assertThat(condition.getReason()).isEqualTo("Replacing");
+          assertThat(condition.getMessage())
+              .startsWith("UPM is replacing PVC solo-0-data")
+              .doesNotContain("kubectl");
+        });
+
+    views.unit = TestManifests.unit(UnitViews.BY_HAND, OTHER_IMAGE);
+    assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
+    assertThat(views.waitingFor().predicate()).startsWith("UPM is replacing PVC solo-0-data");
+  }
+
+  @Test
   void reportsThatAVolumeGoesWithThePodAndHowToKeepIt() {
     assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT)).isEmpty();
 

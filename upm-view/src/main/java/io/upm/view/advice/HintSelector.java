@@ -26,7 +26,9 @@ final class HintSelector {
 
   static String hintFor(Subject subject, String condition, String reason, String message) {
     if (condition.equals(ConditionTypes.VOLUMES_KEPT)) {
-      return DeletedClaimHint.hintFor(subject);
+      return reason.equals(Reasons.REPLACING)
+          ? Hint.WAIT.render(subject)
+          : DeletedClaimHint.hintFor(subject);
     }
     if (condition.equals(ConditionTypes.HEALTHY)) {
       // Only the plugin knows its engine's commands.

@@ -1,5 +1,6 @@
 package io.upm.view.advice;
 
+import io.upm.api.Reasons;
 import io.upm.view.StatusView.Concern;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +105,8 @@ public final class RootCauseFilter {
                           && other.condition().equals("EngineRunning=False"));
       case "Updated=False" ->
           one.reason().equals("OlderTemplate")
-              && hasCondition(one, "VolumesKept=False", "BeingDeleted");
+              && (hasCondition(one, "VolumesKept=False", "BeingDeleted")
+                  || hasCondition(one, "VolumesKept=False", Reasons.REPLACING));
       case "Degraded=True" ->
           hasCondition(one, "Valid=False", one.reason())
               || hasCondition(one, "Valid=Unknown", one.reason())

@@ -16,6 +16,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdviceFromFieldsTest {
 
   @Test
+  void doesNotAdviseKeepingAVolumeThatUpmReplaces() {
+    assertThat(
+            advice(
+                """
+                persistentVolumeClaim: [{name: c-0, volumeName: v-0, phase: Terminating}]
+                conditions: [{type: VolumesKept, status: "False", reason: Replacing, message: x}]
+                """))
+        .singleElement()
+        .asString()
+        .startsWith("Wait a moment");
+  }
+
+  @Test
   void keepsTheVolumesOfAllDeletedClaims() {
     assertThat(
             advice(

@@ -64,7 +64,8 @@ class SurveyTest {
         .contains(
             WaitFor.forUser(
                 "b is reachable",
-                "bring the server back. If you no longer need it, remove it from its UnitSet or topology"));
+                "no action is needed while UPM restarts it or replaces its volumes. Otherwise start it,"
+                    + " or remove it from its UnitSet or topology if you no longer need it"));
   }
 
   @Test
