@@ -19,7 +19,7 @@ final class ClientPriority {
   private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
 
   /**
-   * The Service already selects the successor. Its clients and replicas log in before the
+   * The Service's update takes effect, and the successor's clients and replicas log in, before the
    * bookkeeping begins.
    */
   private static final Duration LOGIN_HEAD_START = Duration.ofMillis(100);

@@ -10,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The engine processes as they were at the start of a reconciliation. Its decisions apply only to
@@ -60,6 +63,22 @@ final class ObservedEngines {
     var unit = new UnitKey(namespace, node);
     Optional<AgentView.EngineRun> run = runs.get(unit);
     return run == null || run.equals(currentRun(unit));
+  }
+
+  /** Returns a check for whether one of these nodes has finished a start of its engine since. */
+  BooleanSupplier watchForRestart(Set<String> nodes) {
+    Set<String> running = nodes.stream().filter(this::isRunning).collect(Collectors.toSet());
+    return () ->
+        nodes.stream()
+            .anyMatch(node -> isRunning(node) && (!running.contains(node) || !isCurrent(node)));
+  }
+
+  private boolean isRunning(String node) {
+    return agents
+        .view(new UnitKey(namespace, node))
+        .flatMap(AgentView::report)
+        .filter(report -> report.process() == AgentView.Process.RUNNING)
+        .isPresent();
   }
 
   boolean sameAs(ObservedEngines other) {

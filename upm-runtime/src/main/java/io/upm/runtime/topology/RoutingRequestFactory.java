@@ -30,6 +30,7 @@ record RoutingRequestFactory(ReconcileContext context, ReconcileResult result) {
             result.unreachableNodeNames(),
             Routes.intendedPrimary(context.memory(), object.pauseAnnotation().isPresent()),
             isPrimaryChanging()),
+        context.memory(),
         result.services(),
         siblings,
         isPrimaryChanging() && !lastStepFailed && !isOverdue(now));

@@ -22,7 +22,11 @@ import io.upm.runtime.topology.routing.RoutePlan.LabelledPod;
 import io.upm.runtime.topology.routing.Routes;
 import io.upm.runtime.topology.routing.TopologyServices;
 import io.upm.runtime.topology.routing.TopologyServices.Target;
+import io.upm.runtime.topology.routing.WriteGate;
+import io.upm.runtime.topology.routing.WriteGate.Action;
+import io.upm.runtime.topology.routing.WriteGate.Promotion;
 import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport.Route;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,8 +47,7 @@ import org.slf4j.LoggerFactory;
  *   <li>The read-write Service selects the primary's Pod by name. A change of primary is then a
  *       single update, which kube-proxy applies at once. With two updates, it would wait a second
  *       between removing the old primary and adding the new one. While there is no primary, the
- *       Service selects the old one, and then the successor as soon as that is persisted. The
- *       successor becomes writable while kube-proxy applies the change.
+ *       Service selects the old one. The {@link WriteGate} decides when it moves on.
  *   <li>Pods and addresses that must no longer get writes are removed. Then those that now get
  *       writes are added, and last those that get reads.
  * </ol>
@@ -74,6 +77,7 @@ final class ServiceRouter {
       List<Endpoint> endpoints,
       Set<String> managed,
       Routes routes,
+      Memory memory,
       ServiceOptions services,
       Collection<String> others,
       boolean moreStepsFollow) {
@@ -120,6 +124,12 @@ final class ServiceRouter {
 
   /** Updates the routing, and returns a message for each thing that couldn't be updated. */
   List<String> updateRouting(Request request) throws InterruptedException {
+    return updateRouting(
+        request, request.moreStepsFollow() ? Promotion.IN_PROGRESS : Promotion.DELAYED);
+  }
+
+  /** Like {@link #updateRouting(Request)}, for a caller that knows more than the observation. */
+  List<String> updateRouting(Request request, Promotion promotion) throws InterruptedException {
     var problems = new ArrayList<String>();
     if (request.name().length() > TopologyServices.NAME_LIMIT) {
       problems.add(
@@ -138,9 +148,7 @@ final class ServiceRouter {
     if (request.isAwaitingPrimary()
         && caches.service(request.namespace(), readWriteServiceName(request)).isPresent()) {
       if (!hasExternalPrimary) {
-        plan.writeTarget()
-            .ifPresent(pod ->
-                applyService(request, Route.READWRITE, singlePodTarget(request, pod), problems));
+        plan.writeTarget().ifPresent(pod -> routeWrites(request, pod, promotion, problems));
       }
       return problems;
     }
@@ -152,11 +160,7 @@ final class ServiceRouter {
             && !hasExternalPrimary
             && !members.containsKey(Route.READWRITE);
     if (onePod) {
-      applyService(
-          request,
-          Route.READWRITE,
-          singlePodTarget(request, plan.writeTarget().orElseThrow()),
-          problems);
+      routeWrites(request, plan.writeTarget().orElseThrow(), promotion, problems);
     }
     relabel(request, plan, Set.of(Effect.WITHDRAWS_WRITES), problems);
     withdrawWrites(request, existing, members, problems);
@@ -266,8 +270,20 @@ final class ServiceRouter {
     return TopologyServices.serviceName(request.name(), Route.READWRITE);
   }
 
-  private static Target singlePodTarget(Request request, String pod) {
-    return new Target(request.labels().selector(pod), true);
+  private void routeWrites(
+      Request request, String pod, Promotion promotion, List<String> problems) {
+    Optional<Service> service = caches.service(request.namespace(), readWriteServiceName(request));
+    Optional<String> selected =
+        service.map(one -> one.getSpec().getSelector()).flatMap(request.labels()::selectedUnit);
+    Action action =
+        new WriteGate(request.routes(), request.memory()).decide(pod, selected, promotion);
+    if (action != Action.KEEP_SELECTION || service.isEmpty()) {
+      Map<String, String> selector =
+          action == Action.SELECT_TARGET
+              ? request.labels().selector(pod)
+              : request.labels().selectorOnceWritable(pod);
+      applyService(request, Route.READWRITE, new Target(selector, true), problems);
+    }
   }
 
   /**

@@ -24,7 +24,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -302,18 +301,23 @@ final class TopologyReconciler implements AutoCloseable {
     }
     // No step can rely on the Service, which kube-proxy applies later anyway. The next
     // reconciliation repeats and reports a failed update.
+    var routing =
+        new PromotionRouting(
+            context.memory().source(),
+            result.nodes().engines().watchForRestart(result.unreachableNodeNames()),
+            promotion -> dependencies.router().updateRouting(request, promotion));
+    result.nodes().onWritable(routing::onWritable);
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       Duration delay = priority.serviceDelay(context.memory());
-      var stepEnded = new CountDownLatch(1);
       var _ =
           executor.submit(() -> {
-            var _ = stepEnded.await(delay.toNanos(), TimeUnit.NANOSECONDS);
-            return dependencies.router().updateRouting(request);
+            routing.run(delay);
+            return true;
           });
       try {
         return actUnlessPaused(context, result, List.of());
       } finally {
-        stepEnded.countDown();
+        routing.onStepEnded();
       }
     }
   }

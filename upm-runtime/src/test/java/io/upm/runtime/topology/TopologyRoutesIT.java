@@ -15,9 +15,11 @@ import io.upm.runtime.topology.routing.HostAddresses;
 import io.upm.runtime.topology.routing.RoutePlan;
 import io.upm.runtime.topology.routing.Routes;
 import io.upm.runtime.topology.routing.TopologyServices;
+import io.upm.runtime.topology.routing.WriteGate.Promotion;
 import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.testkit.DataSafety;
 import java.util.List;
@@ -127,7 +129,7 @@ final class TopologyRoutesIT extends TopologyScene {
   }
 
   @Test
-  void writesAreRoutedToASuccessorBeforeItIsWritable() throws Exception {
+  void writesAreRoutedToASuccessorOnlyOnceItIsWritable() throws Exception {
     units("demo-0", "demo-1");
     create("demo", "no", "demo-0", "demo-1");
     awaitReady("demo");
@@ -136,28 +138,31 @@ final class TopologyRoutesIT extends TopologyScene {
         new ClusterCaches(api.client(), new ClusterCaches.Listener(unit -> {}, child -> {}))) {
       caches.start();
       var labels = new RoutePlan.Labels("compose-operator/toy-replication", "demo");
-      var problems =
-          new ServiceRouter(api.client(), caches, HostAddresses.system())
-              .updateRouting(
-                  new ServiceRouter.Request(
-                      new TopologyServices(
-                          object("demo").require(),
-                          labels,
-                          List.of(new Port("toy", toys.port(), true))),
-                      List.of(
-                          new Endpoint("demo-0", "127.0.0.1", toys.port()),
-                          new Endpoint("demo-1", "127.0.0.1", toys.port())),
-                      Set.of("demo-0", "demo-1"),
-                      new Routes(
-                          Map.of("demo-1", Route.READONLY),
-                          Set.of("demo-0"),
-                          false,
-                          Optional.of("demo-1")),
-                      new ServiceOptions(
-                          "ClusterIP", true, /* enabled= */ true, /* standby= */ false),
-                      List.of("demo"),
-                      true));
-      assertThat(problems).isEmpty();
+      var router = new ServiceRouter(api.client(), caches, HostAddresses.system());
+      var request =
+          new ServiceRouter.Request(
+              new TopologyServices(
+                  object("demo").require(), labels, List.of(new Port("toy", toys.port(), true))),
+              List.of(
+                  new Endpoint("demo-0", "127.0.0.1", toys.port()),
+                  new Endpoint("demo-1", "127.0.0.1", toys.port())),
+              Set.of("demo-0", "demo-1"),
+              new Routes(
+                  Map.of("demo-1", Route.READONLY), Set.of("demo-0"), false, Optional.of("demo-1")),
+              Memory.EMPTY.withSource("demo-1"),
+              new ServiceOptions("ClusterIP", true, /* enabled= */ true, /* standby= */ false),
+              List.of("demo"),
+              true);
+
+      assertThat(router.updateRouting(request)).isEmpty();
+      assertThat(service("demo-readwrite").getSpec().getSelector()).isEqualTo(writesTo("demo-0"));
+
+      assertThat(router.updateRouting(request, Promotion.DELAYED)).isEmpty();
+      Map<String, String> selector = service("demo-readwrite").getSpec().getSelector();
+      assertThat(List.of("demo-0", "demo-1"))
+          .noneMatch(pod -> api.podLabels(pod).entrySet().containsAll(selector.entrySet()));
+
+      assertThat(router.updateRouting(request, Promotion.DONE)).isEmpty();
     }
     assertThat(service("demo-readwrite").getSpec().getSelector()).isEqualTo(writesTo("demo-1"));
     assertThat(api.podLabels("demo-0")).containsEntry(READONLY, "false");

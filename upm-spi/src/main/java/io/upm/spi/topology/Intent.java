@@ -35,8 +35,9 @@ public record Intent(
   /**
    * The key of the note with the node that is expected to become the primary, if it has to wait for
    * that and refuses writes until then. While no node is observed as writable, clients are routed
-   * to it. It may be the current source: the intent then counts as completed, not as aborted, when
-   * that is writable again.
+   * to it. Once it is persisted as the source, clients that aren't routed to it yet wait until it
+   * is writable. It may be the current source: the intent then counts as completed, not as aborted,
+   * when that is writable again.
    */
   public static final String SUCCESSOR = "successor";
 

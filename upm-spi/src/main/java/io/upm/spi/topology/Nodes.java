@@ -110,8 +110,8 @@ public interface Nodes {
 
   /**
    * Reports that a step has observed the persisted {@linkplain Memory#source source} to accept
-   * writes. Proxies then release their clients without waiting for the next observation of all
-   * nodes.
+   * writes. The read-write Service and proxies then route clients to it without waiting for the
+   * next observation of all nodes.
    */
   default void reportWritable(String node) {}
 

@@ -68,6 +68,17 @@ public record RoutePlan(
       return Map.of(nameKey(), name, Names.LABEL_UNIT, unit);
     }
 
+    /** Returns a selector that matches a unit's Pod only when that is labelled as writable. */
+    public Map<String, String> selectorOnceWritable(String unit) {
+      return Map.of(nameKey(), name, Names.LABEL_UNIT, unit, readonlyKey(), value(Route.READWRITE));
+    }
+
+    /** The inverse of {@link #selector(String)}. */
+    public Optional<String> selectedUnit(Map<String, String> selector) {
+      return Optional.ofNullable(selector.get(Names.LABEL_UNIT))
+          .filter(unit -> selector.equals(selector(unit)));
+    }
+
     Optional<Route> current(Map<String, String> labels) {
       if (!name.equals(labels.get(nameKey()))) {
         return Optional.empty();

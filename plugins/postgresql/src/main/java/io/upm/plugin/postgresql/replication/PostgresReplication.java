@@ -203,7 +203,7 @@ public final class PostgresReplication
         .intent()
         .filter(intent ->
             intent.kind().equals(PostgresFailover.FAILOVER)
-                || intent.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID))
+                || intent.notes().containsKey(PostgresPromotion.CHOSEN_RUN_ID))
         .isPresent();
   }
 }
