@@ -56,7 +56,9 @@ final class TopologyReconciler implements AutoCloseable {
 
     Collection<String> objectNames(String namespace);
 
-    /** Called after the first reconciliation that observed a new engine process, or succeeded again. */
+    /**
+     * Called after the first reconciliation that observed a new engine process, or succeeded again.
+     */
     void onEnginesObserved(ObjectKey key);
   }
 

@@ -184,12 +184,13 @@ public final class DecideUnitSet {
     Map<String, String> needed =
         new HashMap<>(view.topology().state().map(state -> state.needed()).orElse(Map.of()));
     needed.putAll(holds);
-    RollingOrder.Rollout rollout = replicasFirst.orElseGet(() ->
-        DeferredRollout.plan(
-            view,
-            plan,
-            candidates,
-            due -> RollingOrder.nextBatch(due, strategy, primary(), needed)));
+    RollingOrder.Rollout rollout =
+        replicasFirst.orElseGet(() ->
+            DeferredRollout.plan(
+                view,
+                plan,
+                candidates,
+                due -> RollingOrder.nextBatch(due, strategy, primary(), needed)));
     return view.isTopologyOutdated() && !strategy.onDelete()
         ? RollingOrder.withoutCurrentStatus(rollout, candidates, view.primary())
         : rollout;
@@ -242,7 +243,7 @@ public final class DecideUnitSet {
         UnitState.isSettled(unit)
             && !UnitState.isWithinMinReady(unit, plan.spec().minReady(), view.now())
             && !pending,
- pending);
+        pending);
   }
 
   /**

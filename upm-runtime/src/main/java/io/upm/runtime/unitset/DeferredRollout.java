@@ -54,7 +54,7 @@ final class DeferredRollout {
                             /* outdated= */ false,
                             unit.ready(),
                             /* updatedAndRejoined= */ true,
- unit.pending())
+                            unit.pending())
                         : unit)
                 .toList());
     return urgent.updateNow().isEmpty() && urgent.remaining().isEmpty() ? deferred.get() : urgent;

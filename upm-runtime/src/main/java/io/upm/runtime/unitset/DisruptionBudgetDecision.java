@@ -56,13 +56,15 @@ record DisruptionBudgetDecision(
 
   /**
    * In a cluster of several sets, this set's ready Pods say nothing about the replicas in the
-   * others. So while the topology needs a unit, or can't be observed, the budget allows no eviction.
+   * others. So while the topology needs a unit, or can't be observed, the budget allows no
+   * eviction.
    */
   private static boolean clusterNeedsAUnit(SetPlan plan, ObservedSet view) {
     // A new runtime has no current status either. It keeps the budgets of ready topologies.
     return view.topology().state().stream()
-            .anyMatch(state -> state.needed().values().stream()
-                .anyMatch(reason -> !reason.isEmpty() || (!state.current() && !state.ready())))
+            .anyMatch(state ->
+                state.needed().values().stream()
+                    .anyMatch(reason -> !reason.isEmpty() || (!state.current() && !state.ready())))
         && GroupMembership.of(plan.set(), plan.engine()).isPresent();
   }
 

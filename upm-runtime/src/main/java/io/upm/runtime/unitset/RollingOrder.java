@@ -47,7 +47,12 @@ final class RollingOrder {
    * @param pending whether its topology doesn't know it to be healthy
    */
   record Candidate(
-      String name, int ordinal, boolean outdated, boolean ready, boolean updatedAndRejoined, boolean pending) {}
+      String name,
+      int ordinal,
+      boolean outdated,
+      boolean ready,
+      boolean updatedAndRejoined,
+      boolean pending) {}
 
   /**
    * The next step of a rollout.
@@ -175,7 +180,8 @@ final class RollingOrder {
     long pendingPrimaries =
         units.stream()
             .filter(unit -> unit.name().equals(primary.name()))
-            .filter(unit -> !unit.outdated() && unit.ready() && unit.pending() && !unit.updatedAndRejoined())
+            .filter(unit ->
+                !unit.outdated() && unit.ready() && unit.pending() && !unit.updatedAndRejoined())
             .count();
     var updateNow = new TreeSet<Integer>();
     for (Candidate unit : eligible) {

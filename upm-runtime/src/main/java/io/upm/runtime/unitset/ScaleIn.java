@@ -50,7 +50,10 @@ record ScaleIn(
     String refusal =
         primary.isPresent() && steppingDown.isEmpty() ? refusal(view, primary.get()) : "";
     boolean terminating = last.getMetadata().getDeletionTimestamp() != null;
-    if (UnitLabels.ordinal(last) < count || terminating || view.isTopologyOutdated() || isNeeded(last, view)) {
+    if (UnitLabels.ordinal(last) < count
+        || terminating
+        || view.isTopologyOutdated()
+        || isNeeded(last, view)) {
       return keep(count, refusal, steppingDown);
     }
     if (deletesClaims(plan) && isTopologyUnready(view)) {

@@ -118,7 +118,14 @@ final class TopologyObjectsIT extends TopologyScene {
 
     edit("demo", spec("error", "demo-0"));
     await().until(() -> condition("demo", "Degraded").equals("True PluginFault"));
-    await().until(() -> loops.objects().state("toy", api.namespace(), "demo").orElseThrow().message().equals(status("demo").path("message").asText()));
+    await()
+        .until(() ->
+            loops
+                .objects()
+                .state("toy", api.namespace(), "demo")
+                .orElseThrow()
+                .message()
+                .equals(status("demo").path("message").asText()));
     assertThat(node("demo", "demo-0").path("ready").asBoolean()).as("the old entry").isTrue();
     assertThat(isCurrent()).isFalse();
 
@@ -127,7 +134,11 @@ final class TopologyObjectsIT extends TopologyScene {
   }
 
   private boolean isCurrent() {
-    return loops.objects().state("toy", api.namespace(), "demo").filter(TopologyObjects.TopologyState::current).isPresent();
+    return loops
+        .objects()
+        .state("toy", api.namespace(), "demo")
+        .filter(TopologyObjects.TopologyState::current)
+        .isPresent();
   }
 
   private String obstacle(String node) {

@@ -36,7 +36,7 @@ class RollingOrderTest {
               state == 'o' || state == 'O',
               state == 'o' || state == 'n',
               state == 'n' || state == 's' || state == 'o',
- /* pending= */ false));
+              /* pending= */ false));
     }
     return units;
   }

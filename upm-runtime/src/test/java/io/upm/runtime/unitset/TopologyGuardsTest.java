@@ -123,7 +123,8 @@ class TopologyGuardsTest {
     world.engine.withGroupsAndEditions();
     world.topology =
         Optional.of(
-            new TopologyState(false, "the plugin failed", "db-0", ALL, Set.of(), Map.of("db-1", "")));
+            new TopologyState(
+                false, "the plugin failed", "db-0", ALL, Set.of(), Map.of("db-1", "")));
     world.step();
     assertThat(minAvailable()).isEqualTo(2);
 

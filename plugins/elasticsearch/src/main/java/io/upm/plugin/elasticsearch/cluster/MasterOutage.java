@@ -84,13 +84,18 @@ record MasterOutage(ElasticsearchSituation situation) {
   }
 
   /**
-   * Whether the masters' UnitSet doesn't report, and no unit knows the cluster state. A UnitSet that
-   * had no voter doesn't count: its name may be a mistake, which a restart must be able to correct.
+   * Whether the masters' UnitSet doesn't report, and no unit knows the cluster state. A UnitSet
+   * that had no voter doesn't count: its name may be a mistake, which a restart must be able to
+   * correct.
    */
   private boolean isUnknown() {
     return situation.clusterState().isEmpty()
         && situation.observed().joined().isEmpty()
-        && situation.spec().joins().filter(new ElasticsearchQuorumRecovery(situation)::hadVoterIn).isPresent();
+        && situation
+            .spec()
+            .joins()
+            .filter(new ElasticsearchQuorumRecovery(situation)::hadVoterIn)
+            .isPresent();
   }
 
   private boolean haveAllRejoined() {

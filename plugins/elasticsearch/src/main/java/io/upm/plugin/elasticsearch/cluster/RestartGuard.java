@@ -18,7 +18,9 @@ record RestartGuard(ElasticsearchSituation situation) {
         && !situation.spec().drainingUnits().contains(unit)) {
       return Optional.empty();
     }
-    return new MasterOutage(situation).restartBlocker(unit, howToOverride()).or(() -> clusterBlocker(unit));
+    return new MasterOutage(situation)
+        .restartBlocker(unit, howToOverride())
+        .or(() -> clusterBlocker(unit));
   }
 
   private Optional<String> clusterBlocker(String unit) {

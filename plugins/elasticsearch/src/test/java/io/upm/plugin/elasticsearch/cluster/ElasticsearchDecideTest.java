@@ -146,7 +146,9 @@ class ElasticsearchDecideTest {
   void randomScalingAndOutagesLoseNoDataAndConverge() {
     for (int seed = 0; seed < Integer.getInteger("upm.simulation.histories", 300); seed++) {
       var random = new Random(seed);
-      assertThatCode(() -> runHistory(random, _ -> {})).as("seed %d", seed).doesNotThrowAnyException();
+      assertThatCode(() -> runHistory(random, _ -> {}))
+          .as("seed %d", seed)
+          .doesNotThrowAnyException();
     }
   }
 
@@ -175,8 +177,8 @@ class ElasticsearchDecideTest {
     var model = new SimulatedNodeSet(3);
     for (int event = 0; event < 200; event++) {
       if (event % 4 == 0) {
- check.accept(model);
-}
+        check.accept(model);
+      }
       switch (random.nextInt(16)) {
         case 0 -> model.units = 1 + random.nextInt(5);
         case 1 -> model.down.add("es-" + random.nextInt(5));

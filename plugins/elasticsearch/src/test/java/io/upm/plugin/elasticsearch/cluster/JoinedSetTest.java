@@ -41,7 +41,8 @@ class JoinedSetTest {
             Reading.unknown(Instant.EPOCH, ""),
             details,
             Instant.EPOCH),
-        Memory.EMPTY.with(Map.of("clusterUuid", "uuid", "joins", "masters", "voters", "masters-0/")));
+        Memory.EMPTY.with(
+            Map.of("clusterUuid", "uuid", "joins", "masters", "voters", "masters-0/")));
   }
 
   @Test
@@ -83,7 +84,8 @@ class JoinedSetTest {
     ElasticsearchSituation unknown = whileMastersReport(Map.of());
     Memory ofAnotherCluster = unknown.memory().with("voters", "masters-old-0/");
 
-    assertThat(new RestartGuard(at(unknown, ofAnotherCluster, Instant.EPOCH)).restartBlocker("hot-0"))
+    assertThat(
+            new RestartGuard(at(unknown, ofAnotherCluster, Instant.EPOCH)).restartBlocker("hot-0"))
         .isEmpty();
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Step;
-import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.GuardProperty;
+import io.upm.testkit.simulation.GuardProperty.Guard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -11,8 +11,8 @@ import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.testkit.simulation.Decider;
-import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.GuardProperty;
+import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -96,9 +96,13 @@ class MysqlReplicationSimulationTest {
                 decision instanceof Decision.Call call
                     && (call.action().equals(CloneUnit.NAME)
                         || call.parameters().containsKey(CutLog.KNOWN)))
+            .except(MysqlReplicationSimulationTest::keepsTheLastReader)
             // Users isolate a dead server so that nothing waits for it.
-            .except(opening -> opening.guard() == Guard.TOPOLOGY_READY
-                && opening.spec().replica().stream().anyMatch(replica -> replica.isolated() && opening.hidden().contains(replica.name())));
+            .except(opening ->
+                opening.guard() == Guard.TOPOLOGY_READY
+                    && opening.spec().replica().stream()
+                        .anyMatch(replica ->
+                            replica.isolated() && opening.hidden().contains(replica.name())));
 
     for (String mode : List.of("rpl_async", "rpl_semi_sync")) {
       var simulation =
@@ -110,6 +114,16 @@ class MysqlReplicationSimulationTest {
     }
     assertThat(guards.exercised())
         .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
+  }
+
+  /** A lagging replica serves if no other is known to. A rollout starts with the unknown one. */
+  private static boolean keepsTheLastReader(
+      GuardProperty.Opening<MysqlReplicationSpec, MysqlObservation> opening) {
+    return opening.guard() == Guard.NODE_READY
+        && new MysqlReplication()
+            .report(opening.spec(), opening.full(), opening.memory()).nodes().stream()
+                .anyMatch(node ->
+                    node.name().equals(opening.node()) && node.lagSeconds().orElse(0) > 0);
   }
 
   /** The source's commits wait for one or two of the replicas. */

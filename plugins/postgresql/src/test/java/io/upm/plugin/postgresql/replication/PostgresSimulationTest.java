@@ -7,8 +7,8 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Step;
 import io.upm.testkit.simulation.Decider;
-import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.GuardProperty;
+import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import io.upm.testkit.simulation.World;
@@ -114,7 +114,8 @@ class PostgresSimulationTest {
                     || (decision instanceof Decision.Perform(Step step)
                         && step.kind().equals(PostgresSteps.SHUT_DOWN)));
 
-    assertThat(run(mode, 3, guards::decide, FIRST, Math.max(30, HISTORIES / 20)).failure()).isEmpty();
+    assertThat(run(mode, 3, guards::decide, FIRST, Math.max(30, HISTORIES / 20)).failure())
+        .isEmpty();
     assertThat(guards.exercised())
         .contains(Guard.NODE_READY, Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }

@@ -79,7 +79,9 @@ final class NodeRemoval {
         && remaining.stream().noneMatch(server -> server.state().isReplicaOf(id));
   }
 
-  /** The target of an unfinished migration has some of the slot's keys, even if it is unreachable. */
+  /**
+   * The target of an unfinished migration has some of the slot's keys, even if it is unreachable.
+   */
   private boolean isMigrationTarget(String id) {
     return cluster.servers().stream()
         .anyMatch(server ->

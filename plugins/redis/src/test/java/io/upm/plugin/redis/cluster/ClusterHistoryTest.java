@@ -55,8 +55,7 @@ class ClusterHistoryTest {
         history.happen();
       }
     }
-    assertThat(guards.exercised())
-        .contains(Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
+    assertThat(guards.exercised()).contains(Guard.TOPOLOGY_READY, Guard.DESTRUCTIVE_DECISION);
   }
 
   /** Checks that the histories detect deliberate bugs, so that a passing run means something. */

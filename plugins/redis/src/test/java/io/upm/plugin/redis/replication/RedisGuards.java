@@ -2,9 +2,9 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Step;
+import io.upm.testkit.simulation.GuardProperty;
 import io.upm.testkit.simulation.GuardProperty.Guard;
 import io.upm.testkit.simulation.GuardProperty.Opening;
-import io.upm.testkit.simulation.GuardProperty;
 
 /** The guard property of replication, with and without Sentinels. */
 public final class RedisGuards {
@@ -23,7 +23,9 @@ public final class RedisGuards {
         .except(RedisGuards::ignoresAnIsolatedServer);
   }
 
-  /** That replica isn't ready itself, so the topology isn't either, and a rollout starts with it. */
+  /**
+   * That replica isn't ready itself, so the topology isn't either, and a rollout starts with it.
+   */
   private static boolean countsAnUnknownReplicaAsConnected(
       Opening<RedisReplicationSpec, RedisObservation> opening) {
     return opening.guard() == Guard.NODE_READY

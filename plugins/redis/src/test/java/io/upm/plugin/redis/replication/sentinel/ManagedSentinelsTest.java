@@ -102,10 +102,11 @@ class ManagedSentinelsTest {
       seen.put(unit.name(), reading(servers.get(unit.name())));
       heard.put(unit.name(), reading(sentinels.get(unit.name())));
     }
-    return RedisGuards.create().decide(
-        spec,
-        new RedisObservation(now, seen, Set.of(), Set.of(), heard, Map.of(), Map.of()),
-        memory);
+    return RedisGuards.create()
+        .decide(
+            spec,
+            new RedisObservation(now, seen, Set.of(), Set.of(), heard, Map.of(), Map.of()),
+            memory);
   }
 
   private <T> Reading<T> reading(@Nullable T value) {
