@@ -122,8 +122,8 @@ class MysqlReplicationSimulationTest {
     return opening.guard() == Guard.NODE_READY
         && new MysqlReplication()
             .report(opening.spec(), opening.full(), opening.memory()).nodes().stream()
-                .anyMatch(node ->
-                    node.name().equals(opening.node()) && node.lagSeconds().orElse(0) > 0);
+                .anyMatch(
+                    node -> node.name().equals(opening.node()) && node.lagSeconds().orElse(0) > 0);
   }
 
   /** The source's commits wait for one or two of the replicas. */
