@@ -90,6 +90,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
           session.call("CLIENT", "UNPAUSE");
           session.call("REPLICAOF", "NO", "ONE");
         });
+    nodes.reportWritable(step.node());
   }
 
   private void requireNoOtherWriter(Map<String, Reading<Boolean>> others) {

@@ -10,8 +10,10 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.SetView;
+import io.upm.testkit.ForwardingNodes;
 import io.upm.testkit.engine.DecisionLoop;
 import io.upm.testkit.engine.LiveNodes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
 /** The decision loop for a source, its replicas and their Sentinels. */
 final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
   private static final RedisReplication MANAGER = new RedisReplication();
+
+  /** The servers that steps have reported as writable, in order. */
+  final List<String> reportedWritable = new ArrayList<>();
 
   private final List<RedisUnit> units;
   private final SetView view;
@@ -87,12 +92,24 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
   @Override
   protected Nodes nodes(List<Endpoint> endpoints) {
     String password = Optional.ofNullable(units.getFirst().passwords().get("admin")).orElseThrow();
-    return new LiveNodes(
-        Stream.concat(
-                units.stream().map(RedisUnit::node),
-                MANAGER.attendants(spec(), memory()).stream().map(sentinels::get))
-            .toList(),
-        Map.of("redis", new Credential("admin", Password.of(password))),
-        node -> {});
+    Nodes live =
+        new LiveNodes(
+            Stream.concat(
+                    units.stream().map(RedisUnit::node),
+                    MANAGER.attendants(spec(), memory()).stream().map(sentinels::get))
+                .toList(),
+            Map.of("redis", new Credential("admin", Password.of(password))),
+            node -> {});
+    return new ForwardingNodes() {
+      @Override
+      public Nodes own() {
+        return live;
+      }
+
+      @Override
+      public void reportWritable(String node) {
+        reportedWritable.add(node);
+      }
+    };
   }
 }

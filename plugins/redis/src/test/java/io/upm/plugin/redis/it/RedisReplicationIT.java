@@ -39,6 +39,7 @@ final class RedisReplicationIT {
                   .hasMessageContaining("READONLY"));
       loop.settle();
       assertThat(loop.memory().source()).contains("db-0");
+      assertThat(loop.reportedWritable).containsExactly("db-0");
       keepVolumesWhileSnapshotsFail(loop, first);
 
       try (RedisWriter writer = new RedisWriter(units)) {
@@ -78,6 +79,7 @@ final class RedisReplicationIT {
     writer.measure("killed");
     units.get(1).kill();
     loop.settleWithoutOne();
+    assertThat(loop.reportedWritable).endsWith(loop.memory().source().orElseThrow());
     writer.awaitMore();
     units.get(1).start();
     loop.settle();
