@@ -66,7 +66,9 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
         .flatMap(unit ->
             clusterState.shards().stream()
                 .filter(copy ->
-                    copy.isMissing() && (copy.primary() || !clusterState.nodes().contains(unit)))
+                    clusterState.nodes().contains(unit)
+                        ? copy.primary() && copy.isMissing()
+                        : copy.mayBeOnAbsentNode())
                 .<Decision>map(copy ->
                     Decision.WaitFor.forUser(
                         "%s is assigned again, because the volume of %s may have a copy"

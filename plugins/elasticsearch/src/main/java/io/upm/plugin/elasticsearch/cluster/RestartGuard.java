@@ -78,10 +78,14 @@ record RestartGuard(ElasticsearchSituation situation) {
         + situation.spec().patchCommand("allowUnavailableShards", "true");
   }
 
-  private static Optional<ShardCopy> onlyActiveCopy(ClusterState clusterState, String unit) {
+  private Optional<ShardCopy> onlyActiveCopy(ClusterState clusterState, String unit) {
+    boolean unitWithDataIsAbsent =
+        situation.units().stream()
+            .anyMatch(
+                other -> !clusterState.nodes().contains(other) && !situation.hasEmptyVolume(other));
     Set<String> atRisk =
         clusterState.shards().stream()
-            .filter(ShardCopy::isMissing)
+            .filter(copy -> unitWithDataIsAbsent ? copy.mayBeOnAbsentNode() : copy.isMissing())
             .map(ShardCopy::shardName)
             .collect(Collectors.toCollection(HashSet::new));
     if (atRisk.isEmpty()) {

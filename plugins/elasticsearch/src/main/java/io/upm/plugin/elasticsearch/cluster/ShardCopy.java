@@ -35,6 +35,15 @@ record ShardCopy(
                 "NODE_LEFT|NODE_RESTARTING|ALLOCATION_FAILED|PRIMARY_FAILED"));
   }
 
+  /**
+   * Returns whether a node that is not in the cluster may have this copy. After a full restart or
+   * the reopening of an index, the reason doesn't tell whether a replica was ever allocated.
+   */
+  boolean mayBeOnAbsentNode() {
+    return isMissing()
+        || (!isActive() && unassignedReason.matches("CLUSTER_RECOVERED|INDEX_REOPENED"));
+  }
+
   String shardName() {
     return "shard %s of index %s".formatted(number, index);
   }

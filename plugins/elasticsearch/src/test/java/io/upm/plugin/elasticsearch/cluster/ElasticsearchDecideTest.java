@@ -141,6 +141,42 @@ class ElasticsearchDecideTest {
     assertThat(model.restartBlocker(4)).isEmpty();
   }
 
+  @Test
+  void restartWaitsForAReplicaWhoseNodeIsAbsentAfterAFullRestart() {
+    SimulatedNodeSet model = formed(5);
+    model.fullyRestarted = true;
+    model.down.add("es-1");
+
+    assertThat(model.restartBlocker(0)).contains("only active copy", "allowUnavailableShards");
+    model.check(SimulatedNodeSet.guards());
+  }
+
+  @Test
+  void replicaThatFitsOnNoNodeBlocksNothingAfterAFullRestart() {
+    SimulatedNodeSet model = formed(1);
+    model.fullyRestarted = true;
+
+    assertThat(model.copies).containsExactly("es-0");
+    assertThat(model.restartBlocker(0)).isEmpty();
+  }
+
+  @Test
+  void absentUnitThatMayHaveAReplicaIsNotRemovedAfterAFullRestart() {
+    SimulatedNodeSet model = formed(5);
+    model.fullyRestarted = true;
+    model.copies.clear();
+    model.copies.addAll(List.of("es-0", "es-4"));
+    model.down.add("es-4");
+    model.units = 4;
+
+    // The servers don't advance, so no other node takes the replica.
+    for (int round = 0; round < 10; round++) {
+      model.reconcile();
+    }
+
+    assertThat(model.reconcile().toString()).contains("the volume of es-4 may have a copy");
+  }
+
   /** The model fails if a unit is removed with a copy or a vote. */
   @Test
   void randomScalingAndOutagesLoseNoDataAndConverge() {

@@ -54,6 +54,7 @@ final class SimulatedNodeSet {
   Optional<String> consent = Optional.empty();
   int units;
   int bootstraps;
+  boolean fullyRestarted;
 
   /** The names of the voters, by the ids of their volumes. */
   private final Map<String, String> voters = new TreeMap<>();
@@ -317,6 +318,13 @@ final class SimulatedNodeSet {
         .collect(Collectors.toSet());
   }
 
+  private String unassignedReason(int copy) {
+    if (fullyRestarted) {
+      return "CLUSTER_RECOVERED";
+    }
+    return copy < copies.size() ? "NODE_LEFT" : "INDEX_CREATED";
+  }
+
   private ClusterState clusterState(List<String> nodes, String master) {
     List<String> active = copies.stream().filter(nodes::contains).toList();
     List<ShardCopy> shards =
@@ -325,13 +333,7 @@ final class SimulatedNodeSet {
                 copy < active.size()
                     ? new ShardCopy("logs", 0, copy == 0, "STARTED", active.get(copy), "", "")
                     : new ShardCopy(
-                        "logs",
-                        0,
-                        copy == 0,
-                        "UNASSIGNED",
-                        "",
-                        "",
-                        copy < copies.size() ? "NODE_LEFT" : "INDEX_CREATED"))
+                        "logs", 0, copy == 0, "UNASSIGNED", "", "", unassignedReason(copy)))
             .toList();
     return new ClusterState(
         uuid,
