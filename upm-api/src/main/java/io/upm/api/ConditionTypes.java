@@ -76,6 +76,12 @@ public final class ConditionTypes {
    */
   public static final String OOM_KILLED = "OOMKilled";
 
+  /** A topology's nodes are healthy and have their desired roles. */
+  public static final String TOPOLOGY_READY = "TopologyReady";
+
+  /** A topology's Services match its nodes' roles. It is missing if those couldn't be observed. */
+  public static final String RESOURCE_READY = "ResourceReady";
+
   /** A topology is paused: UPM observes it, but changes nothing. */
   public static final String PAUSED = "Paused";
 

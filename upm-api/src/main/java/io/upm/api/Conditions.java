@@ -69,6 +69,17 @@ public final class Conditions {
     return find(conditions, type).filter(one -> TRUE.equals(one.getStatus())).isPresent();
   }
 
+  /**
+   * Whether a topology with these conditions couldn't be observed, so that the node entries in its
+   * status are those of an earlier observation.
+   */
+  public static boolean isTopologyUnobserved(List<Condition> conditions) {
+    return find(conditions, ConditionTypes.TOPOLOGY_READY)
+            .filter(one -> FALSE.equals(one.getStatus()))
+            .isPresent()
+        && find(conditions, ConditionTypes.RESOURCE_READY).isEmpty();
+  }
+
   /** Formats a time as Kubernetes does, in UTC and whole seconds. */
   public static String time(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();

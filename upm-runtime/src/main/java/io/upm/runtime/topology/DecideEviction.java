@@ -18,7 +18,8 @@ import java.util.Optional;
  *   <li>The primary is switched over before it is evicted. Its successor must be caught up and not
  *       be due for eviction itself. A unit whose node isn't being drained is preferred.
  *   <li>No unit is evicted during a change of primary, because it might be the next primary.
- *   <li>A unit that its topology can't spare isn't evicted.
+ *   <li>A unit that its topology can't spare isn't evicted. While such a topology can't be
+ *       observed, that applies to every ready unit.
  *   <li>An eviction that a PodDisruptionBudget refuses anyway is left to the budget. Otherwise,
  *       units that are evicted at the same time would switch over back and forth until one of them
  *       may go.
@@ -85,14 +86,22 @@ final class DecideEviction {
   }
 
   /**
-   * Whether the Pod is the primary, the primary is changing, or the topology needs the Pod. Any
+   * Whether the Pod is the primary, the primary is changing, or the topology may need the Pod. Any
    * other Pod can be evicted without further checks.
    */
   static boolean mayDelay(TopologyResource topology, String pod) {
     Memory memory = MemoryFields.read(topology.status());
     boolean isPrimary = memory.source().filter(pod::equals).isPresent();
     return !topology.deleting()
-        && (isPrimary || memory.intent().isPresent() || !neededBecause(topology, pod).isEmpty());
+        && (isPrimary
+            || memory.intent().isPresent()
+            || !neededBecause(topology, pod).isEmpty()
+            || isNeedUnknown(topology));
+  }
+
+  private static boolean isNeedUnknown(TopologyResource topology) {
+    return !topology.neededNodes().isEmpty()
+        && Conditions.isTopologyUnobserved(StatusDocument.conditions(topology.status()));
   }
 
   private static String neededBecause(TopologyResource topology, String pod) {
@@ -111,6 +120,11 @@ final class DecideEviction {
     String neededReason = neededBecause(view.topology(), view.pod().name());
     if (!neededReason.isEmpty()) {
       return delay("%s is needed: %s".formatted(view.pod().name(), neededReason), Optional.empty());
+    }
+    if (view.pod().ready() && isNeedUnknown(view.topology())) {
+      return delay(
+          "%s may be needed, but the topology can't be observed".formatted(view.pod().name()),
+          Optional.empty());
     }
     if (!view.pod().ready() || preference.preferredNode().isEmpty()) {
       return ALLOW;

@@ -23,8 +23,8 @@ import java.util.Set;
 
 /** Derives a topology object's conditions and Events from a reconciliation. Pure. */
 public final class TopologyConditions {
-  static final String TOPOLOGY_READY = "TopologyReady";
-  static final String RESOURCE_READY = "ResourceReady";
+  static final String TOPOLOGY_READY = ConditionTypes.TOPOLOGY_READY;
+  static final String RESOURCE_READY = ConditionTypes.RESOURCE_READY;
   static final String DEGRADED = ConditionTypes.DEGRADED;
   static final String PAUSED = ConditionTypes.PAUSED;
 

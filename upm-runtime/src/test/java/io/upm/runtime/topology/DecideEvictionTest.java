@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.TestManifests;
 import io.upm.runtime.topology.DecideEviction.Verdict;
+import io.upm.spi.topology.Memory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,6 +185,38 @@ class DecideEvictionTest {
     assertThat(decide(needed)).as("though it isn't ready").isInstanceOf(Verdict.Delay.class);
     pod = evicted("db-2", Optional.of(NOW));
     assertThat(decide(needed)).isInstanceOf(Verdict.Allow.class);
+  }
+
+  @Test
+  void delaysAReadyUnitWhileTheTopologyCannotBeObserved() {
+    String spare = "status/topology/db-2={ready: true, needed: ''}";
+    String failed = "status/conditions=" + conditionsAfterFailedObservation();
+    pod = evicted("db-2", Optional.empty());
+
+    assertThat(DecideEviction.mayDelay(object(spare, failed), "db-2")).isTrue();
+    assertThat(putOff(spare, failed, "spec/source=").message())
+        .contains("db-2 may be needed", "can't be observed");
+    assertThat(DecideEviction.mayDelay(object(failed), "db-2")).as("it has no guard").isFalse();
+    pod = unit("db-2", false, false, Optional.empty());
+    assertThat(decide(spare, failed)).as("it is broken").isInstanceOf(Verdict.Allow.class);
+  }
+
+  @Test
+  void trustsTheObservationOfATopologyWhoseStepFailed() {
+    TopologyResource object =
+        object(
+            "status/topology/db-2={ready: true, needed: ''}",
+            "status/conditions=[{type: TopologyReady, status: 'False', reason: SyncTopologyFailed},"
+                + " {type: ResourceReady, status: 'True'}]");
+
+    assertThat(DecideEviction.mayDelay(object, "db-2")).isFalse();
+  }
+
+  private static String conditionsAfterFailedObservation() {
+    var failure = new TopologyFailure(TopologyFailure.Kind.FAULT, "a bug", Optional.empty());
+    TopologyResource before = object("status/conditions=[{type: ResourceReady, status: 'True'}]");
+    TopologyStatus status = TopologyConditions.unobserved(before, Memory.EMPTY, failure);
+    return StatusDocument.render(status, before.status(), NOW).path("conditions").toString();
   }
 
   private static Optional<String> preferred(Verdict.Delay putOff) {

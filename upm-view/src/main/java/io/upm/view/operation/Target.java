@@ -2,6 +2,7 @@ package io.upm.view.operation;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.Conditions;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UnitSet;
@@ -153,12 +154,23 @@ public record Target(
 
   private static Optional<String> neededReason(Snapshot snapshot, String unit) {
     return snapshot.topologies().stream()
-        .map(topology ->
-            CommandHints.complete(
-                ProblemFinder.Subject.of(topology),
-                Fields.text(Fields.at(topology, "status", "topology", unit, NodeReport.NEEDED))))
+        .map(topology -> neededReason(topology, unit))
         .filter(reason -> !reason.isEmpty())
         .findFirst();
+  }
+
+  private static String neededReason(GenericKubernetesResource topology, String unit) {
+    String reason = Fields.text(Fields.at(topology, "status", "topology", unit, NodeReport.NEEDED));
+    boolean reportsNeeds =
+        Fields.entries(Fields.at(topology, "status", "topology")).values().stream()
+            .anyMatch(node -> node.containsKey(NodeReport.NEEDED));
+    if (reason.isEmpty()
+        && reportsNeeds
+        && Conditions.isTopologyUnobserved(Fields.conditions(topology))) {
+      return "the topology can't be observed, so the other units may have failed. To see why, run: upm status %s -n %s"
+          .formatted(topology.getMetadata().getName(), topology.getMetadata().getNamespace());
+    }
+    return CommandHints.complete(ProblemFinder.Subject.of(topology), reason);
   }
 
   private static String source(Snapshot snapshot) {

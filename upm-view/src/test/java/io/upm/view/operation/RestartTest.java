@@ -3,13 +3,17 @@ package io.upm.view.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.view.RelatedObjects;
+import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -91,6 +95,19 @@ class RestartTest {
   }
 
   @Test
+  void restartsNoReadyUnitWhileItsTopologyCannotBeObservedUnlessForced() {
+    String failed = "{type: TopologyReady, status: 'False'}";
+    Target unobserved = spareUnit("Ready", failed);
+
+    assertThatThrownBy(() -> Restart.of(unobserved, false))
+        .hasMessageContainingAll("--force", "can't be observed", "upm status db -n demo");
+    assertThat(Restart.of(unobserved, true).units()).containsExactly("db-2");
+    assertThat(Restart.of(spareUnit("Running", failed), false).units()).containsExactly("db-2");
+    Target observed = spareUnit("Ready", failed + ", {type: ResourceReady, status: 'True'}");
+    assertThat(Restart.of(observed, false).units()).containsExactly("db-2");
+  }
+
+  @Test
   void restartsNoUnitWhileAnotherIsUnavailableUnlessForced() {
     Target whole = set(TestManifests.set(), "db-0");
     Unit away = unit(1, "Running");
@@ -161,6 +178,30 @@ class RestartTest {
         IntStream.range(0, 3).mapToObj(ordinal -> unit(ordinal, "Ready")).toList(),
         IntStream.range(0, 3).mapToObj(ordinal -> pod(ordinal, "a", true)).toList(),
         source);
+  }
+
+  /** Returns db-2, which the last observation didn't need. */
+  private static Target spareUnit(String phase, String conditions) {
+    String topology =
+        """
+        kind: Pair
+        metadata: {name: db, namespace: demo}
+        status: {topology: {db-2: {needed: ''}}, conditions: [%s]}
+        """;
+    var snapshot =
+        new Snapshot(
+            Optional.of(TestManifests.set()),
+            List.of(unit(0, "Ready"), unit(1, "Ready"), unit(2, phase)),
+            List.of(),
+            List.of(
+                TestManifests.SERIALIZATION.convertValue(
+                    TestManifests.tree(topology.formatted(conditions)),
+                    GenericKubernetesResource.class)),
+            List.of(),
+            List.of(),
+            Map.of(),
+            RelatedObjects.NONE);
+    return Target.of(snapshot, "demo", "db-2", /* whole= */ false);
   }
 
   private static Target with(Target target, List<Pod> pods) {
