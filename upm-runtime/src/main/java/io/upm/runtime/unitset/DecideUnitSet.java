@@ -168,15 +168,15 @@ public final class DecideUnitSet {
             .map(unit -> candidate(plan, unit, restarts))
             .toList();
     boolean serving = candidates.stream().anyMatch(RollingOrder.Candidate::ready);
-    if (view.isTopologyUnknown() && serving) {
+    UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(plan.spec().updateStrategy());
+    if (view.isTopologyUnknown() && serving && !strategy.onDelete()) {
       List<String> outdated =
           candidates.stream()
               .filter(RollingOrder.Candidate::outdated)
               .map(RollingOrder.Candidate::name)
               .toList();
-      return new RollingOrder.Rollout(Set.of(), outdated, "the state of the topology");
+      return new RollingOrder.Rollout(Set.of(), outdated, RollingOrder.CURRENT_STATUS);
     }
-    UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(plan.spec().updateStrategy());
     Optional<RollingOrder.Rollout> replicasFirst =
         isPrimaryPreparedForUpgrade(plan) && !strategy.onDelete() && strategy.partition() == 0
             ? RollingOrder.replicasFirst(candidates, view.primary(), unitsWithUpdatedPod())

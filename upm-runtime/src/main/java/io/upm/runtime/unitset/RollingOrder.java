@@ -28,13 +28,19 @@ import java.util.stream.Stream;
  *   <li>A unit for which its topology reports a restart blocker is skipped. If the plugin reports
  *       blockers at all, ready units are updated one at a time and unready ones all at once,
  *       because one may not recover without another.
- *   <li>Units below {@code partition} aren't updated.
+ *   <li>Units below {@code partition} aren't updated. An unhealthy replica among them counts as
+ *       unavailable when a healthy unit is next.
  *   <li>If no unit is ready, there is nothing to protect, and all are updated at once.
  *   <li>A major upgrade, such as PostgreSQL's, for which the primary's data was prepared, is rolled
  *       out by {@link #replicasFirst}.
  * </ol>
  */
 final class RollingOrder {
+  /** What a rollout waits for while its topology's status is missing or outdated. */
+  static final String CURRENT_STATUS =
+      "a current status of the topology. If that lasts, fix the problem that the topology"
+          + " reports, or set spec.updateStrategy.type to OnDelete and restart the units yourself";
+
   private RollingOrder() {}
 
   /**
@@ -117,7 +123,10 @@ final class RollingOrder {
     List<Candidate> eligible = outdated.stream().filter(isBlocked.negate()).toList();
     boolean reportsBlockers = !restartBlockers.isEmpty();
     int maxUnavailable = reportsBlockers ? 1 : strategy.maxUnavailable();
-    Batch batch = selectBatch(units, eligible, outdated.size() == 1, maxUnavailable, primary);
+    List<Candidate> unhealthy = unhealthyOutsideRollout(units, outdated, primary);
+    Batch batch =
+        selectBatch(
+            units, eligible, unhealthy.size(), outdated.size() == 1, maxUnavailable, primary);
     if (reportsBlockers) {
       batch
           .updateNow()
@@ -147,11 +156,23 @@ final class RollingOrder {
                         remaining.size() == 1 ? "" : " " + unit.name(),
                         restartBlockers.get(unit.name())));
     String awaited =
-        Stream.concat(Stream.of(awaitedUnitNames(units, batch.updateNow())), holdReasons)
+        Stream.concat(Stream.of(awaitedUnitNames(units, batch.updateNow(), unhealthy)), holdReasons)
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse(primary.blocker());
     return new Rollout(batch.updateNow(), remaining, awaited);
+  }
+
+  /**
+   * Returns the ready but unhealthy replicas that this rollout leaves alone: those below the
+   * partition, and those that wait for the maintenance window.
+   */
+  private static List<Candidate> unhealthyOutsideRollout(
+      List<Candidate> units, List<Candidate> due, Primary primary) {
+    return units.stream()
+        .filter(unit -> unit.ready() && unit.pending() && !unit.name().equals(primary.name()))
+        .filter(unit -> unit.outdated() ? !due.contains(unit) : unit.updatedAndRejoined())
+        .toList();
   }
 
   /** The units to update now: see {@link Rollout}. */
@@ -161,12 +182,14 @@ final class RollingOrder {
    * Selects the units to update now.
    *
    * @param eligible the units that may be updated, in order
+   * @param unhealthy how many replicas are {@link #unhealthyOutsideRollout}
    * @param onlyOneLeft whether only one outdated unit remains
    * @param maxUnavailable how many units may be unavailable at a time
    */
   private static Batch selectBatch(
       List<Candidate> units,
       List<Candidate> eligible,
+      int unhealthy,
       boolean onlyOneLeft,
       int maxUnavailable,
       Primary primary) {
@@ -186,8 +209,10 @@ final class RollingOrder {
     var updateNow = new TreeSet<Integer>();
     for (Candidate unit : eligible) {
       boolean isPrimary = unit.ready() && unit.name().equals(primary.name());
-      long awaited = unit.ready() && !unit.pending() ? unsettled : unsettled - pendingPrimaries;
-      if (awaited + updateNow.size() >= maxUnavailable
+      boolean healthy = unit.ready() && !unit.pending();
+      long awaited = healthy ? unsettled : unsettled - pendingPrimaries;
+      int limit = healthy ? maxUnavailable - unhealthy : maxUnavailable;
+      if (awaited + updateNow.size() >= limit
           || (isPrimary && !(onlyOneLeft && canRestartPrimary(unit, units, primary)))) {
         break;
       }
@@ -196,7 +221,7 @@ final class RollingOrder {
       }
       if (!unit.ready()) {
         updateNow.add(unit.ordinal());
-      } else if (unavailable < maxUnavailable) {
+      } else if (unavailable < limit) {
         updateNow.add(unit.ordinal());
         unavailable++;
       }
@@ -240,16 +265,23 @@ final class RollingOrder {
             .filter(unit -> unit.ready() && rollout.updateNow().contains(unit.ordinal()))
             .filter(unit -> unit.name().equals(primary) || !pending.equals(List.of(unit)))
             .toList();
-    if (held.isEmpty()) {
+    boolean isStalled =
+        rollout.updateNow().isEmpty() && !rollout.remaining().isEmpty() && !rollout.deferred();
+    if (held.isEmpty() && !isStalled) {
       return rollout;
     }
+    String unready =
+        units.stream()
+            .filter(unit -> !unit.ready())
+            .map(Candidate::name)
+            .collect(Collectors.joining(", "));
     var updateNow = new TreeSet<>(rollout.updateNow());
     updateNow.removeAll(outdatedOrdinals(held));
     return new Rollout(
         updateNow,
         Stream.concat(held.stream().map(Candidate::name), rollout.remaining().stream()).toList(),
-        "a current status of the topology. If that lasts, fix the problem that the topology"
-            + " reports, or set spec.updateStrategy.type to OnDelete and restart the units yourself");
+        unready.isEmpty() ? CURRENT_STATUS : unready + ", and for " + CURRENT_STATUS,
+        rollout.steppingDown());
   }
 
   private static Set<Integer> outdatedOrdinals(List<Candidate> units) {
@@ -274,11 +306,13 @@ final class RollingOrder {
         .thenComparing(Candidate::ordinal, Comparator.reverseOrder());
   }
 
-  private static String awaitedUnitNames(List<Candidate> units, Set<Integer> updateNow) {
+  private static String awaitedUnitNames(
+      List<Candidate> units, Set<Integer> updateNow, List<Candidate> unhealthy) {
     var awaited = new ArrayList<Candidate>();
     for (Candidate unit : units) {
       if (updateNow.contains(unit.ordinal())
           || !unit.ready()
+          || unhealthy.contains(unit)
           || (!unit.outdated() && !unit.updatedAndRejoined())) {
         awaited.add(unit);
       }

@@ -36,7 +36,7 @@ final class SetConditions {
   /** A unit that takes longer than this to become ready needs attention. */
   static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
-  /** A fallback. Normally the topology triggers a reconciliation once its state is known. */
+  /** A fallback. Normally the topology triggers a reconciliation once its state is current. */
   private static final Duration UNKNOWN_TOPOLOGY_RECHECK = Duration.ofSeconds(10);
 
   /** A new node triggers no reconciliation of a set. */
@@ -166,7 +166,10 @@ final class SetConditions {
       return DesiredCondition.is(
           PROGRESSING,
           "ScalingIn",
-          "%d units exist, %d are desired".formatted(view.units().size(), desired));
+          "%d units exist, %d are desired".formatted(view.units().size(), desired)
+              + (view.isTopologyOutdated()
+                  ? ". The removal waits for a current status of the topology. If that lasts, fix the problem that the topology reports"
+                  : ""));
     }
     return rolloutProgress();
   }
@@ -282,7 +285,7 @@ final class SetConditions {
    * empty if nothing is waited for.
    */
   static Optional<Duration> nextRecheck(ObservedSet view) {
-    if (view.isTopologyUnknown()) {
+    if (view.isTopologyUnknown() || view.isTopologyOutdated()) {
       return Optional.of(UNKNOWN_TOPOLOGY_RECHECK);
     }
     Duration minReady = view.set().getSpec().minReady();

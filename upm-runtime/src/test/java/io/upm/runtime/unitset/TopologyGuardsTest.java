@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.Conditions;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.standby.StandbyRole;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class TopologyGuardsTest {
   private static final String TOPOLOGY = "spec/topology={mode: pair}";
   private static final String NEW_VERSION = "spec/version='1.2.4'";
+  private static final String ON_DELETE = "spec/updateStrategy={type: OnDelete}";
   private static final Set<String> ALL = Set.of("db-0", "db-1", "db-2");
   private static final Set<String> REMAINING = Set.of("db-0", "db-1");
 
@@ -49,12 +51,19 @@ class TopologyGuardsTest {
     assertThat(world.changing()).isEmpty();
   }
 
+  /** No event follows if an agent reconnects between two observations that see the same engine. */
+  @Test
+  void anOutdatedStatusIsCheckedAgain() {
+    outdate();
+
+    assertThat(SetConditions.nextRecheck(world.view())).contains(Duration.ofSeconds(10));
+  }
+
   @Test
   void onDeleteNeedsNoCurrentStatus() {
     outdate();
 
-    SetDecision decision =
-        world.edit(TOPOLOGY, NEW_VERSION, "spec/updateStrategy={type: OnDelete}").step();
+    SetDecision decision = world.edit(TOPOLOGY, NEW_VERSION, ON_DELETE).step();
 
     assertThat(decision.rollout().updateNow()).hasSize(3);
   }
@@ -75,6 +84,42 @@ class TopologyGuardsTest {
     outdate();
 
     assertThat(world.edit(TOPOLOGY).step().rollout().updateNow()).containsExactly(2);
+  }
+
+  @Test
+  void aRevertedSpecThatWaitsForANewRuntimeNamesTheWayOut() {
+    world.edit(TOPOLOGY, NEW_VERSION).step();
+    world.settle();
+    report(ALL, "db-0", "db-1", "db-2");
+    outdate();
+
+    assertThat(world.edit(TOPOLOGY).step().rollout().waitingFor()).contains("OnDelete");
+    world.unit(2).setStatus(null);
+    assertThat(world.step().rollout().waitingFor()).contains("db-2", "OnDelete");
+    assertThat(world.edit(TOPOLOGY, ON_DELETE).step().rollout().updateNow()).containsExactly(2);
+  }
+
+  @Test
+  void onDeleteIsTheWayOutWithoutAnyStatus() {
+    world.topology = Optional.empty();
+
+    assertThat(world.edit(TOPOLOGY, NEW_VERSION).step().rollout().waitingFor())
+        .contains("OnDelete");
+    assertThat(world.edit(TOPOLOGY, NEW_VERSION, ON_DELETE).step().rollout().updateNow())
+        .hasSize(3);
+  }
+
+  @Test
+  void anUnhealthyReplicaBelowThePartitionHoldsBackTheOthers() {
+    String partition = "spec/updateStrategy={rollingUpdate: {partition: 2}}";
+    report(ALL, "db-1");
+
+    RollingOrder.Rollout rollout = world.edit(TOPOLOGY, NEW_VERSION, partition).step().rollout();
+    assertThat(rollout.updateNow()).isEmpty();
+    assertThat(rollout.waitingFor()).isEqualTo("db-1");
+
+    report(ALL, "db-1", "db-2");
+    assertThat(world.step().rollout().updateNow()).as("db-2 is unhealthy too").containsExactly(2);
   }
 
   @Test
@@ -101,6 +146,7 @@ class TopologyGuardsTest {
     report(REMAINING);
     outdate();
     assertThat(world.edit(TOPOLOGY, "spec/units=2").step().removed()).isEmpty();
+    assertThat(message("Progressing")).contains("a current status of the topology");
 
     report(REMAINING);
     assertThat(world.step().removed()).isPresent();
