@@ -6,6 +6,7 @@ import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeProtocol;
+import io.upm.plugin.kafka.metric.ConsumerAudit;
 import io.upm.plugin.kafka.metric.KafkaActivity;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
@@ -62,6 +63,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private final BrokerReadiness readiness = new BrokerReadiness();
   private final StalledMetadata stalled = new StalledMetadata();
   private final PeriodicAdvice audit;
+  private final ConsumerAudit consumers;
   private final AgentContext context;
   private final CertificateRenewal renewal;
 
@@ -71,6 +73,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public KafkaLifecycle(AgentContext context) {
     this.context = context;
     this.audit = new PeriodicAdvice(context.clock());
+    this.consumers = new ConsumerAudit(context.clock());
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofSeconds(20), this::renew);
     this.nodeRenewal =
         new CertificateRenewal(
@@ -183,7 +186,8 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health = new NodeEncryption(instance).addTo(probeWithoutAudit(instance));
     return KafkaEngine.isBroker(instance)
-        ? audit.addTo(health, () -> new BrokerAudit(node(instance)).run())
+        ? consumers.addTo(
+            audit.addTo(health, () -> new BrokerAudit(node(instance)).run()), node(instance))
         : health;
   }
 
@@ -336,13 +340,14 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<EngineMetrics> metrics() {
-    return Optional.of(new KafkaMetrics(context.accounts()));
+    return Optional.of(new KafkaMetrics(context.accounts(), consumers));
   }
 
   @Override
   public void close() {
     readiness.close();
     audit.close();
+    consumers.close();
   }
 
   private LocalNode node(Instance instance) {

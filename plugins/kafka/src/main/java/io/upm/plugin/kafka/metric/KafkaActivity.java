@@ -7,8 +7,8 @@ import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Reads the lag of the cluster's consumer groups, the largest first. */
 public record KafkaActivity(Accounts accounts) implements EngineActivity {
@@ -18,20 +18,26 @@ public record KafkaActivity(Accounts accounts) implements EngineActivity {
     if (!node.isRunningBroker()) {
       throw PluginException.user("it is not a running broker, so choose another unit");
     }
+    // A broker that hangs must leave time for the others.
+    GroupLags.ClusterLags cluster = new GroupLags(node, timeout.dividedBy(2)).readCluster();
+    List<TopicLag> lags = TopicLag.of(cluster.lags());
+    var notes = new ArrayList<String>();
+    if (lags.stream().anyMatch(lag -> !lag.unknownPartitions().isEmpty())) {
+      notes.add("Records counts only the partitions whose lag can be computed.");
+    }
+    if (!cluster.isComplete()) {
+      notes.add("Groups may be missing, because a group coordinator is unavailable.");
+    }
     return List.of(
         new ActivityTable(
             "Consumer lag",
-            List.of("Group", "Topic", "Records"),
-            new GroupLags(node, timeout)
-                .readCluster().entrySet().stream()
-                    .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
-                    .map(lag ->
-                        ActivityTable.Row.of(
-                            List.of(
-                                lag.getKey().getFirst(),
-                                lag.getKey().getLast(),
-                                lag.getValue().toString())))
-                    .toList(),
-            /* note= */ ""));
+            List.of("Group", "Topic", "Records", "State"),
+            lags.stream()
+                .map(lag ->
+                    ActivityTable.Row.of(
+                        List.of(
+                            lag.group(), lag.topic(), Long.toString(lag.records()), lag.state())))
+                .toList(),
+            String.join(" ", notes)));
   }
 }

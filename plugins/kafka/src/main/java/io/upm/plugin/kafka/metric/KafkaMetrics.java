@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.metric;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.metric.MetricTable;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.metric.EngineMetrics;
@@ -10,10 +11,9 @@ import io.upm.spi.metric.MetricFamily;
 import io.upm.spi.metric.MetricSample;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Collects the MBeans that {@code metrics.table} lists, and the consumer group lag. */
-public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
+public record KafkaMetrics(Accounts accounts, ConsumerAudit consumers) implements EngineMetrics {
   private static final MetricTable TABLE = MetricTable.read(KafkaMetrics.class);
 
   /** Only the largest lags are reported, because clients can create any number of groups. */
@@ -34,17 +34,36 @@ public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
                 TABLE.sample(
                     "kafka_certificate_expiry_timestamp_seconds", (double) end.getEpochSecond())));
     if (node.isRunningBroker()) {
-      new GroupLags(node, limit.dividedBy(3))
-          .read().entrySet().stream()
-              .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
-              .limit(MAX_LAG_SAMPLES)
-              .forEach(lag ->
-                  samples.add(
-                      TABLE.sample(
-                          "kafka_consumer_group_lag_records",
-                          lag.getValue(),
-                          lag.getKey().toArray(String[]::new))));
+      try {
+        TopicLag.of(new GroupLags(node, limit.dividedBy(3)).read()).stream()
+            .limit(MAX_LAG_SAMPLES)
+            .forEach(lag -> addLagSamples(lag, samples));
+      } catch (PluginException e) {
+        // The other metrics matter most while the broker can't list its groups.
+      }
     }
     return samples;
+  }
+
+  private void addLagSamples(TopicLag lag, List<MetricSample> samples) {
+    if (lag.hasMeasuredLag()) {
+      samples.add(
+          TABLE.sample(
+              "kafka_consumer_group_lag_records", lag.records(), lag.group(), lag.topic()));
+    }
+    lag.unknownPartitions()
+        .forEach((reason, partitions) ->
+            samples.add(
+                TABLE.sample(
+                    "kafka_consumer_group_unknown_lag_partitions",
+                    partitions.size(),
+                    lag.group(),
+                    lag.topic(),
+                    reason.label)));
+    long stuck = lag.partitions().stream().filter(consumers::isStuck).count();
+    if (stuck > 0) {
+      samples.add(
+          TABLE.sample("kafka_consumer_group_stuck_partitions", stuck, lag.group(), lag.topic()));
+    }
   }
 }

@@ -352,7 +352,11 @@ class SingleNodeIT {
     assertThat(metrics.families())
         .filteredOn(family -> samples.stream().noneMatch(one -> one.family().equals(family)))
         .extracting(MetricFamily::name)
-        .containsExactlyInAnyOrder("kafka_replica_lag_records", "kafka_unchecked_logs");
+        .containsExactlyInAnyOrder(
+            "kafka_replica_lag_records",
+            "kafka_unchecked_logs",
+            "kafka_consumer_group_unknown_lag_partitions",
+            "kafka_consumer_group_stuck_partitions");
   }
 
   private boolean takes(String password) {
