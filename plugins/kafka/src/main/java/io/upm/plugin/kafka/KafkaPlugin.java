@@ -11,6 +11,7 @@ import io.upm.plugin.kafka.provision.ApplyKafkaUser;
 import io.upm.plugin.kafka.provision.ApplyTopic;
 import io.upm.plugin.kafka.provision.DropKafkaUser;
 import io.upm.plugin.kafka.provision.DropTopic;
+import io.upm.plugin.kafka.provision.OwnerAcls;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -81,17 +82,7 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public Optional<Ownership> ownership(String database, String user) {
-    return Optional.of(
-        new Ownership(
-            Map.of(),
-            Map.of(
-                database,
-                List.of("ALL"),
-                "group:" + user + "*",
-                List.of("READ"),
-                "transactionalId:" + user + "*",
-                List.of("WRITE")),
-            Map.of()));
+    return Optional.of(new Ownership(Map.of(), OwnerAcls.grants(database, user), Map.of()));
   }
 
   @Override

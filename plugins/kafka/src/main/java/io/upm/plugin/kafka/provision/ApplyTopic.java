@@ -16,6 +16,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.ProvisionDescriptor;
+import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -99,7 +101,9 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
                 .setReplicationFactor(
                     replicas == DEFAULT ? defaultReplicas(wire, configuration) : (short) replicas);
         create(wire, topic, settings);
-        return new ActionResult("topic %s was created".formatted(parameters.name()), Map.of());
+        var acls = new Acls(wire);
+        acls.delete(OwnerAcls.creationDenials(topic.name(), acls.read(AclPermissionType.ALLOW)));
+        return result("was created", topic.name(), topic.replicationFactor(), context.instance());
       }
       // Apply the settings first, so that an invalid count doesn't block a longer retention.
       DynamicConfigs.alter(wire, parameters.name(), settings);
@@ -113,8 +117,21 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
           "at least the %s that the topic has, because Kafka can't remove partitions"
               .formatted(existing.size()));
       requireReplicas(replicas, existing);
-      return new ActionResult("topic %s is up to date".formatted(parameters.name()), Map.of());
+      int fewestReplicas =
+          existing.stream().mapToInt(one -> one.targetReplicas().size()).min().orElseThrow();
+      return result("is up to date", parameters.name(), fewestReplicas, context.instance());
     }
+  }
+
+  private static ActionResult result(String outcome, String topic, int replicas, Instance unit) {
+    String warning =
+        replicas == 1 && unit.peers().size() > 1
+            ? (". Warning: it has one replica, which blocks rolling restarts. Give it more with"
+                    + " spec.rebalance.leastReplicas of KafkaCluster %s, or list it in"
+                    + " spec.unguardedTopics to accept an outage at each restart")
+                .formatted(unit.identity().set())
+            : "";
+    return new ActionResult("topic %s %s%s".formatted(topic, outcome, warning), Map.of());
   }
 
   private static short defaultReplicas(KafkaConnection wire, Path configuration) {

@@ -12,11 +12,12 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Deletes a declared topic. */
+/** Deletes a declared topic. Its owner can't create it again until it is declared again. */
 public final class DropTopic implements AgentAction<DropTopic.Parameters> {
   static final String NAME = "drop-database";
 
@@ -41,6 +42,8 @@ public final class DropTopic implements AgentAction<DropTopic.Parameters> {
   @Override
   public ActionResult run(Parameters topic, ActionContext context) {
     try (KafkaConnection wire = LocalNode.of(context).connect()) {
+      var acls = new Acls(wire);
+      acls.create(OwnerAcls.creationDenials(topic.name(), acls.read(AclPermissionType.ALLOW)));
       var request = new DeleteTopicsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
       wire.send(
           request.setTopics(List.of(new DeleteTopicState().setName(topic.name()))),

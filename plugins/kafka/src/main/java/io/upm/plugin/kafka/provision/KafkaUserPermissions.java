@@ -1,32 +1,22 @@
 package io.upm.plugin.kafka.provision;
 
 import io.upm.plugin.kafka.client.KafkaConnection;
-import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntityData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.DeleteAclsRequestData;
-import org.apache.kafka.common.message.DescribeAclsResponseData;
-import org.apache.kafka.common.requests.CreateAclsRequest;
-import org.apache.kafka.common.requests.DeleteAclsRequest;
-import org.apache.kafka.common.requests.DescribeAclsRequest;
-import org.apache.kafka.common.requests.DescribeAclsResponse;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -40,40 +30,37 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
       Set.of(AclOperation.ALL, AclOperation.ALTER, AclOperation.ALTER_CONFIGS);
 
   /**
-   * Adds missing ACLs before it removes others. Deny rules and host-specific ACLs were created
-   * manually, and are kept.
+   * Adds missing ACLs before it removes others. Host-specific ACLs and deny rules were created
+   * manually and are kept, except for those of {@link OwnerAcls}.
    */
   void grant(List<ApplyKafkaUser.TopicGrant> grants) {
-    List<AclBinding> desired =
-        grants.stream()
-            .flatMap(grant ->
-                grant.privileges().stream()
-                    .map(operation ->
-                        new AclBinding(
-                            pattern(grant.database()),
-                            new AccessControlEntry(
-                                "User:" + user,
-                                "*",
-                                AclOperation.valueOf(operation.name()),
-                                AclPermissionType.ALLOW))))
-            .distinct()
-            .toList();
-    PartitionState.awaitMetadata(wire);
-    DescribeAclsResponseData response =
-        wire.send(
-            new DescribeAclsRequest.Builder(filter("*", AclPermissionType.ALLOW)).build().data());
-    List<AclBinding> existing = DescribeAclsResponse.aclBindings(response.resources());
-    desired.stream().filter(acl -> !existing.contains(acl)).forEach(this::refuseAdministrative);
-    var missing =
-        desired.stream()
-            .filter(acl -> !existing.contains(acl))
-            .map(CreateAclsRequest::aclCreation)
-            .toList();
-    if (!missing.isEmpty()) {
-      wire.send(new CreateAclsRequestData().setCreations(missing));
+    var desired = new HashSet<AclBinding>();
+    for (ApplyKafkaUser.TopicGrant grant : grants) {
+      List<String> operations = grant.privileges().stream().map(Enum::name).toList();
+      desired.addAll(Acls.allow(user, Map.of(grant.database(), operations)));
     }
-    revoke(
-        existing.stream().filter(acl -> !desired.contains(acl)).map(AclBinding::toFilter).toList());
+    var acls = new Acls(wire);
+    List<AclBinding> before = acls.read(AclPermissionType.ALLOW);
+    List<AclBinding> existing =
+        before.stream().filter(acl -> Acls.userOf(acl).equals(user)).toList();
+    List<AclBinding> missing = without(desired, existing);
+    missing.forEach(this::refuseAdministrative);
+    var after = new ArrayList<>(without(before, existing));
+    after.addAll(desired);
+    Set<AclBinding> denials = OwnerAcls.prefixDenials(after);
+
+    // The deny rules come first, because a retry couldn't tell which of them are obsolete later.
+    acls.delete(without(OwnerAcls.prefixDenials(before), denials));
+    if (!denials.isEmpty()) {
+      acls.create(without(denials, acls.read(AclPermissionType.DENY)));
+    }
+    acls.create(missing);
+    acls.delete(without(existing, desired));
+  }
+
+  private static List<AclBinding> without(Collection<AclBinding> all, Collection<AclBinding> some) {
+    Set<AclBinding> excluded = Set.copyOf(some);
+    return all.stream().filter(acl -> !excluded.contains(acl)).toList();
   }
 
   /** A user keeps such an ACL if the superuser or UPM 0.3.0 has created it. */
@@ -92,7 +79,13 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
   }
 
   void revokeAll() {
-    revoke(List.of(filter(null, AclPermissionType.ANY)));
+    var acls = new Acls(wire);
+    // Owners with shorter names get this user's prefixes back.
+    acls.delete(
+        OwnerAcls.prefixDenials(acls.read(AclPermissionType.ALLOW)).stream()
+            .filter(denial -> denial.pattern().name().equals(user))
+            .toList());
+    acls.deleteAllOf(user);
   }
 
   void setQuotas(ApplyKafkaUser.ClientQuotas quotas) {
@@ -114,35 +107,5 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
         ? change
         : change.setValue(
             Parameter.bytes(value.replaceAll("[ iB]", "")).orElseThrow().doubleValue());
-  }
-
-  private void revoke(List<AclBindingFilter> filters) {
-    if (!filters.isEmpty()) {
-      wire.send(
-          new DeleteAclsRequestData()
-              .setFilters(filters.stream().map(DeleteAclsRequest::deleteAclsFilter).toList()));
-    }
-  }
-
-  private AclBindingFilter filter(@Nullable String host, AclPermissionType permission) {
-    return new AclBindingFilter(
-        ResourcePatternFilter.ANY,
-        new AccessControlEntryFilter("User:" + user, host, AclOperation.ANY, permission));
-  }
-
-  /** Parses a resource. The prefix is unambiguous, because a topic name can't contain a colon. */
-  private static ResourcePattern pattern(String text) {
-    String name = text.substring(text.indexOf(':') + 1);
-    ResourceType type =
-        switch (text.substring(0, text.length() - name.length())) {
-          case "cluster:" -> ResourceType.CLUSTER;
-          case "group:" -> ResourceType.GROUP;
-          case "transactionalId:" -> ResourceType.TRANSACTIONAL_ID;
-          default -> ResourceType.TOPIC;
-        };
-    return name.length() > 1 && name.endsWith("*")
-        ? new ResourcePattern(type, name.substring(0, name.length() - 1), PatternType.PREFIXED)
-        : new ResourcePattern(
-            type, type == ResourceType.CLUSTER ? "kafka-cluster" : name, PatternType.LITERAL);
   }
 }

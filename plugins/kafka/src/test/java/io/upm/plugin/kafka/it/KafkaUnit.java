@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.KafkaPlugin;
+import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.LocalNode;
+import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.Password;
@@ -205,6 +208,18 @@ final class KafkaUnit implements AutoCloseable {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(200))
         .untilAsserted(() -> assertThat(tend()).as(this::log).matches(Health::ready));
+  }
+
+  /** Waits until the broker has applied all changes so far, such as new users and ACLs. */
+  void awaitMetadata() {
+    try (KafkaConnection wire = new LocalNode(instance(), agent.accounts()).connect()) {
+      PartitionState.awaitMetadata(wire);
+    }
+  }
+
+  /** Returns another lifecycle for the running server, whose time the test controls. */
+  EngineLifecycle lifecycleWith(Clock clock) {
+    return plugin.lifecycle(new Agent(box, agent.accounts(), clock));
   }
 
   Path configure(Path directory) {
