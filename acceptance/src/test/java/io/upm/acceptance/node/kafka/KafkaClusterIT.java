@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.Lengthy;
 import io.upm.plugin.kafka.clients.KafkaClients;
-import java.io.IOException;
+import io.upm.plugin.kafka.clients.TransactionalClients;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,11 +21,19 @@ class KafkaClusterIT {
   private static final String SET = KafkaSet.SET;
 
   @Test
-  void theExampleServesDeclaredUsersByNodePortsAndOutlivesItsActiveController() throws IOException {
+  void theExampleServesDeclaredUsersByNodePortsAndKeepsTransactionsThroughARestartAndACrash()
+      throws Exception {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka");
-        var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT))) {
-      set.kill("ActiveController");
+        var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT));
+        var transactions =
+            new TransactionalClients(new KafkaClients(set.addresses(), "admin", "change-me-1"))) {
+      transactions.awaitExactlyOnce();
 
+      set.restart();
+      transactions.awaitExactlyOnce();
+
+      set.kill("ActiveController");
+      transactions.awaitExactlyOnce();
       set.assertNothingLost();
     }
   }

@@ -167,6 +167,12 @@ class KafkaScenariosIT extends NodeScenarios {
     });
   }
 
+  @Override
+  public Applicability<Bystanders> bystanders() {
+    return Applicability.of(
+        new Bystanders(Map.of(), List.of(set -> new KafkaBystander(clients(set)))));
+  }
+
   /** The writer's topic has three replicas. */
   @Override
   public int minimumUnitsWithData() {
