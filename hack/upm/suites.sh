@@ -90,7 +90,8 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [MysqlScenariosIT]=plugins/mysql/src/test/resources/awkward [PostgresScenariosIT]=plugins/postgresql/src/test/resources/awkward
   [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward
   [BucketAuthenticationIT]="acceptance/released/bucket plugins/mysql/src/main plugins/postgresql/src/main"
-  [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)
+  [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md
+  [KafkaDeclaredToolsIT]="docs/kafka/topics.md docs/kafka/mirroring.md")
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.
 declare -A ENGINE_INPUTS=([mysql]=examples/documented [kafka]=plugins/kafka/src/test/clients)

@@ -84,6 +84,21 @@ do_client_tools() {
   fi
   "$JAVA_HOME/bin/javac" -proc:none -cp "$tools/lib/*" -d "$tools/classes" "$sources"/*.java
   cp -r "$sources"/{run,store} "$tools"
+  install_kafka_tools "$sources/kafka" "$tools/kafka"
+}
+
+# install_kafka_tools SOURCES FOLDER
+install_kafka_tools() {
+  local complete
+  complete=$2/.complete-$(sha256sum <"$1/pom.xml" | cut -c1-16)
+  if [[ ! -e $complete ]]; then
+    rm -rf "$2"
+    maven --quiet --file "$1/pom.xml" dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$2/lib"
+    touch "$complete"
+  fi
+  "$JAVA_HOME/bin/javac" -proc:none -cp "$2/lib/*" -d "$2/classes" "$1"/*.java
+  cp "$1/log4j.properties" "$2/classes"
+  cp "$1/run" "$2"
 }
 
 use_actionlint() {
