@@ -1,5 +1,6 @@
 package io.upm.cli.importing;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -28,6 +29,7 @@ import java.util.List;
 /** Runs import actions on a UnitSet's current primary, and shows their progress. */
 final class ImportCalls {
   private static final String LABEL = "upm.io/import";
+  private static final String FILE = "file";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** The calls that change something are kept for a day, as a record. */
@@ -55,7 +57,17 @@ final class ImportCalls {
    * @throws CliException if it fails, or doesn't end in time
    */
   GrpcCallStatus run(String step, Secret secret, ObjectNode options) throws InterruptedException {
-    return await(create(step, secret, options));
+    return await(
+        create(
+            step,
+            ImportSecret.value(secret, ImportSecret.ID),
+            ImportSecret.parameters(secret).setAll(options),
+            new GrpcCallSpec.SecretReference(secret.getMetadata().getName())));
+  }
+
+  /** Runs the action {@code import-file}, which needs no Secret. */
+  GrpcCallStatus runForFile(ObjectNode parameters) throws InterruptedException {
+    return await(create(FILE, parameters.path(ImportSecret.ID).asText(), parameters, null));
   }
 
   /**
@@ -130,7 +142,7 @@ final class ImportCalls {
             : "");
   }
 
-  private GrpcCall create(String step, Secret secret, ObjectNode options) {
+  private GrpcCall create(String step, String id, ObjectNode parameters, GrpcCallSpec.@Nullable SecretReference secret) {
     Unit primary = primary();
     boolean isQuery = step.equals("status") || step.equals("check");
     var call = new GrpcCall();
@@ -138,7 +150,7 @@ final class ImportCalls {
         new ObjectMetaBuilder()
             .withGenerateName("%s-import-%s-".formatted(set.getMetadata().getName(), step))
             .withNamespace(set.getMetadata().getNamespace())
-            .addToLabels(LABEL, ImportSecret.value(secret, ImportSecret.ID))
+            .addToLabels(LABEL, id)
             .withOwnerReferences(ImportSecret.owner(set))
             .build());
     call.setSpec(
@@ -146,8 +158,8 @@ final class ImportCalls {
             primary.getMetadata().getName(),
             EngineContainer.of(primary).map(EngineContainer::type).orElse(""),
             "import-" + step,
-            ImportSecret.parameters(secret).setAll(options),
-            new GrpcCallSpec.SecretReference(secret.getMetadata().getName()),
+            parameters,
+            secret,
             isQuery ? QUERY_TTL_SECONDS : RECORD_TTL_SECONDS,
             null,
             null,
@@ -165,7 +177,7 @@ final class ImportCalls {
     }
   }
 
-  private Unit primary() {
+  Unit primary() {
     String name = set.getMetadata().getName();
     Target target =
         new TargetReader(client, set.getMetadata().getNamespace()).find("unitset/" + name);
@@ -182,7 +194,7 @@ final class ImportCalls {
   private static CliException unsupported(GrpcCall call) {
     return new CliException(
         ExitCodes.FAILURE,
-        "the %1$s plugin can't import from another server. To list its actions, run: upm explain %1$s"
-            .formatted(call.getSpec().type()));
+        "the %1$s plugin can't import from %2$s. To list its actions, run: upm explain %1$s"
+            .formatted(call.getSpec().type(), call.getSpec().action().endsWith(FILE) ? "a file" : "another server"));
   }
 }

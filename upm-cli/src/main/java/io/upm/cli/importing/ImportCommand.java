@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Imports a running server into a UnitSet. With --from it lists what won't be imported, copies the data, and follows the source's changes."
+      "Imports a running server or a snapshot file into a UnitSet. With --from it lists what won't be imported, copies the data, and follows the source's changes."
           + " Without options it shows the progress and the lag. The source accepts writes until --cutover."
     },
     exitCodeList = {
@@ -58,8 +58,14 @@ public final class ImportCommand extends BaseCommand {
       names = "--from",
       paramLabel = "ADDRESS",
       description =
-          "Starts an import from USER@HOST[:PORT]/DATABASE. A URL without a password works too.")
+          "Starts an import from [USER@]HOST[:PORT][/DATABASE]. A URL without a password works too.")
   private @Nullable String from;
+
+  @Option(
+      names = "--file",
+      paramLabel = "FILE",
+      description = "Uploads, checks and loads a snapshot, such as dump.rdb. It needs no cutover.")
+  private @Nullable Path file;
 
   @Option(
       names = "--into",
@@ -73,11 +79,14 @@ public final class ImportCommand extends BaseCommand {
           "Reads the source's password from standard input instead of asking for it. Without --from, it replaces the saved password.")
   private boolean passwordFromStdin;
 
+  @Option(names = "--no-password", description = "With --from: the source has no password.")
+  private boolean noPassword;
+
   @Option(
       names = "--tls",
       paramLabel = "MODE",
       description =
-          "verify, require or disable. Default: verify with --ca-file, and otherwise require.")
+          "verify, require or disable. Default: verify with --ca-file, and otherwise require, unless the URL's scheme means no TLS.")
   private String tls = "";
 
   @Option(
@@ -102,13 +111,13 @@ public final class ImportCommand extends BaseCommand {
       description = "Starts without asking for confirmation.")
   private boolean yes;
 
-  @Option(names = "--compare", description = "Compares the row counts and checksums of all tables.")
+  @Option(names = "--compare", description = "Compares all imported data with the source.")
   private boolean compare;
 
   @Option(
       names = "--cutover",
       description =
-          "Compares the tables, makes the source read-only, and opens the imported data for writes.")
+          "Compares the data, makes the source read-only, and opens the imported data for writes.")
   private boolean cutover;
 
   @Option(
@@ -138,6 +147,7 @@ public final class ImportCommand extends BaseCommand {
   public Integer call() throws InterruptedException {
     validateOptions();
     Optional<SourceAddress> address = Optional.ofNullable(from).map(SourceAddress::parse);
+    long fileBytes = file == null ? 0 : FileImport.sizeOf(file);
     try (KubernetesClient client = connection.open()) {
       UnitSet set =
           new TargetReader(client, connection.namespace(client))
@@ -151,6 +161,10 @@ public final class ImportCommand extends BaseCommand {
               .put("targetOnly", targetOnly);
       var calls = new ImportCalls(client, set, spec.commandLine().getErr(), timeout);
       var workflow = new ImportWorkflow(client, set, calls, options, spec.commandLine().getOut());
+      if (file != null) {
+        requireNoImport(workflow);
+        return new FileImport(workflow, newId(), file, fileBytes).run(this::shouldStart);
+      }
       return address.isPresent() ? begin(workflow, address.get()) : proceed(workflow);
     }
   }
@@ -158,11 +172,15 @@ public final class ImportCommand extends BaseCommand {
   private void validateOptions() {
     tls = tls.strip().toLowerCase(Locale.ROOT);
     require(
-        Stream.of(from != null, compare, cutover, abort).filter(given -> given).count() <= 1,
-        "use only one of --from, --compare, --cutover and --abort");
+        Stream.of(from != null, file != null, compare, cutover, abort).filter(given -> given).count() <= 1,
+        "use only one of --from, --file, --compare, --cutover and --abort");
     require(
-        from != null || !(check || caFile != null || !tls.isEmpty() || !into.isEmpty()),
-        "--check, --into, --tls and --ca-file need --from");
+        from != null || !(noPassword || caFile != null || !tls.isEmpty() || !into.isEmpty()),
+        "--into, --no-password, --tls and --ca-file need --from");
+    require(from != null || file != null || !check, "--check needs --from or --file");
+    require(
+        !passwordFromStdin || (!noPassword && file == null),
+        "--password-stdin can't be used with --no-password or --file");
     require(from != null || !trustOwners, "--trust-owners needs --from");
     require(abort || !targetOnly, "--target-only needs --abort");
     require(
@@ -176,40 +194,48 @@ public final class ImportCommand extends BaseCommand {
         "--max-pause: %d s is not from 1s to 1h".formatted(maxPause.toSeconds()));
   }
 
-  private int begin(ImportWorkflow workflow, SourceAddress address) throws InterruptedException {
+  private static String newId() {
+    return UUID.randomUUID().toString().substring(0, 8);
+  }
+
+  private void requireNoImport(ImportWorkflow workflow) {
     if (!check && workflow.findSecret().isPresent()) {
       throw new CliException(
           ExitCodes.FAILURE,
           "UnitSet %s already has an import. To see its state, run: %s"
               .formatted(name, workflow.calls().command("")));
     }
+  }
+
+  private int begin(ImportWorkflow workflow, SourceAddress address) throws InterruptedException {
+    requireNoImport(workflow);
     Map<String, String> source =
-        Map.of(
-            ImportSecret.ID,
-            UUID.randomUUID().toString().substring(0, 8),
-            "host",
-            address.host(),
-            "port",
-            address.port(),
-            "user",
-            address.user(),
-            "database",
-            address.database(),
-            "targetDatabase",
-            into,
-            "tls",
-            tls,
-            ImportSecret.TRUST_OWNERS,
-            trustOwners ? "true" : "",
-            ImportSecret.CA,
-            readCa(),
-            ImportSecret.PASSWORD,
-            readPassword());
+        Map.ofEntries(
+            Map.entry(ImportSecret.ID, newId()),
+            Map.entry("scheme", address.scheme()),
+            Map.entry("host", address.host()),
+            Map.entry("port", address.port()),
+            Map.entry("user", address.user()),
+            Map.entry("database", address.database()),
+            Map.entry("targetDatabase", into),
+            Map.entry("tls", tls),
+            Map.entry(ImportSecret.TRUST_OWNERS, trustOwners ? "true" : ""),
+            Map.entry(ImportSecret.CA, readCa()),
+            Map.entry(ImportSecret.PASSWORD, noPassword ? "" : readPassword()));
     if (!workflow.check(source)) {
       return ExitCodes.FAILURE;
     }
+    return shouldStart() ? workflow.start(source) : ExitCodes.OK;
+  }
+
+  /**
+   * Returns false for {@code --check}.
+   *
+   * @throws CliException if the user doesn't confirm
+   */
+  private boolean shouldStart() {
     if (check) {
-      return ExitCodes.OK;
+      return false;
     }
     spec.commandLine().getOut().println();
     spec.commandLine().getOut().flush();
@@ -223,7 +249,7 @@ public final class ImportCommand extends BaseCommand {
           ExitCodes.FAILURE,
           "the import was not started. To start it without a question, add --yes");
     }
-    return workflow.start(source);
+    return true;
   }
 
   private int proceed(ImportWorkflow workflow) throws InterruptedException {
@@ -269,7 +295,7 @@ public final class ImportCommand extends BaseCommand {
     }
     require(
         !password.isEmpty(),
-        "the source's password is missing. Type it in a terminal, or pipe it in with --password-stdin");
+        "the source's password is missing. Type it in a terminal, pipe it in with --password-stdin, or add --no-password");
     return password;
   }
 

@@ -80,7 +80,7 @@ final class ImportSecret {
         parameters.put(key, Integer.parseInt(value));
       } else if (key.equals(TRUST_OWNERS) && !value.isEmpty()) {
         parameters.put(key, Boolean.parseBoolean(value));
-      } else if (!value.isEmpty()) {
+      } else if (!value.isEmpty() || key.equals("user")) {
         parameters.put(key, value);
       }
     }

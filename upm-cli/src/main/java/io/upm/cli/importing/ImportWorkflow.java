@@ -49,16 +49,20 @@ record ImportWorkflow(
     var cleanup = new Thread(() -> client.resource(secret).delete());
     Runtime.getRuntime().addShutdownHook(cleanup);
     try {
-      GrpcCallStatus result = calls.run("check", secret, options);
-      String blockers = result.values().getOrDefault("blockers", "");
-      print(Fields.text(result.message()));
-      printList("Not imported", result.values().getOrDefault("omissions", ""));
-      printList("Fix first", blockers);
-      return blockers.isEmpty();
+      return printFindings(calls.run("check", secret, options));
     } finally {
       Runtime.getRuntime().removeShutdownHook(cleanup);
       client.resource(secret).delete();
     }
+  }
+
+  /** Returns whether nothing prevents the import. */
+  boolean printFindings(GrpcCallStatus result) {
+    String blockers = result.values().getOrDefault("blockers", "");
+    print(Fields.text(result.message()));
+    printList("Not imported", result.values().getOrDefault("omissions", ""));
+    printList("Fix first", blockers);
+    return blockers.isEmpty();
   }
 
   int start(Map<String, String> source) throws InterruptedException {
@@ -119,8 +123,7 @@ record ImportWorkflow(
 
   void cutOver(Secret secret) throws InterruptedException {
     GrpcCallStatus result = calls.run("cutover", secret, options);
-    print(Fields.text(result.message()));
-    print("Point your applications at UnitSet %s now.".formatted(set.getMetadata().getName()));
+    printOpened(result);
     print(
         "The source stays read-only. To make it writable again, run there: "
             + result.values().get("unfence"));
@@ -129,11 +132,16 @@ record ImportWorkflow(
     startFullBackup();
   }
 
+  void printOpened(GrpcCallStatus result) {
+    print(Fields.text(result.message()));
+    print("Point your applications at UnitSet %s now.".formatted(set.getMetadata().getName()));
+  }
+
   /**
    * Until then, a restore would have to replay the whole import. The backup expires with the
    * scheduled ones.
    */
-  private void startFullBackup() {
+  void startFullBackup() {
     String name = set.getMetadata().getName();
     String namespace = set.getMetadata().getNamespace();
     if (set.getSpec().backup() == null) {

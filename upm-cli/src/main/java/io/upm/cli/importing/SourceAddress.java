@@ -11,13 +11,15 @@ import java.util.regex.Pattern;
 /**
  * The value of {@code --from}. It has no side effects.
  *
+ * @param scheme empty if the address has none
+ * @param user empty if the address names none
  * @param port empty for the engine's usual port
  * @param database empty if the address names none
  */
-record SourceAddress(String user, String host, String port, String database) {
+record SourceAddress(String scheme, String user, String host, String port, String database) {
   private static final Pattern ADDRESS =
       Pattern.compile(
-          "(?:[A-Za-z][\\w+:]*://)?([^:/]+)@([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?(?:/([^?]*))?");
+          "(?:(?<scheme>[A-Za-z][\\w+:]*)://)?(?:(?<user>[^:/]*)@)?(?<host>[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(?<port>\\d{1,5}))?(?:/(?<database>[^?]*))?");
   private static final Pattern WITH_PASSWORD =
       Pattern.compile("(?is)(?:[\\w+:]+://)?+[^@]*:.*@.*|.*password=.*");
 
@@ -36,19 +38,23 @@ record SourceAddress(String user, String host, String port, String database) {
       throw invalid(
           "the address must not have options after \"?\". Use --tls and --ca-file instead");
     }
+    if (address.matches("(?i)file:.*|[./~].*|[^@]*\\.rdb")) {
+      throw invalid("\"%s\" is a file. Use --file instead".formatted(address));
+    }
     Matcher parts = ADDRESS.matcher(address);
     if (!parts.matches()) {
       throw invalid("\"%s\" is not an address such as USER@HOST:PORT/DATABASE".formatted(address));
     }
-    String port = Objects.requireNonNullElse(parts.group(3), "");
+    String port = Objects.requireNonNullElse(parts.group("port"), "");
     if (!port.isEmpty() && (Integer.parseInt(port) < 1 || Integer.parseInt(port) > 65_535)) {
       throw invalid("port %s is not from 1 to 65535".formatted(port));
     }
     return new SourceAddress(
-        decode(parts.group(1)),
-        parts.group(2).replaceAll("[\\[\\]]", ""),
+        Objects.requireNonNullElse(parts.group("scheme"), ""),
+        decode(Objects.requireNonNullElse(parts.group("user"), "")),
+        parts.group("host").replaceAll("[\\[\\]]", ""),
         port,
-        decode(Objects.requireNonNullElse(parts.group(4), "")));
+        decode(Objects.requireNonNullElse(parts.group("database"), "")));
   }
 
   private static String decode(String part) {

@@ -13,11 +13,15 @@ class SourceAddressTest {
   @Test
   void readsAddressesAndUrls() {
     assertThat(SourceAddress.parse(" admin@db.example.com/shop "))
-        .isEqualTo(new SourceAddress("admin", "db.example.com", "", "shop"));
+        .isEqualTo(new SourceAddress("", "admin", "db.example.com", "", "shop"));
     assertThat(SourceAddress.parse("postgresql://me@corp@[::1]:5433/a%20b+c"))
-        .isEqualTo(new SourceAddress("me@corp", "::1", "5433", "a b+c"));
+        .isEqualTo(new SourceAddress("postgresql", "me@corp", "::1", "5433", "a b+c"));
     assertThat(SourceAddress.parse("jdbc:mysql://root@db:3306"))
-        .isEqualTo(new SourceAddress("root", "db", "3306", ""));
+        .isEqualTo(new SourceAddress("jdbc:mysql", "root", "db", "3306", ""));
+    assertThat(SourceAddress.parse("rediss://cache.shop.svc:6380/0"))
+        .isEqualTo(new SourceAddress("rediss", "", "cache.shop.svc", "6380", "0"));
+    assertThat(SourceAddress.parse("cache:6379"))
+        .isEqualTo(new SourceAddress("", "", "cache", "6379", ""));
   }
 
   @ParameterizedTest
@@ -25,6 +29,7 @@ class SourceAddressTest {
       strings = {
         "mysql://a:hunter2@db/x",
         "a:hunter2@db",
+        "redis://:hunter2@db:6379",
         "a:hun/ter2@hunter2@db",
         "a@db/x?password=hunter2",
         "host=db password=hunter2"
@@ -37,7 +42,8 @@ class SourceAddressTest {
 
   @ParameterizedTest
   @CsvSource({
-    "db/shop, USER@HOST",
+    "db:port/shop, USER@HOST",
+    "backups/dump.rdb, --file",
     "a@db:70000/x, 65535",
     "a@db/x?sslmode=require, --tls",
     "a@db/100%, %25"

@@ -66,7 +66,7 @@ public abstract class ImportScenario {
               cluster.find("BackupSchedule", SET + "-backup").isPresent()
                   && cluster.is("BackupSchedule", SET + "-backup", "LastBackupSucceeded"));
       cluster.awaitReady(SET, 1);
-      String host = startSource(cluster);
+      String host = startSource(cluster, SET, engine, port, sourceScript());
       var source = new MovingLedger.Server(url(host), "mover", PASSWORD);
       var target =
           new MovingLedger.Server(
@@ -118,8 +118,8 @@ public abstract class ImportScenario {
   }
 
   /** Starts the source with the image and the user of the set's Pod, and returns its address. */
-  private String startSource(Cluster cluster) {
-    PodSpec unit = cluster.pod(SET + "-0").orElseThrow().getSpec();
+  public static String startSource(Cluster cluster, String set, String engine, int port, String script) {
+    PodSpec unit = cluster.pod(set + "-0").orElseThrow().getSpec();
     Container database =
         unit.getContainers().stream()
             .filter(container -> container.getName().equals(engine))
@@ -143,7 +143,7 @@ public abstract class ImportScenario {
                 .addNewContainer()
                 .withName(SOURCE)
                 .withImage(database.getImage())
-                .withCommand("sh", "-ec", sourceScript())
+                .withCommand("sh", "-ec", script)
                 .addNewVolumeMount()
                 .withName(SOURCE)
                 .withMountPath("/source")

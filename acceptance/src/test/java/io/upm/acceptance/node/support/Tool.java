@@ -73,7 +73,7 @@ public final class Tool {
   }
 
   /** Runs a command with this standard input. */
-  Result runWithInput(String input, List<String> arguments) {
+  public Result runWithInput(String input, List<String> arguments) {
     var all = new ArrayList<>(arguments);
     all.addAll(List.of("--namespace", namespace));
     return runAsIs(all, input);

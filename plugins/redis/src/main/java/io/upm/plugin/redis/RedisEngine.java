@@ -55,6 +55,9 @@ public final class RedisEngine {
 
   public static final int NO_SOURCE_PORT = 1;
 
+  /** The loopback port at which an agent feeds its server during an import. */
+  public static final int IMPORT_RELAY_PORT = 16_378;
+
   public static final Account ADMIN =
       new Account(
           "admin",
@@ -180,6 +183,11 @@ public final class RedisEngine {
   /** The administrator may be {@code default}, the user of clients that send no user name. */
   public static boolean sharesUser(Set<String> purposes) {
     return purposes.equals(Set.of(ADMIN.purpose(), APPLICATION.purpose()));
+  }
+
+  /** Whether a server that replicates from this address is the target of an import. */
+  public static boolean isImportRelay(String host, String port) {
+    return host.equals(NO_SOURCE_HOST) && port.equals(String.valueOf(IMPORT_RELAY_PORT));
   }
 
   public static boolean isCluster(String mode) {

@@ -1,5 +1,9 @@
 package io.upm.plugin.redis;
 
+import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.redis.importing.ImportRelay;
+import io.upm.plugin.redis.importing.RedisFileImport;
+import io.upm.plugin.redis.importing.RedisImporter;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
@@ -46,6 +50,17 @@ import java.util.Set;
 /** The plugin for Redis 7 and 8, and for Valkey 8 and 9. */
 public final class RedisPlugin implements EnginePlugin {
   private final RedisConfig config = new RedisConfig();
+
+  /** The import's actions start it, and the lifecycle keeps it running and closes it. */
+  private final ImportRelay importRelay;
+
+  public RedisPlugin() {
+    this(new ImportRelay());
+  }
+
+  public RedisPlugin(ImportRelay importRelay) {
+    this.importRelay = importRelay;
+  }
 
   @Override
   public EngineDescriptor descriptor() {
@@ -144,11 +159,16 @@ public final class RedisPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new RedisLifecycle(context);
+    return new RedisLifecycle(context, importRelay);
   }
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
+    return ImportActions.addTo(
+        ownActions(context), (parameters, call) -> new RedisImporter(parameters, call, importRelay));
+  }
+
+  private List<AgentAction<?>> ownActions(AgentContext context) {
     return List.of(
         new RedisSetVariable(),
         SessionAction.terminate(RedisSessionSignals::terminate),
@@ -161,7 +181,8 @@ public final class RedisPlugin implements EnginePlugin {
         new DiscardReplaced(),
         new VerifyBackup(RedisEngine.DESCRIPTOR),
         new DiscardBackup(
-            name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name)));
+            name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name)),
+        new RedisFileImport(importRelay));
   }
 
   @Override

@@ -37,7 +37,7 @@ public final class ImportActions {
     CHECK("lists what prevents an import from an outside server, and what it would leave behind."),
     START("copies from the source, and starts to follow its changes."),
     STATUS("reports the state and the lag, and resumes replication after a restart."),
-    COMPARE("compares the row counts and checksums of all tables with the source."),
+    COMPARE("compares all imported data with the source."),
     CUTOVER(
         "makes the source read-only, applies its last changes, and opens the imported data for writes."),
     ABORT("drops the imported data, and removes the import's objects from the source.");
@@ -144,6 +144,7 @@ public final class ImportActions {
               .formatted(comparison.message(), pause);
     }
     values.put("unfence", importer.unfenceStatement());
+    message = (message + " " + importer.fenceWarning()).strip();
     try {
       importer.finish();
     } catch (SQLException e) {

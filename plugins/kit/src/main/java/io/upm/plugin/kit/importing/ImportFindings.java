@@ -24,6 +24,11 @@ public final class ImportFindings {
     summary = "The import copies %s with %d tables (%s).".formatted(databases, tables, size(bytes));
   }
 
+  /** Says what would be imported, for an engine without tables. */
+  public void summarize(String message) {
+    summary = message;
+  }
+
   /** Adds a reason why the import can't start, if the condition holds. */
   public void blockIf(boolean condition, String message) {
     if (condition) {
@@ -77,7 +82,8 @@ public final class ImportFindings {
     return List.copyOf(blockers);
   }
 
-  ActionResult toResult() {
+  /** Returns the findings as {@code upm import} reads them. */
+  public ActionResult toResult() {
     return new ActionResult(
         blockers.isEmpty() ? summary : "The import can't start.",
         Map.of("blockers", String.join("\n", blockers), "omissions", String.join("\n", omissions)));

@@ -37,12 +37,45 @@ public record ImportSource(
             .orElseThrow(() ->
                 PluginException.user(
                     "The Secret has no key \"password\" with the source's password."));
+    if (parameters.user().isEmpty()) {
+      throw PluginException.user("The source's address has no user. Write it as USER@HOST.");
+    }
+    return of(parameters, context, defaultPort, parameters.user(), password, Tls.REQUIRE);
+  }
+
+  /**
+   * Like {@link #of}, for an engine whose servers may need neither a user name nor a password.
+   *
+   * @param defaultTls the mode if the user has given neither a mode nor a CA
+   */
+  public static ImportSource withOptionalLogin(
+      ImportParameters parameters,
+      ActionContext context,
+      int defaultPort,
+      String defaultUser,
+      Tls defaultTls) {
+    return of(
+        parameters,
+        context,
+        defaultPort,
+        parameters.user().isEmpty() ? defaultUser : parameters.user(),
+        context.secret("password").orElse(Password.of("")),
+        defaultTls);
+  }
+
+  private static ImportSource of(
+      ImportParameters parameters,
+      ActionContext context,
+      int defaultPort,
+      String user,
+      Password password,
+      Tls defaultTls) {
     if (password.reveal().chars().anyMatch(Character::isISOControl)) {
       throw PluginException.user(
           "The source's password contains a control character, such as a line break. It must be a single line of text.");
     }
     String ca = context.secret("ca.crt").map(Password::reveal).orElse("");
-    String mode = Objects.requireNonNullElse(parameters.tls(), ca.isEmpty() ? "require" : "verify");
+    String mode = Objects.requireNonNullElse(parameters.tls(), ca.isEmpty() ? defaultTls.name() : "verify");
     Tls tls = Tls.valueOf(mode.toUpperCase(Locale.ROOT));
     if (tls == Tls.VERIFY && !ca.contains("-----BEGIN CERTIFICATE-----")) {
       throw PluginException.user(
@@ -50,7 +83,7 @@ public record ImportSource(
     }
     int port = Objects.requireNonNullElse(parameters.port(), defaultPort);
     return new ImportSource(
-        parameters.host(), port, parameters.user(), password, tls, tls == Tls.VERIFY ? ca : "");
+        parameters.host(), port, user, password, tls, tls == Tls.VERIFY ? ca : "");
   }
 
   /** Returns the exception for a failed login. */

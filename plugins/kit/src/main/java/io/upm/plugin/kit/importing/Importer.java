@@ -37,6 +37,11 @@ public interface Importer {
   /** Returns the SQL that makes the source writable again after the cutover. */
   String unfenceStatement() throws SQLException;
 
+  /** Says what else makes the source writable again, and what to do; empty if nothing does. */
+  default String fenceWarning() {
+    return "";
+  }
+
   /**
    * Removes the imported data, and the import's objects on both servers.
    *

@@ -11,6 +11,20 @@ public final class TableComparison {
   private final List<String> differences = new ArrayList<>();
   private int tables;
   private long rows;
+  private boolean ofKeys;
+
+  /**
+   * Returns the result for an engine that has keys instead of tables.
+   *
+   * @param differences each such as "the value of key a"
+   */
+  public static TableComparison ofKeys(long keys, List<String> differences) {
+    var comparison = new TableComparison();
+    comparison.ofKeys = true;
+    comparison.rows = keys;
+    comparison.differences.addAll(differences);
+    return comparison;
+  }
 
   /** Adds a table. Each side is a row with the columns {@code row_count} and {@code checksum}. */
   public void add(String table, Map<String, String> source, Map<String, String> target) {
@@ -39,8 +53,13 @@ public final class TableComparison {
   ActionResult requireEqual() {
     if (!differences.isEmpty()) {
       throw PluginException.user(
-          "These tables differ from the source: %s. Abort the import and start it again."
-              .formatted(ImportFindings.list(differences)));
+          "These %s from the source: %s. Abort the import and start it again."
+              .formatted(ofKeys ? "differ" : "tables differ", ImportFindings.list(differences)));
+    }
+    if (ofKeys) {
+      return new ActionResult(
+          "Types, values and expiry times match in all %d keys.".formatted(rows),
+          Map.of("keys", Long.toString(rows)));
     }
     return new ActionResult(
         "Row counts and checksums match in all %d tables (%d rows).".formatted(tables, rows),

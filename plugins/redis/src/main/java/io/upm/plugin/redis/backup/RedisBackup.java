@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.backup;
 
+import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -45,7 +46,7 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
 
   @Override
   public ActionResult run(BackupParameters parameters, ActionContext context) {
-    refuseEmptyReplica(context);
+    refuseIncompleteData(context);
     try (NewBackup backup = begin(parameters, context)) {
       RedisInfo info = RedisSnapshot.write(context);
       FileWork.run("the snapshot can't be read", () -> upload(backup, context.instance()));
@@ -59,11 +60,16 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
     }
   }
 
-  /** Its backup would pass verification, be the newest one, and restore an empty database. */
-  private static void refuseEmptyReplica(ActionContext context) {
+  /** An empty replica's backup would pass verification, be the newest one, and restore an empty database. */
+  private static void refuseIncompleteData(ActionContext context) {
     RedisLogin login = RedisLogin.administrator(context.instance(), context.accounts());
     try (RedisSession session = RedisSession.open(login, TIMEOUT)) {
       RedisInfo info = session.info();
+      if (ImportHold.isRequired(session)) {
+        throw PluginException.user(
+            "unit %s has the data of an unfinished import, which would stay read-only after a restore: back it up after the cutover"
+                .formatted(context.instance().identity().unit()));
+      }
       if (!info.hasRole() && info.keys() == 0) {
         throw PluginException.user(
             "unit %s has no keys and isn't connected to a source, so its backup would be empty: back up another unit"

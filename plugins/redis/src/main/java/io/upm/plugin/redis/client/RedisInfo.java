@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.client;
 
+import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisEdition;
 import java.util.Collections;
 import java.util.Map;
@@ -57,6 +58,11 @@ public record RedisInfo(Map<String, String> values) {
    */
   public boolean hasRole() {
     return is("role", "master") || is("master_link_status", "up");
+  }
+
+  /** Whether it is its UnitSet's source, but replicates from its agent until an import ends. */
+  public boolean isImporting() {
+    return RedisEngine.isImportRelay(get("master_host"), get("master_port"));
   }
 
   /** The number of keys in all databases. */

@@ -14,11 +14,11 @@ import redis.clients.jedis.exceptions.JedisException;
  * Opens the socket for a login, with TLS if the process accepts nothing else. That needn't be known
  * in advance, because a server must stay manageable while its agent is down.
  */
-record RedisSockets(RedisLogin login, Duration timeout) {
+public record RedisSockets(RedisLogin login, Duration timeout) {
   /** The host has just answered, so a longer wait means that a firewall drops the TLS port. */
   private static final Duration SECOND_PORT_TIMEOUT = Duration.ofMillis(250);
 
-  Socket open() throws IOException {
+  public Socket open() throws IOException {
     TlsAccess tls = login.tls();
     if (tls.required() || (tls.port() == login.port() && !answersWithoutTls())) {
       return TlsSockets.encrypt(connect(tls.port(), timeout), login);

@@ -16,14 +16,14 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Encrypts UPM's own connections. The server's certificate is verified after the handshake, if the
  * login has CAs.
  */
-final class TlsSockets {
+public final class TlsSockets {
   /** It is shared, so that later connections resume their TLS session. */
   private static final SSLSocketFactory FACTORY = createFactory();
 
   private TlsSockets() {}
 
   /** Performs the handshake within the socket's timeout. A failure closes the socket. */
-  static Socket encrypt(Socket plain, RedisLogin login) throws IOException {
+  public static Socket encrypt(Socket plain, RedisLogin login) throws IOException {
     try {
       var socket = (SSLSocket) FACTORY.createSocket(plain, login.host(), plain.getPort(), true);
       socket.startHandshake();

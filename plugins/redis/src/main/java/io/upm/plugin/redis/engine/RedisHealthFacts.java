@@ -92,7 +92,7 @@ public final class RedisHealthFacts {
   }
 
   private static String role(RedisInfo info, boolean master) {
-    if (master) {
+    if (master || info.isImporting()) {
       return "source";
     }
     return info.is("master_link_status", "up") ? "replica" : "";

@@ -1,5 +1,7 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.redis.importing.ImportHold;
+import io.upm.plugin.redis.importing.ImportRelay;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PeriodicAdvice;
@@ -54,9 +56,11 @@ public final class RedisLifecycle implements EngineLifecycle {
   private final RedisTls tls;
   private final PeriodicAdvice loginCheck;
   private final UnlistedSettingsCheck unlistedSettings;
+  private final ImportRelay importRelay;
   private final RedisModules modules = new RedisModules();
 
-  public RedisLifecycle(AgentContext context) {
+  public RedisLifecycle(AgentContext context, ImportRelay importRelay) {
+    this.importRelay = importRelay;
     this.accounts = context.accounts();
     this.databases = new DatabaseCountGuard(accounts);
     this.newerFormatFiles = new NewerFormatFiles(accounts, context.processes());
@@ -134,6 +138,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     lines.addAll(databases.lines(instance));
     lines.addAll(LiveSettings.minimumClients(instance.layout().config()));
     lines.addAll(AnnouncedAddress.lines(instance));
+    lines.addAll(ImportHold.lines(instance));
     OwnerOnly.write(layout.start(), lines);
   }
 
@@ -185,7 +190,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health =
         loginCheck.addTo(
-            aclUpgrade.onServerProbe(instance, probe.run(instance)),
+            aclUpgrade.onServerProbe(instance, importRelay.maintain(instance, accounts, probe.run(instance))),
             new AdministratorLoginCheck(instance, accounts)::run);
     return tls.addFacts(instance, health.ready() ? tls.refresh(instance, health) : health);
   }
@@ -224,6 +229,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     metrics.close();
     roleChanges.close();
     loginCheck.close();
+    importRelay.close();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.replication;
 
+import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.redis.client.RedisFailure;
@@ -88,7 +89,11 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
           // The new source has no replicas yet, so it can't require any.
           session.call("CONFIG", "SET", RedisServerState.MIN_REPLICAS, "0");
           session.call("CLIENT", "UNPAUSE");
-          session.call("REPLICAOF", "NO", "ONE");
+          if (ImportHold.isRequired(session)) {
+            ImportHold.apply(session);
+          } else {
+            session.call("REPLICAOF", "NO", "ONE");
+          }
         });
   }
 

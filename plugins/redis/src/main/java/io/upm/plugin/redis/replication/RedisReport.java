@@ -47,7 +47,7 @@ final class RedisReport {
     boolean ready = source.isPresent() && nodes.stream().allMatch(NodeReport::ready);
     return new StandaloneSentinels(situation)
         .problem()
-        .filter(_ -> ready)
+        .filter(_ -> ready && !SentinelsDuringImport.areReleased(situation))
         .map(problem -> new TopologyReport(nodes, false, problem))
         .orElseGet(() -> new TopologyReport(nodes, ready, message(nodes)));
   }
@@ -159,7 +159,7 @@ final class RedisReport {
   /** Describes the problem of the Sentinel in the server's Pod, or returns an empty string. */
   private String sentinelProblem(ReachableServer server) {
     Reading<SentinelState> reading = situation.observation().sentinels().get(server.name());
-    if (reading == null) {
+    if (reading == null || SentinelsDuringImport.areReleased(situation)) {
       return "";
     }
     return reading

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.replication;
 
+import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisInfo;
 import java.time.Instant;
 import java.util.Map;
@@ -205,8 +206,15 @@ public record RedisServerState(
     return minReplicas.replicas();
   }
 
+  /** Whether it acts as a source. During an import it does so without accepting writes. */
   public boolean isMaster() {
-    return upstream.isEmpty();
+    return upstream.isEmpty() || isImporting();
+  }
+
+  public boolean isImporting() {
+    return upstream
+        .filter(at -> RedisEngine.isImportRelay(at.host(), String.valueOf(at.port())))
+        .isPresent();
   }
 
   /**

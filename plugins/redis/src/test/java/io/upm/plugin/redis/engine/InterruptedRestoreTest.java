@@ -3,6 +3,8 @@ package io.upm.plugin.redis.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.redis.RedisPlugin;
+import io.upm.spi.instance.EngineLifecycle;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisInstances;
@@ -24,8 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class InterruptedRestoreTest {
   @TempDir private Path root;
-  private final RedisLifecycle lifecycle =
-      new RedisLifecycle(new IdleAgent(user -> Optional.empty()));
+  private final EngineLifecycle lifecycle =
+      new RedisPlugin().lifecycle(new IdleAgent(user -> Optional.empty()));
   private Instance instance;
   private RedisDataLayout layout;
   private Path volume;

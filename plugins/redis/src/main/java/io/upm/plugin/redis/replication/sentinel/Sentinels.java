@@ -62,7 +62,7 @@ public record Sentinels(Map<String, Reading<SentinelState>> readings) {
   }
 
   /** The sorted names of the nodes whose Sentinel matches the condition. */
-  List<String> where(Predicate<SentinelState> condition) {
+  public List<String> where(Predicate<SentinelState> condition) {
     return readings.entrySet().stream()
         .filter(entry -> entry.getValue().value().filter(condition).isPresent())
         .map(Map.Entry::getKey)

@@ -1,0 +1,124 @@
+package io.upm.plugin.redis.importing;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+
+/**
+ * Copies an RDB snapshot, and inserts the import's marker after its header. It verifies the
+ * original's checksum, and ends the copy with a new one.
+ */
+final class SnapshotCopy {
+  private static final int HEADER_BYTES = 9;
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** The reflected polynomial of CRC-64/Jones. */
+  private static final long POLYNOMIAL = 0x95AC9329AC4BC9B5L;
+
+  private static final long[] CRC_TABLE =
+      LongStream.range(0, 256).map(SnapshotCopy::crcOfByte).toArray();
+
+  /** Reads like {@link java.io.InputStream#read(byte[], int, int)}. */
+  interface Input {
+    int read(byte[] target, int offset, int maxCount) throws IOException;
+  }
+
+  private final Input in;
+  private final long length;
+  private final byte[] endMark;
+  private long originalCrc;
+  private long copyCrc;
+
+  private SnapshotCopy(Input in, long length, byte[] endMark) {
+    this.in = in;
+    this.length = length;
+    this.endMark = endMark;
+  }
+
+  static SnapshotCopy ofLength(Input in, long length) {
+    return new SnapshotCopy(in, length, new byte[0]);
+  }
+
+  /** For a diskless sync, whose length is unknown. The source sends nothing after the mark. */
+  static SnapshotCopy untilMark(Input in, String mark) {
+    return new SnapshotCopy(in, Long.MAX_VALUE, mark.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /**
+   * Writes the copy.
+   *
+   * @param progress gets the number of bytes that have been read
+   */
+  void writeTo(OutputStream out, ImportMarker marker, LongConsumer progress) throws IOException {
+    var buffer = new byte[BUFFER_BYTES];
+    int filled = 0;
+    while (filled < HEADER_BYTES) {
+      filled += read(buffer, filled, HEADER_BYTES - filled);
+    }
+    pass(buffer, HEADER_BYTES, out);
+    byte[] entry = marker.rdbEntry().getBytes(StandardCharsets.ISO_8859_1);
+    copyCrc = crc(copyCrc, entry, entry.length);
+    out.write(entry);
+    int tail = Long.BYTES + endMark.length;
+    filled = 0;
+    for (long total = HEADER_BYTES; total < length && !endsWithMark(buffer, filled); ) {
+      int count = read(buffer, filled, (int) Math.min(buffer.length - filled, length - total));
+      total += count;
+      filled += count;
+      if (filled > tail) {
+        pass(buffer, filled - tail, out);
+        System.arraycopy(buffer, filled - tail, buffer, 0, tail);
+        filled = tail;
+      }
+      progress.accept(total);
+    }
+    ByteBuffer checksum = ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN);
+    // A server with "rdbchecksum no" writes 0.
+    if (filled < tail || (checksum.getLong(0) != 0 && checksum.getLong(0) != originalCrc)) {
+      throw new IOException("the snapshot has a wrong checksum");
+    }
+    out.write(checksum.putLong(0, copyCrc).array(), 0, Long.BYTES);
+  }
+
+  private int read(byte[] buffer, int offset, int maxCount) throws IOException {
+    int count = in.read(buffer, offset, maxCount);
+    if (count < 0) {
+      throw new EOFException("the snapshot is truncated");
+    }
+    return count;
+  }
+
+  private boolean endsWithMark(byte[] buffer, int filled) {
+    return endMark.length > 0
+        && filled >= endMark.length
+        && Arrays.equals(buffer, filled - endMark.length, filled, endMark, 0, endMark.length);
+  }
+
+  private void pass(byte[] bytes, int count, OutputStream out) throws IOException {
+    originalCrc = crc(originalCrc, bytes, count);
+    copyCrc = crc(copyCrc, bytes, count);
+    out.write(bytes, 0, count);
+  }
+
+  static long crc(long start, byte[] bytes, int count) {
+    long crc = start;
+    for (int index = 0; index < count; index++) {
+      crc = CRC_TABLE[(int) (crc ^ bytes[index]) & 0xFF] ^ (crc >>> 8);
+    }
+    return crc;
+  }
+
+  private static long crcOfByte(long value) {
+    long crc = value;
+    for (int bit = 0; bit < 8; bit++) {
+      crc = (crc & 1) == 0 ? crc >>> 1 : (crc >>> 1) ^ POLYNOMIAL;
+    }
+    return crc;
+  }
+}
