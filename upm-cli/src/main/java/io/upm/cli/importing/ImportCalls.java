@@ -1,6 +1,5 @@
 package io.upm.cli.importing;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -25,6 +24,7 @@ import io.upm.view.operation.TargetReader;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs import actions on a UnitSet's current primary, and shows their progress. */
 final class ImportCalls {
@@ -142,7 +142,11 @@ final class ImportCalls {
             : "");
   }
 
-  private GrpcCall create(String step, String id, ObjectNode parameters, GrpcCallSpec.@Nullable SecretReference secret) {
+  private GrpcCall create(
+      String step,
+      String id,
+      ObjectNode parameters,
+      GrpcCallSpec.@Nullable SecretReference secret) {
     Unit primary = primary();
     boolean isQuery = step.equals("status") || step.equals("check");
     var call = new GrpcCall();
@@ -195,6 +199,8 @@ final class ImportCalls {
     return new CliException(
         ExitCodes.FAILURE,
         "the %1$s plugin can't import from %2$s. To list its actions, run: upm explain %1$s"
-            .formatted(call.getSpec().type(), call.getSpec().action().endsWith(FILE) ? "a file" : "another server"));
+            .formatted(
+                call.getSpec().type(),
+                call.getSpec().action().endsWith(FILE) ? "a file" : "another server"));
   }
 }

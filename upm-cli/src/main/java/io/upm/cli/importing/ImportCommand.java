@@ -172,7 +172,10 @@ public final class ImportCommand extends BaseCommand {
   private void validateOptions() {
     tls = tls.strip().toLowerCase(Locale.ROOT);
     require(
-        Stream.of(from != null, file != null, compare, cutover, abort).filter(given -> given).count() <= 1,
+        Stream.of(from != null, file != null, compare, cutover, abort)
+                .filter(given -> given)
+                .count()
+            <= 1,
         "use only one of --from, --file, --compare, --cutover and --abort");
     require(
         from != null || !(noPassword || caFile != null || !tls.isEmpty() || !into.isEmpty()),

@@ -118,7 +118,8 @@ public abstract class ImportScenario {
   }
 
   /** Starts the source with the image and the user of the set's Pod, and returns its address. */
-  public static String startSource(Cluster cluster, String set, String engine, int port, String script) {
+  public static String startSource(
+      Cluster cluster, String set, String engine, int port, String script) {
     PodSpec unit = cluster.pod(set + "-0").orElseThrow().getSpec();
     Container database =
         unit.getContainers().stream()

@@ -1,12 +1,9 @@
 package io.upm.plugin.redis;
 
-import io.upm.plugin.kit.importing.ImportActions;
-import io.upm.plugin.redis.importing.ImportRelay;
-import io.upm.plugin.redis.importing.RedisFileImport;
-import io.upm.plugin.redis.importing.RedisImporter;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
+import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.action.RedisSnapshot;
@@ -20,6 +17,9 @@ import io.upm.plugin.redis.config.RedisConfig;
 import io.upm.plugin.redis.config.RedisParameters;
 import io.upm.plugin.redis.config.ReservedSettings;
 import io.upm.plugin.redis.engine.RedisLifecycle;
+import io.upm.plugin.redis.importing.ImportRelay;
+import io.upm.plugin.redis.importing.RedisFileImport;
+import io.upm.plugin.redis.importing.RedisImporter;
 import io.upm.plugin.redis.provision.ApplyAclUser;
 import io.upm.plugin.redis.provision.DropAclUser;
 import io.upm.plugin.redis.replication.RedisReplication;
@@ -165,7 +165,8 @@ public final class RedisPlugin implements EnginePlugin {
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
     return ImportActions.addTo(
-        ownActions(context), (parameters, call) -> new RedisImporter(parameters, call, importRelay));
+        ownActions(context),
+        (parameters, call) -> new RedisImporter(parameters, call, importRelay));
   }
 
   private List<AgentAction<?>> ownActions(AgentContext context) {

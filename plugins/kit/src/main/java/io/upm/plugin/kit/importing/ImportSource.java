@@ -75,7 +75,8 @@ public record ImportSource(
           "The source's password contains a control character, such as a line break. It must be a single line of text.");
     }
     String ca = context.secret("ca.crt").map(Password::reveal).orElse("");
-    String mode = Objects.requireNonNullElse(parameters.tls(), ca.isEmpty() ? defaultTls.name() : "verify");
+    String mode =
+        Objects.requireNonNullElse(parameters.tls(), ca.isEmpty() ? defaultTls.name() : "verify");
     Tls tls = Tls.valueOf(mode.toUpperCase(Locale.ROOT));
     if (tls == Tls.VERIFY && !ca.contains("-----BEGIN CERTIFICATE-----")) {
       throw PluginException.user(

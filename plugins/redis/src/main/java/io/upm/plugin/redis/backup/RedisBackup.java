@@ -1,6 +1,5 @@
 package io.upm.plugin.redis.backup;
 
-import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -13,6 +12,7 @@ import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.config.ConfFile;
+import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -60,7 +60,10 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
     }
   }
 
-  /** An empty replica's backup would pass verification, be the newest one, and restore an empty database. */
+  /**
+   * An empty replica's backup would pass verification, be the newest one, and restore an empty
+   * database.
+   */
   private static void refuseIncompleteData(ActionContext context) {
     RedisLogin login = RedisLogin.administrator(context.instance(), context.accounts());
     try (RedisSession session = RedisSession.open(login, TIMEOUT)) {

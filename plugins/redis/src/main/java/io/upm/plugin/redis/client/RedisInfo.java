@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.client;
 
-import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisEdition;
+import io.upm.plugin.redis.RedisEngine;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,5 @@
 package io.upm.plugin.redis.engine;
 
-import io.upm.plugin.redis.importing.ImportHold;
-import io.upm.plugin.redis.importing.ImportRelay;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PeriodicAdvice;
@@ -17,6 +15,8 @@ import io.upm.plugin.redis.activity.RedisActivity;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
 import io.upm.plugin.redis.config.RequiredTls;
+import io.upm.plugin.redis.importing.ImportHold;
+import io.upm.plugin.redis.importing.ImportRelay;
 import io.upm.plugin.redis.live.LiveSettings;
 import io.upm.plugin.redis.metric.RedisMetrics;
 import io.upm.spi.activity.EngineActivity;
@@ -190,7 +190,8 @@ public final class RedisLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health =
         loginCheck.addTo(
-            aclUpgrade.onServerProbe(instance, importRelay.maintain(instance, accounts, probe.run(instance))),
+            aclUpgrade.onServerProbe(
+                instance, importRelay.maintain(instance, accounts, probe.run(instance))),
             new AdministratorLoginCheck(instance, accounts)::run);
     return tls.addFacts(instance, health.ready() ? tls.refresh(instance, health) : health);
   }

@@ -101,7 +101,8 @@ record CommandFilter(Set<String> allowed, int databases, ImportMarker marker) {
     } else if (head.getFirst().contains("|") || !allowed.contains(String.join("|", head))) {
       throw new ProtocolException(
           "the source sent %s, which is not one of the UnitSet's commands that change data"
-              .formatted(RespConnection.printable(String.join(" ", head).toUpperCase(Locale.ROOT))));
+              .formatted(
+                  RespConnection.printable(String.join(" ", head).toUpperCase(Locale.ROOT))));
     }
   }
 

@@ -83,7 +83,9 @@ public final class ImportRelay implements AutoCloseable {
     follower()
         .filter(_ -> usedMemory.matches("\\d{1,18}"))
         .ifPresent(running -> running.checkMemory(Long.parseLong(usedMemory)));
-    return snapshotIsReady || markerInTransit != null || follower().filter(SourceFollower::isRunning).isPresent()
+    return snapshotIsReady
+            || markerInTransit != null
+            || follower().filter(SourceFollower::isRunning).isPresent()
         ? health
         : health.withFact(
             Health.ADVICE + "import",

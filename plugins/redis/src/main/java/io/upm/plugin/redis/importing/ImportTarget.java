@@ -99,7 +99,8 @@ final class ImportTarget implements AutoCloseable {
   TargetFacts facts() throws RedisFailure {
     return new TargetFacts(
         session.info(),
-        Integer.parseInt(session.pairs("CONFIG", "GET", "databases").getOrDefault("databases", "1")),
+        Integer.parseInt(
+            session.pairs("CONFIG", "GET", "databases").getOrDefault("databases", "1")),
         session.records("MODULE", "LIST").stream()
             .map(module -> module.getOrDefault("name", ""))
             .collect(Collectors.toSet()),

@@ -107,23 +107,36 @@ record KeyRead(
   }
 
   private static KeyRead setFrom(String key, String cursor) {
-    return scan(key, "SSCAN", cursor, 1, next -> setFrom(key, next), (members, whole) ->
-        whole
-            ? List.of(read(key, VALUE, "SMEMBERS", key).viewing(all -> sorted(all, 1)))
-            : List.of(read(key, VALUE, concat(List.of("SMISMEMBER", key), members))));
+    return scan(
+        key,
+        "SSCAN",
+        cursor,
+        1,
+        next -> setFrom(key, next),
+        (members, whole) ->
+            whole
+                ? List.of(read(key, VALUE, "SMEMBERS", key).viewing(all -> sorted(all, 1)))
+                : List.of(read(key, VALUE, concat(List.of("SMISMEMBER", key), members))));
   }
 
   private static KeyRead hashFrom(String key, String cursor, Features features) {
-    return scan(key, "HSCAN", cursor, 2, next -> hashFrom(key, next, features), (names, whole) -> {
-      KeyRead values =
-          whole
-              ? read(key, VALUE, "HGETALL", key).viewing(all -> sorted(all, 2))
-              : read(key, VALUE, concat(List.of("HMGET", key), names));
-      List<String> expiry = List.of("HPEXPIRETIME", key, "FIELDS", Integer.toString(names.size()));
-      return features.fieldExpiry() && !names.isEmpty()
-          ? List.of(values, read(key, EXPIRY, concat(expiry, names)))
-          : List.of(values);
-    });
+    return scan(
+        key,
+        "HSCAN",
+        cursor,
+        2,
+        next -> hashFrom(key, next, features),
+        (names, whole) -> {
+          KeyRead values =
+              whole
+                  ? read(key, VALUE, "HGETALL", key).viewing(all -> sorted(all, 2))
+                  : read(key, VALUE, concat(List.of("HMGET", key), names));
+          List<String> expiry =
+              List.of("HPEXPIRETIME", key, "FIELDS", Integer.toString(names.size()));
+          return features.fieldExpiry() && !names.isEmpty()
+              ? List.of(values, read(key, EXPIRY, concat(expiry, names)))
+              : List.of(values);
+        });
   }
 
   private interface Lookup {
@@ -201,7 +214,9 @@ record KeyRead(
   private static KeyRead pendingFrom(String key, String group, String start) {
     return read(key, GROUPS, "XPENDING", key, group, start, "+", COUNT)
         .viewing(page ->
-            elements(page).stream().map(entry -> elements(entry).stream().limit(2).toList()).toList())
+            elements(page).stream()
+                .map(entry -> elements(entry).stream().limit(2).toList())
+                .toList())
         .then(page -> afterLastId(page).map(next -> pendingFrom(key, group, next)).toList());
   }
 

@@ -146,8 +146,7 @@ record RdbContents(
           this::string,
           () -> lengths(type == 15 ? 2 : 3),
           () -> each(id, this::skipLong, this::length),
-          () ->
-              each(this::string, () -> in.skipNBytes(type == 21 ? 16 : 8), () -> each(id)));
+          () -> each(this::string, () -> in.skipNBytes(type == 21 ? 16 : 8), () -> each(id)));
     }
 
     private void skipModuleData() throws IOException {

@@ -49,7 +49,9 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
       @JsonPropertyDescription(
               "prepare returns the path for the upload, check lists the findings, load imports the file, and discard deletes it.")
           @NotNull
-          @Pattern(regexp = "prepare|check|load|discard", message = "prepare, check, load or discard")
+          @Pattern(
+              regexp = "prepare|check|load|discard",
+              message = "prepare, check, load or discard")
           String step,
       @JsonPropertyDescription("Size of the file.") @NotNull @Min(0) Long bytes) {}
 
@@ -78,16 +80,19 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
   public ActionResult run(Parameters parameters, ActionContext context) {
     Path directory = context.instance().layout().data().resolve("import");
     Path file = directory.resolve(parameters.id() + ".rdb");
-    return ImportTarget.with(context, relay, target ->
-        switch (parameters.step()) {
-          case "prepare" -> prepare(directory, file, parameters, target.facts(), context);
-          case "check" -> check(file, parameters, target.facts(), context).toResult();
-          case "load" -> load(file, parameters, target, context);
-          default -> {
-            Files.deleteIfExists(file);
-            yield new ActionResult("The uploaded file is deleted.", Map.of());
-          }
-        });
+    return ImportTarget.with(
+        context,
+        relay,
+        target ->
+            switch (parameters.step()) {
+              case "prepare" -> prepare(directory, file, parameters, target.facts(), context);
+              case "check" -> check(file, parameters, target.facts(), context).toResult();
+              case "load" -> load(file, parameters, target, context);
+              default -> {
+                Files.deleteIfExists(file);
+                yield new ActionResult("The uploaded file is deleted.", Map.of());
+              }
+            });
   }
 
   private static ActionResult prepare(
@@ -145,7 +150,9 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
     }
     return RedisImportCheck.ofFile(
         numbers(result.output(), "(\\d{1,18}) keys read").stream().findFirst().orElse(0L),
-        numbers(result.output(), "Selecting DB ID (\\d{1,9})").stream().map(Long::intValue).toList(),
+        numbers(result.output(), "Selecting DB ID (\\d{1,9})").stream()
+            .map(Long::intValue)
+            .toList(),
         contents.usedMemory(),
         target);
   }
@@ -196,9 +203,11 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
     try (InputStream in = Files.newInputStream(file)) {
       SnapshotCopy snapshot = SnapshotCopy.ofLength(in::read, bytes);
       TargetLink link =
-          relay.replaceData(marker, out ->
-              snapshot.writeTo(
-                  out, marker, done -> context.progress(new Progress(done, bytes, "loading"))));
+          relay.replaceData(
+              marker,
+              out ->
+                  snapshot.writeTo(
+                      out, marker, done -> context.progress(new Progress(done, bytes, "loading"))));
       link.awaitLoaded();
       return link;
     }
@@ -207,12 +216,15 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
   /** It uses a new connection, because the failure may have been that of the old one. */
   private void rollBack(String id, ActionContext context, Exception failure) {
     try {
-      ImportTarget.with(context, relay, target -> {
-        if (target.hasUnfinished(id)) {
-          target.discard();
-        }
-        return true;
-      });
+      ImportTarget.with(
+          context,
+          relay,
+          target -> {
+            if (target.hasUnfinished(id)) {
+              target.discard();
+            }
+            return true;
+          });
     } catch (PluginException e) {
       throw PluginException.retryable(
           "The import failed, and the UnitSet may refuse writes until you repeat it. The cause: "

@@ -41,7 +41,10 @@ final class RedisImportCheck {
     long bytes = dataBytes(info);
     check.checkData("The source", info.keys(), databases, bytes);
     check.findings.blockFor(
-        source.modules().stream().filter(name -> !target.modules().contains(name)).sorted().toList(),
+        source.modules().stream()
+            .filter(name -> !target.modules().contains(name))
+            .sorted()
+            .toList(),
         "The source has modules whose data the UnitSet can't load: %s. "
             + LOAD_MODULES
             + " Otherwise delete their data, and restart the source without them.");

@@ -113,7 +113,9 @@ final class TargetLink implements AutoCloseable {
     }
   }
 
-  /** Writes whole commands and transactions. A failure leaves a part of one, so it ends the link. */
+  /**
+   * Writes whole commands and transactions. A failure leaves a part of one, so it ends the link.
+   */
   void write(Writer commands) throws IOException {
     lock();
     boolean written = false;

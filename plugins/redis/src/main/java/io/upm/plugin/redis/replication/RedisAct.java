@@ -1,11 +1,11 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.plugin.redis.replication.sentinel.SentinelAct;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;

@@ -17,7 +17,8 @@ final class RedisFailoverModes {
 
   private static Decision decideByMode(RedisSituation situation) {
     if (situation.hasManagedSentinels()) {
-      return SentinelsDuringImport.decide(situation).orElseGet(() -> ManagedSentinels.decide(situation));
+      return SentinelsDuringImport.decide(situation)
+          .orElseGet(() -> ManagedSentinels.decide(situation));
     }
     return situation.spec().sentinel().isEmpty()
         ? RedisDecide.decide(situation)

@@ -4,8 +4,9 @@ import io.upm.spi.topology.Decision;
 import java.util.Optional;
 
 /**
- * Releases the Sentinels during an import, and lets UPM perform failovers meanwhile. Sentinels would
- * replace a source that is read-only, and would make its successor writable. Has no side effects.
+ * Releases the Sentinels during an import, and lets UPM perform failovers meanwhile. Sentinels
+ * would replace a source that is read-only, and would make its successor writable. Has no side
+ * effects.
  */
 final class SentinelsDuringImport {
   /** It is recorded, because no server shows the import while its source is down. */

@@ -3,13 +3,13 @@ package io.upm.plugin.redis.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.plugin.redis.RedisPlugin;
-import io.upm.spi.instance.EngineLifecycle;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisInstances;
+import io.upm.plugin.redis.RedisPlugin;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.IdleAgent;
 import java.io.IOException;

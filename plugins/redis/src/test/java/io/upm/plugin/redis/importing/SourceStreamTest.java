@@ -30,7 +30,14 @@ class SourceStreamTest {
   @Test
   void passesAWholeTransactionWithoutItsMessages() throws IOException {
     RespConnection source =
-        sending(commands("MULTI", "SELECT 15", "PUBLISH __sentinel__:hello x", "SET K v", "EXEC", "SET b c"));
+        sending(
+            commands(
+                "MULTI",
+                "SELECT 15",
+                "PUBLISH __sentinel__:hello x",
+                "SET K v",
+                "EXEC",
+                "SET b c"));
 
     FILTER.pass(source, target);
 
@@ -81,7 +88,8 @@ class SourceStreamTest {
     String entries = "x".repeat(70_000);
     var in = new ByteArrayInputStream(bytes(withChecksum("REDIS0011" + entries) + END_MARK));
 
-    SnapshotCopy.untilMark((to, at, count) -> in.read(to, at, Math.min(count, bytesPerRead)), END_MARK)
+    SnapshotCopy.untilMark(
+            (to, at, count) -> in.read(to, at, Math.min(count, bytesPerRead)), END_MARK)
         .writeTo(target, MARKER, _ -> {});
 
     assertThat(received()).isEqualTo(withChecksum("REDIS0011" + MARKER.rdbEntry() + entries));

@@ -58,7 +58,8 @@ final class ForeignServer implements AutoCloseable {
       session.call("EVAL", FILL, "0");
       session.call("SET", "expiring", "1", "PXAT", EXPIRY);
       session.call("XGROUP", "CREATE", "stream", "workers", "0");
-      session.call("XREADGROUP", "GROUP", "workers", "ann", "COUNT", "150", "STREAMS", "stream", ">");
+      session.call(
+          "XREADGROUP", "GROUP", "workers", "ann", "COUNT", "150", "STREAMS", "stream", ">");
       session.call("FUNCTION", "LOAD", library("shop"));
       session.call("SELECT", "5");
       session.call("SET", "elsewhere", "5");

@@ -12,8 +12,8 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.instance.Instance;
-import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.IdleAgent;
+import io.upm.testkit.engine.BenchContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -61,7 +61,8 @@ final class ImportingSet implements AutoCloseable {
       unit.lifecycle().initialize(unit.instance());
       unit.start();
     }
-    loop = RedisEngine.replicates(mode) ? Optional.of(new RedisLoop(units, mode)) : Optional.empty();
+    loop =
+        RedisEngine.replicates(mode) ? Optional.of(new RedisLoop(units, mode)) : Optional.empty();
     settle();
   }
 

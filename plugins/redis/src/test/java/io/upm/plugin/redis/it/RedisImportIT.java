@@ -92,8 +92,7 @@ class RedisImportIT {
         var writer = new Writer(source)) {
       ImportParameters parameters = source.parameters("b2", "", SOURCE_TLS_PORT, null);
       var secret = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss");
-      var verifying =
-          Map.of("password", "x", "ca.crt", Files.readString(files.resolve("tls.crt")));
+      var verifying = Map.of("password", "x", "ca.crt", Files.readString(files.resolve("tls.crt")));
       assertThatThrownBy(() -> set.run("check", parameters, verifying))
           .as("the certificate is for another host")
           .hasMessageContaining("--ca-file");
@@ -109,8 +108,8 @@ class RedisImportIT {
 
       cutOver(set, parameters, secret, source, writer);
       assertThat(set.units())
-          .allMatch(unit ->
-              unit.sentinel("SENTINEL", "MASTERS").contains(set.source().box().address()));
+          .allMatch(
+              unit -> unit.sentinel("SENTINEL", "MASTERS").contains(set.source().box().address()));
     }
   }
 
@@ -120,14 +119,16 @@ class RedisImportIT {
     try (var source =
             new ForeignServer(
                 ForeignServer.box(oldest),
-                "--rename-command CONFIG hidden --repl-diskless-sync no --databases 32".split(" "));
+                "--rename-command CONFIG hidden --repl-diskless-sync no --databases 32"
+                    .split(" "));
         var set = new ImportingSet(newestRedis(), RedisEngine.STANDALONE, 1, _ -> {})) {
       RedisUnit unit = set.source();
       source.call("ACL", "SETUSER", "mover", "on", ">" + ForeignServer.PASSWORD, "~*", "+@all");
       source.call("ACL", "SETUSER", "mover", "-psync");
       ImportParameters parameters = source.parameters("c3", "mover");
       assertThat(blockers(set, parameters)).contains("PSYNC", "--file").hasLineCount(1);
-      assertThatThrownBy(() -> set.run("check", parameters, Map.of("password", "wrong", "scheme", "redis")))
+      assertThatThrownBy(
+              () -> set.run("check", parameters, Map.of("password", "wrong", "scheme", "redis")))
           .hasMessageContaining("WRONGPASS");
       source.call("ACL", "SETUSER", "mover", "+psync");
       unit.call("SET", "own", "1");
@@ -153,7 +154,8 @@ class RedisImportIT {
         unit.start();
         assertNoUnitAcceptsWrites(set);
         set.until(() -> unit.probe().facts().containsKey("advice.import"));
-        assertThat(set.run("status", parameters, SECRET).values()).containsEntry("state", "stalled");
+        assertThat(set.run("status", parameters, SECRET).values())
+            .containsEntry("state", "stalled");
         assertFollows(set, parameters, SECRET);
         cutOver(set, parameters, SECRET, source, writer);
       }
