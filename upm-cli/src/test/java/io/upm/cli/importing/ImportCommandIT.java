@@ -2,6 +2,9 @@ package io.upm.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
@@ -148,6 +151,29 @@ class ImportCommandIT {
     assertThat(output.toString()).contains("CLEAN;");
     assertThat(calls.getLast().getSpec().parameterTree().path("targetOnly").asBoolean()).isTrue();
     assertThat(importSecrets()).isEmpty();
+  }
+
+  @Test
+  void checksASourceWithoutUserAndPassword() {
+    succeed("Checked.", "blockers", "");
+
+    assertThat(run("--from", "redis://old.example", "--no-password", "--check")).isZero();
+
+    assertThat(calls.getLast().getSpec().parameterTree().toString()).contains("\"user\":\"\"");
+  }
+
+  @Test
+  void uploadsNoFileAfterABlocker(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("dump.rdb");
+    assertThat(run("--file", file.toString())).isEqualTo(2);
+    Files.writeString(file, "data");
+    succeed("The import can't start.", "blockers", "The UnitSet has keys.");
+
+    assertThat(run("--file", file.toString(), "--yes")).isEqualTo(1);
+
+    assertThat(output.toString()).containsSubsequence("Fix first:", "has keys");
+    assertThat(calls.getLast().getSpec().parameterTree().toString())
+        .contains("\"step\":\"prepare\"", "\"bytes\":4");
   }
 
   private void succeed(String message, String key, String value) {

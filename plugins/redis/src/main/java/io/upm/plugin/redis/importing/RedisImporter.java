@@ -231,10 +231,11 @@ public final class RedisImporter implements Importer {
   @Override
   public String abortOnTarget() {
     return onTarget(target -> {
-      if (stop(target)) {
-        target.discard();
+      if (!stop(target)) {
+        return "";
       }
-      return "";
+      target.discard();
+      return USUAL_UNFENCE + " (only if an interrupted cutover has left it read-only)";
     });
   }
 

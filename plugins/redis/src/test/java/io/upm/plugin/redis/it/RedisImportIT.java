@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Imports real servers while a client writes to them, and their RDB files. */
 class RedisImportIT {
   private static final int SOURCE_TLS_PORT = 6391;
+  private static final String DOCUMENTED_RULES =
+      "~* +@read +@connection +@transaction +info +psync +replconf +function|list +config|get +config|set";
 
   private static String newestRedis() {
     return RedisImages.REDIS.all().getLast();
@@ -90,7 +92,9 @@ class RedisImportIT {
                     .split(" "));
         var set = new ImportingSet(image, RedisEngine.SENTINEL_MODE, 3, _ -> {});
         var writer = new Writer(source)) {
-      ImportParameters parameters = source.parameters("b2", "", SOURCE_TLS_PORT, null);
+      source.call("ACL", "SETUSER", "mover", "on", ">" + ForeignServer.PASSWORD);
+      source.call(("ACL SETUSER mover " + DOCUMENTED_RULES).split(" "));
+      ImportParameters parameters = source.parameters("b2", "mover", SOURCE_TLS_PORT, null);
       var secret = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss");
       var verifying = Map.of("password", "x", "ca.crt", Files.readString(files.resolve("tls.crt")));
       assertThatThrownBy(() -> set.run("check", parameters, verifying))
@@ -163,6 +167,35 @@ class RedisImportIT {
       unit.start();
       assertHasTheData(unit);
       assertThat(unit.call("SET", "after", "1")).isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void leavesTheSourceWritableUntilItIsProvenToRefuseWrites() throws Exception {
+    try (var source =
+            new ForeignServer(
+                ForeignServer.box(newestRedis()),
+                "--rename-command CONFIG hidden --replica-read-only no".split(" "));
+        var set = new ImportingSet(newestRedis(), RedisEngine.STANDALONE, 1, _ -> {})) {
+      ImportParameters parameters = source.parameters("e5", "");
+      set.run("start", parameters, SECRET);
+      assertFollows(set, parameters, SECRET);
+
+      assertThatThrownBy(() -> set.run("cutover", parameters, SECRET))
+          .hasMessageContaining("did not become read-only");
+      assertThat(source.call("ROLE")).startsWith("[master");
+      assertNoUnitAcceptsWrites(set);
+
+      source.call("ACL", "SETUSER", "default", "-replicaof");
+      try (var writer = new Writer(source)) {
+        set.until(() ->
+            "following".equals(set.run("status", parameters, SECRET).values().get("state")));
+        assertThatThrownBy(() -> set.run("cutover", parameters, SECRET))
+            .hasMessageContaining("min-replicas-to-write 999");
+        assertNoUnitAcceptsWrites(set);
+        source.call("hidden", "SET", "min-replicas-to-write", "999");
+        cutOver(set, parameters, SECRET, source, writer);
+      }
     }
   }
 
