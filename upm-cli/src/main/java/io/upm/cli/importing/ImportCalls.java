@@ -1,5 +1,7 @@
 package io.upm.cli.importing;
 
+import io.upm.api.Conditions;
+import io.upm.api.ConditionTypes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -147,7 +149,8 @@ final class ImportCalls {
       String id,
       ObjectNode parameters,
       GrpcCallSpec.@Nullable SecretReference secret) {
-    Unit primary = primary();
+    boolean isFirst = step.equals("check") || parameters.path("step").asText().equals("prepare");
+    Unit primary = isFirst ? unitForCheck() : primary();
     boolean isQuery = step.equals("status") || step.equals("check");
     var call = new GrpcCall();
     call.setMetadata(
@@ -181,10 +184,22 @@ final class ImportCalls {
     }
   }
 
+  /** A ready set may have no single primary. Its plugin then says why it can't import. */
+  private Unit unitForCheck() {
+    boolean ready =
+        set.getStatus() != null
+            && Conditions.isTrue(set.getStatus().conditions(), ConditionTypes.READY);
+    return ready ? readTarget().preferredUnit() : primary();
+  }
+
+  private Target readTarget() {
+    return new TargetReader(client, set.getMetadata().getNamespace())
+        .find("unitset/" + set.getMetadata().getName());
+  }
+
   Unit primary() {
     String name = set.getMetadata().getName();
-    Target target =
-        new TargetReader(client, set.getMetadata().getNamespace()).find("unitset/" + name);
+    Target target = readTarget();
     return target.units().stream()
         .filter(unit -> target.units().size() == 1 || target.isPrimary(unit))
         .findFirst()

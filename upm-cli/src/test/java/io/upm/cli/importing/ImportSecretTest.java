@@ -33,7 +33,7 @@ class ImportSecretTest {
                 "PEM"));
 
     assertThat(ImportSecret.parameters(secret))
-        .hasToString("{\"id\":\"a1\",\"host\":\"db\",\"port\":5433}");
+        .hasToString("{\"id\":\"a1\",\"host\":\"db\",\"port\":5433,\"user\":\"\"}");
     assertThat(ImportSecret.value(secret, "password")).isEqualTo("hunter2");
   }
 }

@@ -46,6 +46,11 @@ public record RedisInfo(Map<String, String> values) {
     return get(name).equals(value);
   }
 
+  /** Whether it is its UnitSet's source, but replicates from its agent until an import ends. */
+  public boolean isImporting() {
+    return RedisEngine.isImportRelay(get("master_host"), get("master_port"));
+  }
+
   /** An integer field, or 0 if it is missing. */
   public long number(String name) {
     String text = get(name);
@@ -58,11 +63,6 @@ public record RedisInfo(Map<String, String> values) {
    */
   public boolean hasRole() {
     return is("role", "master") || is("master_link_status", "up");
-  }
-
-  /** Whether it is its UnitSet's source, but replicates from its agent until an import ends. */
-  public boolean isImporting() {
-    return RedisEngine.isImportRelay(get("master_host"), get("master_port"));
   }
 
   /** The number of keys in all databases. */

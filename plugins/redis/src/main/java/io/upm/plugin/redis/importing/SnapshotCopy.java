@@ -8,7 +8,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
-import java.util.stream.LongStream;
 
 /**
  * Copies an RDB snapshot, and inserts the import's marker after its header. It verifies the
@@ -18,12 +17,6 @@ final class SnapshotCopy {
   private static final int HEADER_BYTES = 9;
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** The reflected polynomial of CRC-64/Jones. */
-  private static final long POLYNOMIAL = 0x95AC9329AC4BC9B5L;
-
-  private static final long[] CRC_TABLE =
-      LongStream.range(0, 256).map(SnapshotCopy::crcOfByte).toArray();
-
   /** Reads like {@link java.io.InputStream#read(byte[], int, int)}. */
   interface Input {
     int read(byte[] target, int offset, int maxCount) throws IOException;
@@ -32,8 +25,8 @@ final class SnapshotCopy {
   private final Input in;
   private final long length;
   private final byte[] endMark;
-  private long originalCrc;
-  private long copyCrc;
+  private final Crc64 originalCrc = new Crc64();
+  private final Crc64 copyCrc = new Crc64();
 
   private SnapshotCopy(Input in, long length, byte[] endMark) {
     this.in = in;
@@ -63,7 +56,7 @@ final class SnapshotCopy {
     }
     pass(buffer, HEADER_BYTES, out);
     byte[] entry = marker.rdbEntry().getBytes(StandardCharsets.ISO_8859_1);
-    copyCrc = crc(copyCrc, entry, entry.length);
+    copyCrc.update(entry, entry.length);
     out.write(entry);
     int tail = Long.BYTES + endMark.length;
     filled = 0;
@@ -80,10 +73,10 @@ final class SnapshotCopy {
     }
     ByteBuffer checksum = ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN);
     // A server with "rdbchecksum no" writes 0.
-    if (filled < tail || (checksum.getLong(0) != 0 && checksum.getLong(0) != originalCrc)) {
+    if (filled < tail || (checksum.getLong(0) != 0 && checksum.getLong(0) != originalCrc.value())) {
       throw new IOException("the snapshot has a wrong checksum");
     }
-    out.write(checksum.putLong(0, copyCrc).array(), 0, Long.BYTES);
+    out.write(checksum.putLong(0, copyCrc.value()).array(), 0, Long.BYTES);
   }
 
   private int read(byte[] buffer, int offset, int maxCount) throws IOException {
@@ -101,24 +94,8 @@ final class SnapshotCopy {
   }
 
   private void pass(byte[] bytes, int count, OutputStream out) throws IOException {
-    originalCrc = crc(originalCrc, bytes, count);
-    copyCrc = crc(copyCrc, bytes, count);
+    originalCrc.update(bytes, count);
+    copyCrc.update(bytes, count);
     out.write(bytes, 0, count);
-  }
-
-  static long crc(long start, byte[] bytes, int count) {
-    long crc = start;
-    for (int index = 0; index < count; index++) {
-      crc = CRC_TABLE[(int) (crc ^ bytes[index]) & 0xFF] ^ (crc >>> 8);
-    }
-    return crc;
-  }
-
-  private static long crcOfByte(long value) {
-    long crc = value;
-    for (int bit = 0; bit < 8; bit++) {
-      crc = (crc & 1) == 0 ? crc >>> 1 : (crc >>> 1) ^ POLYNOMIAL;
-    }
-    return crc;
   }
 }

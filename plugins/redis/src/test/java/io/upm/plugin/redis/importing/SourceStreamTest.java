@@ -79,7 +79,7 @@ class SourceStreamTest {
 
   @Test
   void computesTheChecksumOfRedis() {
-    assertThat(SnapshotCopy.crc(0, bytes("123456789"), 9)).isEqualTo(0xE9C6D914C4B8D9CAL);
+    assertThat(crc("123456789")).isEqualTo(0xE9C6D914C4B8D9CAL);
   }
 
   @ParameterizedTest
@@ -109,9 +109,15 @@ class SourceStreamTest {
   }
 
   private static String withChecksum(String text) {
-    long crc = SnapshotCopy.crc(0, bytes(text), text.length());
+    long crc = crc(text);
     byte[] checksum = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putLong(crc).array();
     return text + new String(checksum, StandardCharsets.ISO_8859_1);
+  }
+
+  private static long crc(String text) {
+    var crc = new Crc64();
+    crc.update(bytes(text), text.length());
+    return crc.value();
   }
 
   private String received() {

@@ -4,6 +4,7 @@ import static io.upm.plugin.redis.it.ForeignServer.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisImages;
@@ -83,7 +84,8 @@ class RedisImportIT {
     String image = RedisImages.VALKEY.all().getLast();
     EngineBox box = ForeignServer.box(image);
     Path files = box.root().resolve("tls");
-    TestCertificate.make(folder).write(files);
+    List<String> names = List.of("ip:" + box.address());
+    TestCertificate.makeFor(folder, names).write(files);
     try (var source =
             new ForeignServer(
                 box,
@@ -95,11 +97,13 @@ class RedisImportIT {
       source.call("ACL", "SETUSER", "mover", "on", ">" + ForeignServer.PASSWORD);
       source.call(("ACL SETUSER mover " + DOCUMENTED_RULES).split(" "));
       ImportParameters parameters = source.parameters("b2", "mover", SOURCE_TLS_PORT, null);
-      var secret = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss");
-      var verifying = Map.of("password", "x", "ca.crt", Files.readString(files.resolve("tls.crt")));
-      assertThatThrownBy(() -> set.run("check", parameters, verifying))
-          .as("the certificate is for another host")
+      var unverified = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss");
+      assertThat(set.run("check", parameters, unverified).values()).containsEntry("blockers", "");
+      Path other = Files.createDirectory(folder.resolve("other"));
+      TestCertificate.makeFor(other, names).write(other);
+      assertThatThrownBy(() -> set.run("check", parameters, secretWithCa(other)))
           .hasMessageContaining("--ca-file");
+      Map<String, String> secret = secretWithCa(files);
       assertThatThrownBy(() -> set.run("check", parameters, SECRET)).hasMessageContaining("--tls");
 
       set.run("start", parameters, secret);
@@ -236,6 +240,11 @@ class RedisImportIT {
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static Map<String, String> secretWithCa(Path directory) throws IOException {
+    return Map.of(
+        "password", ForeignServer.PASSWORD, "ca.crt", Files.readString(directory.resolve("tls.crt")));
   }
 
   private static String blockers(ImportingSet set, ImportParameters parameters) {
