@@ -1,7 +1,5 @@
 package io.upm.cli.importing;
 
-import io.upm.api.Conditions;
-import io.upm.api.ConditionTypes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -10,6 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;

@@ -4,7 +4,6 @@ import static io.upm.plugin.redis.it.ForeignServer.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisImages;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -192,8 +192,8 @@ class RedisImportIT {
 
       source.call("ACL", "SETUSER", "default", "-replicaof");
       try (var writer = new Writer(source)) {
-        set.until(() ->
-            "following".equals(set.run("status", parameters, SECRET).values().get("state")));
+        set.until(
+            () -> "following".equals(set.run("status", parameters, SECRET).values().get("state")));
         assertThatThrownBy(() -> set.run("cutover", parameters, SECRET))
             .hasMessageContaining("min-replicas-to-write 999");
         assertNoUnitAcceptsWrites(set);
@@ -244,7 +244,10 @@ class RedisImportIT {
 
   private static Map<String, String> secretWithCa(Path directory) throws IOException {
     return Map.of(
-        "password", ForeignServer.PASSWORD, "ca.crt", Files.readString(directory.resolve("tls.crt")));
+        "password",
+        ForeignServer.PASSWORD,
+        "ca.crt",
+        Files.readString(directory.resolve("tls.crt")));
   }
 
   private static String blockers(ImportingSet set, ImportParameters parameters) {
