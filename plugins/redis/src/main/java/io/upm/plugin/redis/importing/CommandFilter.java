@@ -17,7 +17,7 @@ import java.util.Set;
  * @param allowed the target's commands that change data, in lower case
  * @param databases the number of the target's databases
  */
-record CommandFilter(Set<String> allowed, int databases, ImportMarker marker) {
+record CommandFilter(Set<String> allowed, int databases, RedisImportMarker marker) {
   /** These change no data. A published message could also mislead the target's Sentinels. */
   private static final Set<String> DROPPED =
       Set.of("ping", "replconf", "publish", "spublish", "script");
@@ -28,7 +28,7 @@ record CommandFilter(Set<String> allowed, int databases, ImportMarker marker) {
   private static final int MAX_NAME_BYTES = 128;
 
   /** Asks the target for its commands, so that those of any release series and module are known. */
-  static CommandFilter forTarget(RedisSession target, TargetFacts facts, ImportMarker marker)
+  static CommandFilter forTarget(RedisSession target, TargetFacts facts, RedisImportMarker marker)
       throws RedisFailure {
     var allowed = new HashSet<>(commands(target, "ACLCAT", "write"));
     for (String module : facts.modules()) {

@@ -22,7 +22,7 @@ public final class ImportHold {
 
   /** Whether the server's data are those of an import that hasn't been cut over. */
   public static boolean isRequired(RedisSession session) throws RedisFailure {
-    return ImportMarker.read(session).filter(marker -> !marker.complete()).isPresent();
+    return RedisImportMarker.read(session).filter(marker -> !marker.complete()).isPresent();
   }
 
   /**

@@ -45,7 +45,7 @@ public final class ImportRelay implements AutoCloseable {
   private volatile boolean snapshotIsReady;
 
   /** A server that fails to load a snapshot has already dropped its data, including the marker. */
-  private volatile @Nullable ImportMarker markerInTransit;
+  private volatile @Nullable RedisImportMarker markerInTransit;
 
   private volatile @Nullable SourceFollower follower;
 
@@ -157,7 +157,7 @@ public final class ImportRelay implements AutoCloseable {
 
   private void resume(TargetLink accepted, String replicationId) throws IOException {
     accepted.continueHistory(replicationId);
-    ImportMarker lost = markerInTransit;
+    RedisImportMarker lost = markerInTransit;
     if (lost != null) {
       accepted.send(lost.loadCommand());
       markerInTransit = null;
@@ -232,7 +232,7 @@ public final class ImportRelay implements AutoCloseable {
   }
 
   /** Makes the server ask for a full sync, and sends the snapshot, which contains the marker. */
-  TargetLink replaceData(ImportMarker marker, TargetLink.Writer snapshot)
+  TargetLink replaceData(RedisImportMarker marker, TargetLink.Writer snapshot)
       throws IOException, InterruptedException {
     TargetLink next;
     snapshotIsReady = true;

@@ -104,7 +104,7 @@ final class ImportTarget implements AutoCloseable {
         session.records("MODULE", "LIST").stream()
             .map(module -> module.getOrDefault("name", ""))
             .collect(Collectors.toSet()),
-        ImportMarker.read(session));
+        RedisImportMarker.read(session));
   }
 
   /** Makes an empty server read-only, and marks it on all units. */
@@ -117,7 +117,7 @@ final class ImportTarget implements AutoCloseable {
       open();
       throw PluginException.user(obstacle.get());
     }
-    awaitEverywhere(link, link.send(ImportMarker.running(id).loadCommand()));
+    awaitEverywhere(link, link.send(RedisImportMarker.running(id).loadCommand()));
     long deadline = System.nanoTime() + SENTINEL_TIMEOUT.toNanos();
     while (!session.pairs("PUBSUB", "NUMSUB", SENTINEL_CHANNEL).containsValue("0")) {
       if (System.nanoTime() > deadline) {
@@ -194,7 +194,7 @@ final class ImportTarget implements AutoCloseable {
 
   /** Ends the import. From the moment that the marker is replaced, it can't be aborted. */
   void commit(TargetLink link, String id) throws IOException, RedisFailure, InterruptedException {
-    awaitEverywhere(link, link.send(ImportMarker.complete(id).loadCommand()));
+    awaitEverywhere(link, link.send(RedisImportMarker.complete(id).loadCommand()));
     open();
   }
 
@@ -216,10 +216,10 @@ final class ImportTarget implements AutoCloseable {
 
   /** Removes the marker of a complete import. */
   void removeMarker() throws RedisFailure, InterruptedException {
-    if (ImportMarker.read(session).isPresent()) {
+    if (RedisImportMarker.read(session).isPresent()) {
       // Without an AOF, a restart would load the import's snapshot, and refuse writes again.
       saveUnlessAppending();
-      session.call("FUNCTION", "DELETE", ImportMarker.LIBRARY);
+      session.call("FUNCTION", "DELETE", RedisImportMarker.LIBRARY);
     }
   }
 
@@ -233,9 +233,9 @@ final class ImportTarget implements AutoCloseable {
   }
 
   /** Returns the marker, once the server has loaded what it was sent. */
-  Optional<ImportMarker> awaitMarker() throws RedisFailure, InterruptedException {
+  Optional<RedisImportMarker> awaitMarker() throws RedisFailure, InterruptedException {
     require(info -> info.is("loading", "0"), "the server has loaded the snapshot");
-    return ImportMarker.read(session);
+    return RedisImportMarker.read(session);
   }
 
   /**
@@ -249,13 +249,13 @@ final class ImportTarget implements AutoCloseable {
       // A new link restores the marker that a failed load has dropped.
       awaitApplied(link().flush());
     }
-    Optional<ImportMarker> marker = awaitMarker();
+    Optional<RedisImportMarker> marker = awaitMarker();
     if (marker.isEmpty()) {
       open();
-    } else if (marker.get().equals(ImportMarker.complete(id))) {
+    } else if (marker.get().equals(RedisImportMarker.complete(id))) {
       throw ImportActions.alreadyCutOver();
     }
-    return marker.filter(ImportMarker.running(id)::equals).isPresent();
+    return marker.filter(RedisImportMarker.running(id)::equals).isPresent();
   }
 
   private void awaitApplied(long offset) throws RedisFailure, InterruptedException {

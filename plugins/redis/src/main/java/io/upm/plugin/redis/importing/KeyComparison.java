@@ -234,7 +234,7 @@ final class KeyComparison {
   private static Object libraries(Object reply) {
     return elements(reply).stream()
         .map(library -> KeyRead.fields(library, "library_name", "library_code"))
-        .filter(library -> !library.getFirst().equals(ImportMarker.LIBRARY))
+        .filter(library -> !library.getFirst().equals(RedisImportMarker.LIBRARY))
         .map(KeyRead::unambiguous)
         .sorted()
         .toList();

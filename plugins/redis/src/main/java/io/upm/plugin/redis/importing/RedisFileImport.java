@@ -197,7 +197,7 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
   private TargetLink send(
       Path file, Parameters parameters, ImportTarget target, ActionContext context)
       throws IOException, RedisFailure, InterruptedException {
-    ImportMarker marker = ImportMarker.running(parameters.id());
+    RedisImportMarker marker = RedisImportMarker.running(parameters.id());
     long bytes = parameters.bytes();
     target.distrustSnapshots();
     try (InputStream in = Files.newInputStream(file)) {

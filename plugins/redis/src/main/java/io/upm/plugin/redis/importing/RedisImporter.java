@@ -79,7 +79,7 @@ public final class RedisImporter implements Importer {
     target.link();
     target.distrustSnapshots();
     TargetFacts facts = target.facts();
-    var filter = CommandFilter.forTarget(target.session(), facts, ImportMarker.running(id));
+    var filter = CommandFilter.forTarget(target.session(), facts, RedisImportMarker.running(id));
     var follower = new SourceFollower(relay, login(), filter, facts);
     relay.follow(follower);
     return ImportStatus.of(State.COPYING, "The copy has started.");
@@ -104,7 +104,7 @@ public final class RedisImporter implements Importer {
 
   private ImportStatus status(ImportTarget target, Optional<SourceFollower> follower)
       throws IOException, RedisFailure, InterruptedException {
-    Optional<ImportMarker> marker = ownMarker(target);
+    Optional<RedisImportMarker> marker = ownMarker(target);
     if (marker.isEmpty()) {
       return ImportStatus.absent();
     }
@@ -155,7 +155,7 @@ public final class RedisImporter implements Importer {
     return follower().orElseThrow(() -> new IOException("replication has stopped"));
   }
 
-  private Optional<ImportMarker> ownMarker(ImportTarget target)
+  private Optional<RedisImportMarker> ownMarker(ImportTarget target)
       throws RedisFailure, InterruptedException {
     return target.awaitMarker().filter(marker -> marker.id().equals(id));
   }

@@ -48,7 +48,8 @@ final class SnapshotCopy {
    *
    * @param progress gets the number of bytes that have been read
    */
-  void writeTo(OutputStream out, ImportMarker marker, LongConsumer progress) throws IOException {
+  void writeTo(OutputStream out, RedisImportMarker marker, LongConsumer progress)
+      throws IOException {
     var buffer = new byte[BUFFER_BYTES];
     int filled = 0;
     while (filled < HEADER_BYTES) {

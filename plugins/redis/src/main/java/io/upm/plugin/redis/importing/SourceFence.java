@@ -132,7 +132,7 @@ final class SourceFence {
   /** The command changes nothing if it is accepted, because the key doesn't exist. */
   private boolean refusesWrite() throws IOException {
     try {
-      source.call("SET", ImportMarker.LIBRARY + ":" + ownNumber(), "", "XX");
+      source.call("SET", RedisImportMarker.LIBRARY + ":" + ownNumber(), "", "XX");
       return false;
     } catch (RespConnection.Refusal e) {
       return String.valueOf(e.getMessage()).matches(".*\\((NOREPLICAS|READONLY) .*");

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param modules the names of its modules
  */
 record TargetFacts(
-    RedisInfo info, int databases, Set<String> modules, Optional<ImportMarker> marker) {
+    RedisInfo info, int databases, Set<String> modules, Optional<RedisImportMarker> marker) {
 
   /** Returns the memory limit for data in bytes; 0 if there is none. */
   long maxMemory() {

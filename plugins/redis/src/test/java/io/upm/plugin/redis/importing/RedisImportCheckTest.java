@@ -25,7 +25,7 @@ class RedisImportCheckTest {
             .replace(' ', '\n'));
   }
 
-  private static TargetFacts target(String fields, Optional<ImportMarker> marker) {
+  private static TargetFacts target(String fields, Optional<RedisImportMarker> marker) {
     return new TargetFacts(info("target", fields), 16, Set.of("vectorset"), marker);
   }
 
@@ -85,8 +85,8 @@ class RedisImportCheckTest {
 
   @Test
   void replacesOnlyDataThatNoClientCanHaveWritten() {
-    var running = Optional.of(ImportMarker.running("a"));
-    var complete = Optional.of(ImportMarker.complete("a"));
+    var running = Optional.of(RedisImportMarker.running("a"));
+    var complete = Optional.of(RedisImportMarker.complete("a"));
 
     assertThat(RedisImportCheck.ownData(target("db0:keys=1 " + IMPORTING, running))).isEmpty();
     assertThat(RedisImportCheck.ownData(target("db0:keys=1", running))).isPresent();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what reaches the target of all that a source may send. */
 class SourceStreamTest {
-  private static final ImportMarker MARKER = ImportMarker.running("a1");
+  private static final RedisImportMarker MARKER = RedisImportMarker.running("a1");
   private static final String END_MARK = "m".repeat(40);
   private static final CommandFilter FILTER =
       new CommandFilter(Set.of("set", "multi", "exec", "select", "function|flush"), 16, MARKER);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param complete whether the import has ended, so that clients may write
  */
-record ImportMarker(String id, boolean complete) {
+record RedisImportMarker(String id, boolean complete) {
   static final String LIBRARY = "upm_import";
 
   private static final Pattern FUNCTION = Pattern.compile(LIBRARY + "_(\\w+)_(running|complete)");
@@ -24,16 +24,16 @@ record ImportMarker(String id, boolean complete) {
 
   private static final int TWO_BYTE_LENGTH = 0x40;
 
-  static ImportMarker running(String id) {
-    return new ImportMarker(id, false);
+  static RedisImportMarker running(String id) {
+    return new RedisImportMarker(id, false);
   }
 
-  static ImportMarker complete(String id) {
-    return new ImportMarker(id, true);
+  static RedisImportMarker complete(String id) {
+    return new RedisImportMarker(id, true);
   }
 
   /** Reads a server's marker. A server that has no functions, or hides them, has none. */
-  static Optional<ImportMarker> read(RedisSession session) throws RedisFailure {
+  static Optional<RedisImportMarker> read(RedisSession session) throws RedisFailure {
     try {
       return list(session);
     } catch (RedisFailure e) {
@@ -47,7 +47,7 @@ record ImportMarker(String id, boolean complete) {
     }
   }
 
-  private static Optional<ImportMarker> listStale(RedisSession session) throws RedisFailure {
+  private static Optional<RedisImportMarker> listStale(RedisSession session) throws RedisFailure {
     session.call("CONFIG", "SET", SERVE_STALE, "yes");
     try {
       return list(session);
@@ -56,10 +56,10 @@ record ImportMarker(String id, boolean complete) {
     }
   }
 
-  private static Optional<ImportMarker> list(RedisSession session) throws RedisFailure {
+  private static Optional<RedisImportMarker> list(RedisSession session) throws RedisFailure {
     Matcher name = FUNCTION.matcher(session.call("FUNCTION", "LIST", "LIBRARYNAME", LIBRARY));
     return name.find()
-        ? Optional.of(new ImportMarker(name.group(1), name.group(2).equals("complete")))
+        ? Optional.of(new RedisImportMarker(name.group(1), name.group(2).equals("complete")))
         : Optional.empty();
   }
 
