@@ -48,6 +48,17 @@ public record SetDefinition(JsonNode tree) {
           "(?i).*(pass(word|wd|phrase)?|pwd|secret|token|auth|credentials?|[._-]key|init_?sql)");
   private static final Pattern SECRET_VALUE =
       Pattern.compile("(?is).*(:[^/]*@|password|identified).*");
+
+  /** An ACL rule that adds or removes a password or its hash. */
+  private static final Pattern PASSWORD_RULE = Pattern.compile("(^|[\\s(])[<>#!]");
+
+  /**
+   * An ACL rule for keys, channels or a category. Together, {@code ~shop:* +@all} looks like the
+   * password in a URL.
+   */
+  private static final Pattern PERMISSION_RULE =
+      Pattern.compile("(?i)(?<![^\\s(])((%[RW]+)?~|&|[+-]@)(?!\\S*://)\\S*");
+
   private static final Set<String> DECLARED_KINDS = Set.of("Database", "DatabaseUser");
 
   /** Reads the definition of an existing set. */
@@ -144,10 +155,7 @@ public record SetDefinition(JsonNode tree) {
         (name, value) -> {
           boolean isSecret =
               !value.matches("(?i)|on|off|true|false|yes|no")
-                  && (SECRET_NAME.matcher(name).matches()
-                      || SECRET_VALUE
-                          .matcher(value.replaceAll("\\w+_password\\b(?!\\s*=)", ""))
-                          .matches());
+                  && (SECRET_NAME.matcher(name).matches() || mayContainPassword(name, value));
           if (isSecret) {
             omitted.add(name);
           }
@@ -163,6 +171,15 @@ public record SetDefinition(JsonNode tree) {
       variables.removeIf(
           variable -> omit.test(variable.path("name").asText(), variable.path("value").asText()));
     }
+  }
+
+  private static boolean mayContainPassword(String name, String value) {
+    String rest = value.replaceAll("\\w+_password\\b(?!\\s*=)", "");
+    if (!name.equals("rules")) {
+      return SECRET_VALUE.matcher(rest).matches();
+    }
+    return PASSWORD_RULE.matcher(value).find()
+        || SECRET_VALUE.matcher(PERMISSION_RULE.matcher(rest).replaceAll("")).matches();
   }
 
   /** Returns a warning if the stored form lacks something. */

@@ -7,6 +7,8 @@ import io.upm.api.DatabaseUser;
 import io.upm.api.UnitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SetDefinitionTest {
   private static final String STORED =
@@ -53,5 +55,45 @@ class SetDefinitionTest {
   void aReplacementKeepsTheUnitsAndTheSecretsOfUsers() {
     assertThat(definition.specFor("db").path("units").asInt()).isEqualTo(3);
     assertThat(definition.declaredFor("shop", "db").toString()).contains("production");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "~shop:* &news +@all -@dangerous",
+        "%R~password-resets:* (~a:* -@write)",
+        "&user:*@example +subscribe"
+      })
+  void storesOrdinaryAclRules(String rules) {
+    SetDefinition stored = withRules(rules);
+
+    assertThat(stored.omissions()).isEmpty();
+    assertThat(stored.declaredFor("shop", "copy").getFirst().at("/spec/options/rules").asText())
+        .isEqualTo(rules);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ">hidden",
+        "~a:* <hidden +@all",
+        "+get #hidden",
+        "(!hidden)",
+        "~a redis://me:hidden@db",
+        "~redis://me:hidden@db",
+        "me:hidden@db"
+      })
+  void omitsAclRulesWithAPassword(String rules) {
+    assertThat(withRules(rules).tree().toString()).doesNotContain("hidden");
+  }
+
+  private static SetDefinition withRules(String rules) {
+    UnitSet set =
+        Serialization.unmarshal("metadata: {name: db}\nspec: {type: acme}", UnitSet.class);
+    DatabaseUser user =
+        Serialization.unmarshal(
+            "metadata: {name: app}\nspec: {unitSet: db, options: {rules: '%s'}}".formatted(rules),
+            DatabaseUser.class);
+    return SetDefinition.parse(SetDefinition.of(set, List.of(user)).storedForm()).orElseThrow();
   }
 }
