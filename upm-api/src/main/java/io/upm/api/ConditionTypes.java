@@ -61,6 +61,9 @@ public final class ConditionTypes {
   /** Present on a Unit once its server has reported a version. The message is that version. */
   public static final String RUNNING_VERSION = "RunningVersion";
 
+  /** Present on a Unit whose data needs a certain memory limit. The message is that quantity. */
+  public static final String MINIMUM_MEMORY = "MinimumMemory";
+
   /**
    * How far a primary's log archive reaches. The message is {@code now}, {@code backup}, {@code
    * unknown} or a time.

@@ -30,6 +30,7 @@ import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.plugin.PluginRules;
 import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
+import io.upm.runtime.unit.MinimumMemory;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unitset.JoiningSet;
 import io.upm.runtime.unitset.ProxyPlan;
@@ -214,6 +215,13 @@ public final class AdmissionValidator {
           .ifPresent(warnings::add);
       joining(set)
           .flatMap(one -> one.warning(findEffective(one.bootstrapSet())))
+          .ifPresent(warnings::add);
+    }
+    if (request.path("oldObject").isObject()
+        && !request.at("/object/spec/resources").equals(request.at("/oldObject/spec/resources"))) {
+      var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
+      MinimumMemory.check(set.getSpec(), sets.units(ref))
+          .map(Problem::toString)
           .ifPresent(warnings::add);
     }
     independentUnits(set, set.getSpec().units()).forEach(warnings::add);

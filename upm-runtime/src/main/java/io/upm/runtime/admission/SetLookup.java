@@ -3,6 +3,7 @@ package io.upm.runtime.admission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.unitset.ExistingUnitState;
@@ -20,6 +21,11 @@ public interface SetLookup {
   /** Returns the set; empty if it doesn't exist or can't be read. */
   default Optional<UnitSet> find(SetRef set) {
     return Optional.empty();
+  }
+
+  /** Returns the set's Units; none if they can't be read. */
+  default List<Unit> units(SetRef set) {
+    return List.of();
   }
 
   /** Whether PVCs with the set's name exist. */
@@ -40,6 +46,21 @@ public interface SetLookup {
       @Override
       public Surroundings existingState(SetRef set) {
         return ExistingUnitState.read(client, set);
+      }
+
+      @Override
+      public List<Unit> units(SetRef set) {
+        try {
+          return client
+              .resources(Unit.class)
+              .inNamespace(set.namespace())
+              .withLabel(Names.LABEL_SET, set.name())
+              .list()
+              .getItems();
+        } catch (KubernetesClientException e) {
+          LOG.warn("the units of {} can't be read: {}", set, e.getMessage());
+          return List.of();
+        }
       }
 
       @Override

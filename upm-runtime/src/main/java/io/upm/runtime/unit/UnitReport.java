@@ -57,6 +57,7 @@ final class UnitReport {
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
+    MinimumMemory.condition(view).ifPresent(desired::add);
     Optional<DesiredCondition> archive =
         view.currentReport()
             .flatMap(report -> ArchiveConditions.toCondition(report.health().facts()));

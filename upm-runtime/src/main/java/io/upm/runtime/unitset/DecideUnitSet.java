@@ -9,6 +9,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.engine.ImageName;
+import io.upm.runtime.unit.MinimumMemory;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.SetSubject;
@@ -73,7 +74,11 @@ public final class DecideUnitSet {
     LegacyLabels legacyLabels = LegacyLabels.of(view, subject);
     List<Problem> implied =
         Stream.concat(
-                legacyLabels.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream(),
+                legacyLabels
+                    .problem(view)
+                    .or(() -> GroupMembership.changeOfGroup(view))
+                    .or(() -> MinimumMemory.check(view.set().getSpec(), view.units()))
+                    .stream(),
                 view.references().backup().problems().stream())
             .toList();
     return switch (SetValidation.validate(view.set(), subject, view.references().ports())) {

@@ -63,6 +63,9 @@ final class SetWorld {
   /** The version that the engines report, if any. */
   Optional<String> runningVersion = Optional.empty();
 
+  /** The memory limit that the engines' data needs, if they report one. */
+  Optional<String> minimumMemory = Optional.empty();
+
   Instant now = NOW;
   Map<String, Set<String>> secrets = Map.of("db-secret", Set.of("boss", "replication"));
   Set<String> encrypted = Set.of();
@@ -276,7 +279,13 @@ final class SetWorld {
                     .edit()
                     .withMessage(runningVersion.orElse(""))
                     .build(),
+                condition(ConditionTypes.MINIMUM_MEMORY, true, since)
+                    .edit()
+                    .withMessage(minimumMemory.orElse(""))
+                    .build(),
                 condition(ConditionTypes.VOLUMES_KEPT, false, since))
+            .filter(one ->
+                minimumMemory.isPresent() || !one.getType().equals(ConditionTypes.MINIMUM_MEMORY))
             .filter(one ->
                 runningVersion.isPresent() || !one.getType().equals(ConditionTypes.RUNNING_VERSION))
             .filter(

@@ -63,6 +63,12 @@ public record Health(
    */
   public static final String RESTORABLE_UNTIL = "restorableUntil";
 
+  /**
+   * The fact with the memory limit that the engine's current data needs, such as {@code 408Mi}. The
+   * host doesn't lower a unit's limit below it, and remembers it while the engine isn't ready.
+   */
+  public static final String MINIMUM_MEMORY = "minimumMemory";
+
   /** In {@linkplain #ADVICE advice}, the host replaces this with the name of the Pod's node. */
   public static final String NODE_NAME = "{node}";
 
