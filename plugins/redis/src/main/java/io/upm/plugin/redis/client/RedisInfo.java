@@ -59,6 +59,20 @@ public record RedisInfo(Map<String, String> values) {
     return is("role", "master") || is("master_link_status", "up");
   }
 
+  /** The bytes that Redis compares with {@code maxmemory}. */
+  public long countedMemory() {
+    return number("used_memory") - number("mem_not_counted_for_evict");
+  }
+
+  /** Whether that {@code maxmemory-policy} finds keys to evict, instead of refusing writes. */
+  public boolean canEvictWith(String policy) {
+    return policy.startsWith("allkeys-")
+        || (policy.startsWith("volatile-")
+            && values.entrySet().stream()
+                .anyMatch(entry ->
+                    entry.getKey().matches("db\\d+") && !entry.getValue().contains(",expires=0,")));
+  }
+
   /** The number of keys in all databases. */
   public long keys() {
     return values.entrySet().stream()

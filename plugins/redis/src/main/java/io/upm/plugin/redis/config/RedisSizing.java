@@ -5,15 +5,17 @@ import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.instance.Instance;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Divides a Unit's memory limit. A snapshot is written by a forked process, so every page that
  * changes meanwhile is copied. The sizing allows for a third of the data to change.
  */
-final class RedisSizing {
+public final class RedisSizing {
   private static final long MIB = 1L << 20;
 
   /** The memory that a Unit without a limit is sized for. */
@@ -30,15 +32,36 @@ final class RedisSizing {
   private static final long MIN_BACKLOG = MIB;
   private static final long MAX_BACKLOG = 256 * MIB;
 
+  /** The step in which a minimum limit is rounded up. */
+  private static final long LIMIT_STEP = 8 * MIB;
+
   private final long available;
   private final Map<String, String> userValues;
 
   RedisSizing(Instance instance, Map<String, String> userValues) {
-    long limit = instance.limits().memoryBytes();
+    this(instance, instance.limits().memoryBytes(), userValues);
+  }
+
+  private RedisSizing(Instance instance, long limit, Map<String, String> userValues) {
     long memory = limit == 0 ? ASSUMED_MEMORY : limit;
     long sentinel = RedisEngine.hasSentinels(instance.mode()) ? SENTINEL : 0;
     this.available = memory - AGENT - SERVER - sentinel;
     this.userValues = userValues;
+  }
+
+  /** Returns the lowest memory limit whose {@code maxmemory} holds this data and the backlog. */
+  public static long minimumLimit(Instance instance, long dataBytes) {
+    var persistence = new HashMap<>(ConfFile.readFrom(instance.layout().config()).settings());
+    persistence.keySet().retainAll(Set.of("appendonly", "save"));
+    long limit = Math.max(RedisEngine.MINIMUM.memoryBytes(), dataBytes / LIMIT_STEP * LIMIT_STEP);
+    while (!new RedisSizing(instance, limit, persistence).holds(dataBytes)) {
+      limit += LIMIT_STEP;
+    }
+    return limit;
+  }
+
+  private boolean holds(long dataBytes) {
+    return dataBytes + backlog() <= maxMemory();
   }
 
   /** The values for the settings that the user didn't set. */

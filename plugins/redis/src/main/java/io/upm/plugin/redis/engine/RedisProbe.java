@@ -26,6 +26,7 @@ final class RedisProbe implements AutoCloseable {
 
   private final RedisKeptSession session;
   private final RedisPersistence persistence;
+  private final MemoryWatch memory = new MemoryWatch();
   private final MissedPingDetector pings = new MissedPingDetector(System::nanoTime);
 
   RedisProbe(Accounts accounts, RedisPersistence persistence) {
@@ -38,7 +39,10 @@ final class RedisProbe implements AutoCloseable {
       boolean standalone = instance.mode().equals(RedisEngine.STANDALONE);
       RedisInfo info = session.info(instance, TIMEOUT);
       Health health = RedisHealthFacts.of(info, !standalone);
-      Health maintained = info.is("loading", "0") ? maintainFiles(instance, info, health) : health;
+      Health maintained =
+          info.is("loading", "0")
+              ? maintainFiles(instance, info, memory.addFacts(instance, info, health))
+              : health;
       if (instance.mode().equals(RedisEngine.REPLICATION_MODE) && missesPing(instance, info)) {
         maintained = maintained.withFact(RedisHealthFacts.SOURCE_PINGS, "no");
       }

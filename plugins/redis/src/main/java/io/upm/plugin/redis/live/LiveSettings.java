@@ -5,6 +5,7 @@ import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.client.TlsAccess;
@@ -21,11 +22,13 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,6 +139,7 @@ public final class LiveSettings implements LiveParameters {
     try (RedisSession session =
         closesPlainPort ? openWithTls(instance) : open(instance, CHANGE_TIMEOUT)) {
       refuseLockout(session, changes);
+      refuseMaxMemoryBelowData(session, changes);
       if (closesPlainPort) {
         new PlainClients(instance, session).refuseSentinels();
       }
@@ -184,6 +188,29 @@ public final class LiveSettings implements LiveParameters {
                   .formatted(change.after(), MIN_CLIENTS));
         }
       }
+    }
+  }
+
+  /** Such a value would make the server refuse all writes. Raising the value is always allowed. */
+  private static void refuseMaxMemoryBelowData(RedisSession session, List<ParameterChange> changes)
+      throws RedisFailure {
+    Map<String, String> desired = new HashMap<>();
+    changes.forEach(change -> desired.put(change.name(), change.after()));
+    long maximum =
+        Parameter.bytes(desired.getOrDefault("maxmemory", ""))
+            .map(BigDecimal::longValue)
+            .orElse(0L);
+    if (maximum <= 0) {
+      return;
+    }
+    RedisInfo info = session.info();
+    if (maximum < Math.min(info.number("maxmemory"), info.countedMemory())
+        && !info.canEvictWith(
+            desired.getOrDefault("maxmemory-policy", info.get("maxmemory_policy")))) {
+      throw PluginException.user(
+          ("no setting was changed: maxmemory would be %d MiB, but the server uses %d MiB and would refuse all writes."
+                  + " Revert the change, delete keys first, or set maxmemory-policy to allkeys-lru")
+              .formatted(maximum >> 20, Math.ceilDiv(info.countedMemory(), 1 << 20)));
     }
   }
 
