@@ -201,6 +201,31 @@ public final class RedisSession implements AutoCloseable {
     }
   }
 
+  /**
+   * Runs commands between MULTI and EXEC, so that no other client runs between them. A server whose
+   * memory is full refuses that, unless its writes are paused.
+   */
+  public void transaction(List<List<String>> commands) throws RedisFailure {
+    try {
+      send(bytes("MULTI"));
+      for (List<String> words : commands) {
+        send(bytes(words.toArray(String[]::new)));
+      }
+      send(bytes("EXEC"));
+      List<Object> replies = new ArrayList<>(connection.getMany(commands.size() + 2));
+      if (replies.getLast() instanceof List<?> results) {
+        replies.addAll(results);
+      }
+      for (Object reply : replies) {
+        if (reply instanceof JedisException failure) {
+          throw failure;
+        }
+      }
+    } catch (JedisException e) {
+      throw RedisFailure.of(e);
+    }
+  }
+
   private Object reply(String... words) throws RedisFailure {
     try {
       return text(exchange(bytes(words)));

@@ -54,6 +54,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
           alter((session, state) ->
               session.call("CLUSTER", "SETSLOT", step.argument(ClusterSteps.SLOTS), "STABLE"));
       case ClusterSteps.FORGET -> forget();
+      case ClusterSteps.KILL_SERVER -> nodes.killEngine(step.node(), step.reason());
       case ClusterSteps.ANNOUNCE ->
           alter((session, state) ->
               session.call(

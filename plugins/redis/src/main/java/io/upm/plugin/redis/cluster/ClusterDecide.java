@@ -89,6 +89,7 @@ final class ClusterDecide {
             () -> ShardRoles.next(cluster),
             () -> SlotDistribution.next(cluster),
             () -> NodeRemoval.next(cluster),
+            () -> ReplacedMaster.next(cluster),
             () -> ClusterBlockers.next(cluster),
             () -> RequestedRebalance.next(cluster))
         .orElseGet(Decision.Nothing::new);

@@ -2,6 +2,7 @@ package io.upm.plugin.redis.cluster;
 
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.replication.HungServer;
 import io.upm.plugin.redis.replication.RedisLogins;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Node;
@@ -10,6 +11,8 @@ import io.upm.spi.topology.Reading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the state of all servers in parallel. */
 final class ClusterObserve {
@@ -31,7 +34,13 @@ final class ClusterObserve {
         servers.values().stream()
             .flatMap(reading -> reading.value().map(ClusterMemberState::id).stream())
             .toList();
-    return new ClusterObservation(nodes.now(), servers, blockedSlots.of(ids, nodes.now()));
+    Set<String> killable =
+        nodes.all().stream()
+            .filter(HungServer::canBeKilled)
+            .map(Node::name)
+            .collect(Collectors.toSet());
+    return new ClusterObservation(
+        nodes.now(), servers, blockedSlots.of(ids, nodes.now()), killable);
   }
 
   static ClusterMemberState read(Node node, Credential credential) throws RedisFailure {

@@ -33,6 +33,9 @@ final class ClusterSteps {
   /** Changes the address that a server announces to clients and other nodes. */
   static final String ANNOUNCE = "announce";
 
+  /** Makes an agent kill its hung server. */
+  static final String KILL_SERVER = "kill-server";
+
   /**
    * The node ID that the step was decided for. The step is not applied to another node at the same
    * address.

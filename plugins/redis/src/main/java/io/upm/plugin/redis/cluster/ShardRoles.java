@@ -64,7 +64,7 @@ final class ShardRoles {
   }
 
   /** A migration's target has some of the keys before it owns the slot. */
-  private static boolean mayHaveKeys(ClusterView cluster, String id) {
+  static boolean mayHaveKeys(ClusterView cluster, String id) {
     return !cluster.table().of(id).isEmpty()
         || cluster.servers().stream()
             .anyMatch(one -> one.state().self().migrating().containsValue(id));

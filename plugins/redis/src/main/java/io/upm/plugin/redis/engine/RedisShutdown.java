@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.redis.client.ConnectedClient;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisLogin;
@@ -42,14 +43,30 @@ final class RedisShutdown {
       Optional<RedisLogin> bestReplica = bestReplica(local.info(), instance, accounts);
       if (bestReplica.isPresent()) {
         try (RedisSession replica = RedisSession.open(bestReplica.get(), REPLY_TIMEOUT)) {
-          replica.call("CLUSTER", "FAILOVER");
+          failOver(
+              local, replica, timeout.compareTo(FAILOVER_TIMEOUT) < 0 ? timeout : FAILOVER_TIMEOUT);
         }
-        awaitDemotion(local, timeout.compareTo(FAILOVER_TIMEOUT) < 0 ? timeout : FAILOVER_TIMEOUT);
       }
     } catch (RedisFailure e) {
       // Its replicas will detect the failure, and one of them takes over then.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Blocked clients are disconnected first. Those that come back are paused, and get a redirection
+   * afterwards.
+   */
+  private static void failOver(RedisSession local, RedisSession replica, Duration timeout)
+      throws RedisFailure, InterruptedException {
+    local.call("CLIENT", "PAUSE", String.valueOf(timeout.toMillis()), "WRITE");
+    try {
+      local.pipeline(ConnectedClient.commandsToDisconnectBlocked(local));
+      replica.call("CLUSTER", "FAILOVER");
+      awaitDemotion(local, timeout);
+    } finally {
+      local.call("CLIENT", "UNPAUSE");
     }
   }
 

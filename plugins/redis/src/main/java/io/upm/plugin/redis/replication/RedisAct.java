@@ -2,6 +2,7 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.topology.GuardedStep;
+import io.upm.plugin.redis.client.ConnectedClient;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
@@ -26,8 +27,8 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
   /** The longest time that writes are paused while the switchover target catches up. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The pause expires by itself, in case the runtime fails before ending it. */
-  private static final Duration WRITE_PAUSE = Duration.ofSeconds(10);
+  /** Gives a Service's update time to arrive, because clients tolerate only a few reconnects. */
+  private static final Duration REDIRECT_DELAY = Duration.ofMillis(150);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
@@ -40,17 +41,18 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
 
   void run(RedisReplicationSpec spec) {
     switch (step.kind()) {
-      case RedisSteps.MAKE_READ_ONLY ->
-          alter((session, state) -> replicateFrom(session, Address.NO_SOURCE));
+      case RedisSteps.MAKE_READ_ONLY -> alter(RedisAct::makeReadOnly);
       case RedisSteps.DETACH_REPLICAS ->
           onEach(
               names(RedisSteps.REPLICAS),
               RedisObserve.TIMEOUT,
-              session -> replicateFrom(session, Address.NO_SOURCE));
+              session -> WriteHold.begin(session, repoint(session, Address.NO_SOURCE)));
       case RedisSteps.MAKE_WRITABLE -> makeWritable();
       case RedisSteps.REPLICATE -> replicateFrom();
       case RedisSteps.REQUIRE_REPLICAS -> alter(this::setRequiredReplicas);
-      case RedisSteps.HAND_OVER -> alter((session, state) -> handOver(session));
+      case RedisSteps.HAND_OVER -> alter(this::handOver);
+      case RedisSteps.REDIRECT_CLIENTS -> alter(this::redirectClients);
+      case RedisSteps.KILL_SERVER -> nodes.killEngine(step.node(), step.reason());
       case RedisSteps.SET_PRIORITY -> alter((session, state) -> setPriority(session));
       case RedisSteps.ANNOUNCE -> alter(this::announce);
       case RedisSteps.CONFIGURE_SENTINELS,
@@ -77,8 +79,38 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     return RedisLogins.explain(failure);
   }
 
-  private static void replicateFrom(RedisSession session, Address source) throws RedisFailure {
-    session.call("REPLICAOF", source.host(), String.valueOf(source.port()));
+  /** Returns the commands that change a replica's source. Readers that aren't blocked stay. */
+  private static List<List<String>> repoint(RedisSession session, Address source)
+      throws RedisFailure {
+    return WriteHold.concat(
+        ConnectedClient.commandsToDisconnectBlocked(session), replicaOf(source));
+  }
+
+  /** Returns the commands that change the source of a server that may have writers. */
+  private static List<List<String>> demote(Address source) {
+    return WriteHold.concat(WriteHold.DISCONNECT_ALL, replicaOf(source));
+  }
+
+  private static List<List<String>> replicaOf(Address source) {
+    return List.of(List.of("REPLICAOF", source.host(), String.valueOf(source.port())));
+  }
+
+  private static void makeReadOnly(RedisSession session, RedisServerState state)
+      throws RedisFailure {
+    boolean mayHaveWriters = state.isMaster() || state.hold().active();
+    WriteHold.end(
+        session,
+        state,
+        mayHaveWriters ? demote(Address.NO_SOURCE) : repoint(session, Address.NO_SOURCE));
+  }
+
+  private void redirectClients(RedisSession session, RedisServerState state)
+      throws RedisFailure, InterruptedException {
+    if (!state.hold().active()) {
+      throw changed("it holds no writes");
+    }
+    Thread.sleep(REDIRECT_DELAY);
+    session.pipeline(WriteHold.DISCONNECT_ALL);
   }
 
   private void makeWritable() {
@@ -87,8 +119,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
         (session, state) -> {
           // The new source has no replicas yet, so it can't require any.
           session.call("CONFIG", "SET", RedisServerState.MIN_REPLICAS, "0");
-          session.call("CLIENT", "UNPAUSE");
-          session.call("REPLICAOF", "NO", "ONE");
+          WriteHold.end(session, state, List.of(List.of("REPLICAOF", "NO", "ONE")));
         });
   }
 
@@ -115,18 +146,14 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
         session.call("CONFIG", "SET", "masteruser", sourceLogin.user());
         session.call("CONFIG", "SET", "masterauth", sourceLogin.password().reveal());
       }
-      // Paused writes of an old source's clients would be rejected, so those clients are
-      // disconnected. The pause must end, because it would also block the new source's writes.
-      if (flag(RedisSteps.DISCONNECT_CLIENTS)) {
-        session.call("CLIENT", "KILL", "TYPE", "normal");
-        session.call("CLIENT", "KILL", "TYPE", "pubsub");
-      }
-      session.call("CLIENT", "UNPAUSE");
       boolean encrypted = flag(RedisSteps.ENCRYPTED);
       if (state.tls().used() != encrypted) {
         session.call("CONFIG", "SET", RedisServerState.Tls.REPLICATION, encrypted ? "yes" : "no");
       }
-      replicateFrom(session, source);
+      WriteHold.end(
+          session,
+          state,
+          flag(RedisSteps.DISCONNECT_CLIENTS) ? demote(source) : repoint(session, source));
     });
   }
 
@@ -210,26 +237,35 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
   }
 
   /**
-   * Pauses writes, waits for the target to catch up, and makes the source read-only. After the
-   * pause, the source's offset covers every acknowledged write. Its clients stay paused until a
-   * later step disconnects them, and then reconnect to the new source.
+   * Pauses writes, waits for the target to catch up, and demotes the source. After the pause, the
+   * source's offset covers every acknowledged write. Its clients are disconnected. Until the target
+   * is promoted and the Service has changed, they may reach either server, so both hold writes.
    */
-  private void handOver(RedisSession session) throws RedisFailure, InterruptedException {
+  private void handOver(RedisSession session, RedisServerState state)
+      throws RedisFailure, InterruptedException {
+    if (!state.isMaster()) {
+      throw changed("it is not the source");
+    }
     Node to =
         nodes
             .find(step.argument(RedisSteps.TO))
             .orElseThrow(() -> changed("the switchover target is not in the spec"));
     try (RedisSession successor = connect(to)) {
-      boolean done = false;
-      session.call("CLIENT", "PAUSE", String.valueOf(WRITE_PAUSE.toMillis()), "WRITE");
+      // A Sentinel promotes it with the value that it had when it was last the source.
+      successor.call("CONFIG", "SET", RedisServerState.MIN_REPLICAS, "0");
+      boolean caughtUp = false;
+      WriteHold.pause(session);
       try {
         awaitOffset(successor, session.info().number("master_repl_offset"));
-        replicateFrom(session, Address.NO_SOURCE);
-        done = true;
+        caughtUp = true;
       } finally {
-        if (!done) {
-          session.call("CLIENT", "UNPAUSE");
+        if (!caughtUp) {
+          WriteHold.end(session, state, List.of());
         }
+      }
+      WriteHold.begin(session, demote(Address.NO_SOURCE));
+      if (flag(RedisSteps.HOLD_TARGET)) {
+        WriteHold.begin(successor, List.of());
       }
     }
   }

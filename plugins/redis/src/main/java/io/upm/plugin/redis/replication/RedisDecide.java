@@ -68,18 +68,22 @@ public final class RedisDecide {
 
   private Decision withSource(ReachableServer source) {
     var inSyncReplicas = new InSyncReplicas(situation, source);
+    var reattachDelay = new ReattachDelay(situation);
     return Questions.<Decision>first(
             () -> adoptManualPromotion(source),
             () -> demoteOtherWriters(source),
             () -> makeWritable(source),
             () -> recordReplicationId(source),
             () -> recordIsolation(source),
+            () -> lowerRequiredAcks(source),
             () -> configureReplicas(source),
-            new ReattachDelay(situation)::next,
+            reattachDelay::redirectClients,
             () -> reconcileRequiredAcks(source),
             inSyncReplicas::admit,
             inSyncReplicas::releaseIsolated,
+            reattachDelay::next,
             () -> RedisSwitchover.startIfRequested(situation, source),
+            () -> new ReplacedSource(situation).next(source),
             () -> awaitUnrelatedDataRemoval(),
             situation::awaitUnknown,
             () -> awaitReplication(source))
@@ -136,7 +140,7 @@ public final class RedisDecide {
   }
 
   public Optional<Decision> makeWritable(ReachableServer source) {
-    return source.state().isMaster()
+    return source.state().isMaster() && !source.state().hold().active()
         ? Optional.empty()
         : Optional.of(
             new Perform(
@@ -182,24 +186,33 @@ public final class RedisDecide {
                     "%s is no longer isolated".formatted(member.name())));
   }
 
+  /** Comes before isolated replicas are detached, because the source would reject writes. */
+  private Optional<Decision> lowerRequiredAcks(ReachableServer source) {
+    return source.state().requiredReplicas() > situation.replicaCount(source.name()) / 2
+        ? reconcileRequiredAcks(source)
+        : Optional.empty();
+  }
+
   private Optional<Decision> configureReplicas(ReachableServer source) {
     for (ReachableServer server : situation.known()) {
       RedisServerState state = server.state();
       // A server that is loading its data rejects commands.
       if (server.name().equals(source.name())
           || state.isLoading()
+          || new ReattachDelay(situation).delays(server)
           || hasUnrelatedData(situation, server)) {
         continue;
       }
-      if (!server.belongs() && !state.isDetached()) {
+      if (!server.belongs() && (!state.isDetached() || state.hold().active())) {
         return Optional.of(
             new Perform(
                 RedisSteps.makeReadOnly(server, "%s is isolated".formatted(server.name()))));
       }
       boolean useTls = situation.shouldUseTls(server, source);
       if (server.belongs()
-          && !new ReattachDelay(situation).delays(server)
-          && (!situation.replicatesFrom(server, source.member()) || state.tls().used() != useTls)) {
+          && (!situation.replicatesFrom(server, source.member())
+              || state.hold().active()
+              || state.tls().used() != useTls)) {
         return Optional.of(
             new Perform(
                 RedisSteps.replicate(

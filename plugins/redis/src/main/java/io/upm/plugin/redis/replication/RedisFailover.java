@@ -282,7 +282,7 @@ public final class RedisFailover {
 
   private Decision abort(String reason) {
     return new Decision.Remember(
-        new ReattachDelay(situation).afterFailover(source).withoutIntent(),
+        new ReattachDelay(situation).afterOperation(situation.memory(), source).withoutIntent(),
         "the failover from %s is aborted: %s".formatted(source, reason));
   }
 
@@ -290,7 +290,6 @@ public final class RedisFailover {
     ReachableServer successor = bestCandidate();
     return situation.recordAsSource(
         successor,
-        new Facts(new ReattachDelay(situation).afterFailover(successor.name())),
         "%s is promoted because source %s %s".formatted(successor.name(), source, reason));
   }
 

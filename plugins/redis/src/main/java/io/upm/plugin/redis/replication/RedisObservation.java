@@ -21,6 +21,7 @@ import java.util.Set;
  *     spec
  * @param announced the address that each server announces to its source; not read when Sentinels
  *     run in the servers' Pods
+ * @param killable the hung servers whose agent can kill them
  */
 public record RedisObservation(
     Instant at,
@@ -29,7 +30,8 @@ public record RedisObservation(
     Set<String> hung,
     Map<String, Reading<SentinelState>> sentinels,
     Map<String, Reading<SentinelState>> removedSentinels,
-    Map<String, Address> announced) {
+    Map<String, Address> announced,
+    Set<String> killable) {
   public RedisObservation {
     servers = Map.copyOf(servers);
     ended = Set.copyOf(ended);
@@ -37,6 +39,19 @@ public record RedisObservation(
     sentinels = Map.copyOf(sentinels);
     removedSentinels = Map.copyOf(removedSentinels);
     announced = Map.copyOf(announced);
+    killable = Set.copyOf(killable);
+  }
+
+  /** Creates an observation in which no server can be killed. */
+  public RedisObservation(
+      Instant at,
+      Map<String, Reading<RedisServerState>> servers,
+      Set<String> ended,
+      Set<String> hung,
+      Map<String, Reading<SentinelState>> sentinels,
+      Map<String, Reading<SentinelState>> removedSentinels,
+      Map<String, Address> announced) {
+    this(at, servers, ended, hung, sentinels, removedSentinels, announced, Set.of());
   }
 
   /** Creates an observation without Sentinels. */
@@ -47,7 +62,8 @@ public record RedisObservation(
 
   /** Returns a copy with another time and other server states. */
   RedisObservation with(Instant time, Map<String, Reading<RedisServerState>> others) {
-    return new RedisObservation(time, others, ended, hung, sentinels, removedSentinels, announced);
+    return new RedisObservation(
+        time, others, ended, hung, sentinels, removedSentinels, announced, killable);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.redis.client.BusyReply;
+import io.upm.plugin.redis.client.ConnectedClient;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.engine.RedisHealthFacts;
@@ -120,10 +121,12 @@ public final class RedisObserve {
         nodes.now(),
         refine(servers),
         unreachableWhere(servers, this::hasProcessEnded),
-        unreachableWhere(servers, node -> isHung(node) || partitioned.contains(node.name())),
+        unreachableWhere(
+            servers, node -> HungServer.isHung(node) || partitioned.contains(node.name())),
         sentinels,
         dismissed,
-        announced);
+        announced,
+        unreachableWhere(servers, HungServer::canBeKilled));
   }
 
   private static <T> Reading<T> part(
@@ -143,7 +146,7 @@ public final class RedisObserve {
     try (RedisSession session = session(node)) {
       Map<String, String> settings = settings(session);
       return new NodeState(
-          Optional.of(Reading.of(RedisServerState.of(session.info(), settings), nodes.now())),
+          Optional.of(Reading.of(state(session, settings), nodes.now())),
           Optional.empty(),
           Optional.of(
               new Address(
@@ -319,7 +322,7 @@ public final class RedisObserve {
       probeTcp(node);
     }
     return RedisLogins.session(
-        node, credential, suspect || isHung(node) ? SUSPECT_TIMEOUT : REPLY_TIMEOUT);
+        node, credential, suspect || HungServer.isHung(node) ? SUSPECT_TIMEOUT : REPLY_TIMEOUT);
   }
 
   /**
@@ -344,8 +347,20 @@ public final class RedisObserve {
   }
 
   static RedisServerState state(RedisSession session) throws RedisFailure {
-    Map<String, String> settings = settings(session);
-    return RedisServerState.of(session.info(), settings);
+    return state(session, settings(session));
+  }
+
+  private static RedisServerState state(RedisSession session, Map<String, String> settings)
+      throws RedisFailure {
+    RedisServerState.Hold hold =
+        "no".equals(settings.get(WriteHold.READ_ONLY))
+            ? new RedisServerState.Hold(
+                true,
+                ConnectedClient.list(session).stream()
+                    .filter(ConnectedClient::isWaitingApplication)
+                    .count())
+            : RedisServerState.Hold.NONE;
+    return RedisServerState.of(session.info(), settings, hold);
   }
 
   private static Map<String, String> settings(RedisSession session) throws RedisFailure {
@@ -380,12 +395,6 @@ public final class RedisObserve {
 
   private static boolean isSentinel(Node node) {
     return node.attendant().filter(unit -> unit.engine().equals(SentinelEngine.NAME)).isPresent();
-  }
-
-  /** Whether the process is running but doesn't answer its agent. */
-  private static boolean isHung(Node node) {
-    return node.health().filter(health -> !health.alive()).isPresent()
-        && !agentReports(node, RedisHealthFacts.LISTENING, "no");
   }
 
   private static boolean isReportedWritable(Node node) {

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param connectedReplicas the number of replicas that it reports as connected
  * @param priority {@code replica-priority}: Sentinels promote the lowest, and never 0
  * @param tls its TLS settings
+ * @param hold whether it holds writes
  */
 public record RedisServerState(
     String runId,
@@ -35,7 +36,46 @@ public record RedisServerState(
     MinReplicas minReplicas,
     int connectedReplicas,
     int priority,
-    Tls tls) {
+    Tls tls,
+    Hold hold) {
+  /** Creates the state of a server that holds no writes. */
+  public RedisServerState(
+      String runId,
+      String version,
+      Optional<Address> upstream,
+      int missedPings,
+      boolean syncing,
+      ReplicationPosition replication,
+      long keys,
+      Files files,
+      MinReplicas minReplicas,
+      int connectedReplicas,
+      int priority,
+      Tls tls) {
+    this(
+        runId,
+        version,
+        upstream,
+        missedPings,
+        syncing,
+        replication,
+        keys,
+        files,
+        minReplicas,
+        connectedReplicas,
+        priority,
+        tls,
+        Hold.NONE);
+  }
+
+  /**
+   * The state of a {@link WriteHold}.
+   *
+   * @param waitingClients the number of applications that wait on the server during the hold
+   */
+  public record Hold(boolean active, long waitingClients) {
+    static final Hold NONE = new Hold(false, 0);
+  }
 
   /** The setting for the number of replicas that a write requires. */
   static final String MIN_REPLICAS = "min-replicas-to-write";
@@ -164,7 +204,7 @@ public record RedisServerState(
    *
    * @param settings the replica and TLS settings
    */
-  static RedisServerState of(RedisInfo info, Map<String, String> settings) {
+  static RedisServerState of(RedisInfo info, Map<String, String> settings, Hold hold) {
     int ping = Integer.parseInt(settings.getOrDefault(PING_PERIOD, String.valueOf(PING_SECONDS)));
     boolean master = info.is("role", "master");
     Optional<Address> upstream =
@@ -186,7 +226,8 @@ public record RedisServerState(
         MinReplicas.of(settings),
         (int) info.number("connected_slaves"),
         Integer.parseInt(settings.getOrDefault(PRIORITY, "100")),
-        Tls.of(info, settings));
+        Tls.of(info, settings),
+        hold);
   }
 
   /** Redis counts whole seconds, so one second is subtracted for rounding. */
@@ -251,6 +292,7 @@ public record RedisServerState(
         minReplicas,
         connectedReplicas,
         priority,
-        tls.withAuthorities(authorities));
+        tls.withAuthorities(authorities),
+        hold);
   }
 }

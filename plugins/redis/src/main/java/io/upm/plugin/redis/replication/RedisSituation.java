@@ -241,8 +241,10 @@ public final class RedisSituation
   }
 
   public Decision recordAsSource(ReachableServer source, Facts facts, String reason) {
+    Memory next =
+        new ReattachDelay(this).afterOperation(facts.withSource(source).memory(), source.name());
     Memory withPreference =
-        new SourceWish(facts.withSource(source).memory()).noting(preferredSource());
+        new SourceWish(new ReplacedSource(this).afterPromotion(next)).noting(preferredSource());
     return new Decision.Remember(
         withPreference
             .withEpoch(withPreference.epoch() + 1)

@@ -24,8 +24,16 @@ public final class RedisSteps {
   /** Sets the number of replicas that a write requires. */
   static final String REQUIRE_REPLICAS = "need-replicas";
 
-  /** Pauses writes until the switchover target has caught up, then makes the source read-only. */
+  /** Pauses writes until the switchover target has caught up, then demotes the source. */
   static final String HAND_OVER = "hand-over";
+
+  /**
+   * Disconnects the clients of a server that holds writes, so that they reconnect to the source.
+   */
+  static final String REDIRECT_CLIENTS = "redirect-clients";
+
+  /** Makes an agent kill its hung server. */
+  static final String KILL_SERVER = "kill-server";
 
   /** Makes Sentinels monitor the source. */
   public static final String CONFIGURE_SENTINELS = "set-up-sentinels";
@@ -74,6 +82,9 @@ public final class RedisSteps {
   /** Whether to disconnect the clients, because they may have connected to this server to write. */
   static final String DISCONNECT_CLIENTS = "cutClients";
 
+  /** Whether the switchover target holds writes until it is promoted. */
+  static final String HOLD_TARGET = "holdTarget";
+
   private RedisSteps() {}
 
   static Step makeReadOnly(ReachableServer server, String reason) {
@@ -101,7 +112,10 @@ public final class RedisSteps {
   public static Step replicate(
       ReachableServer replica, ReachableServer source, boolean encrypted, String reason) {
     int port = encrypted ? source.state().tls().port() : source.member().at().port();
-    boolean mayHaveWriters = replica.state().isMaster() || replica.state().isDetached();
+    boolean mayHaveWriters =
+        replica.state().isMaster()
+            || replica.state().isDetached()
+            || replica.state().hold().active();
     return SERVER.step(
         REPLICATE,
         replica,
@@ -119,8 +133,21 @@ public final class RedisSteps {
     return SERVER.step(REQUIRE_REPLICAS, source, Map.of(COUNT, String.valueOf(replicas)), reason);
   }
 
-  static Step handOver(ReachableServer source, ReachableServer successor, String reason) {
-    return SERVER.step(HAND_OVER, source, Map.of(TO, successor.name()), reason);
+  static Step handOver(
+      ReachableServer source, ReachableServer successor, boolean holdTarget, String reason) {
+    return SERVER.step(
+        HAND_OVER,
+        source,
+        Map.of(TO, successor.name(), HOLD_TARGET, String.valueOf(holdTarget)),
+        reason);
+  }
+
+  static Step redirectClients(ReachableServer server, String reason) {
+    return SERVER.step(REDIRECT_CLIENTS, server, Map.of(), reason);
+  }
+
+  static Step killServer(String name, String reason) {
+    return new Step(KILL_SERVER, name, Map.of(), reason);
   }
 
   /**

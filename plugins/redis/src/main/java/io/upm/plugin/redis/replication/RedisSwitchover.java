@@ -23,7 +23,7 @@ public final class RedisSwitchover {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  private static final String FROM = "from";
+  static final String FROM = "from";
   private static final String FROM_RUN = "fromRunId";
 
   private final RedisSituation situation;
@@ -146,6 +146,8 @@ public final class RedisSwitchover {
                       RedisSteps.handOver(
                           oldSource,
                           candidate,
+                          // A hold would also hold the commands with which a Sentinel promotes it.
+                          /* holdTarget= */ !situation.hasManagedSentinels(),
                           "%s is taking over from %s"
                               .formatted(candidate.name(), oldSource.name()))))
           : abort("%s did not catch up in time".formatted(candidate.name()));

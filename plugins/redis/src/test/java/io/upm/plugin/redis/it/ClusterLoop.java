@@ -97,7 +97,7 @@ final class ClusterLoop extends DecisionLoop<RedisClusterSpec> {
     return new LiveNodes(
         listed.stream().map(RedisUnit::node).toList(),
         Map.of("redis", new Credential("admin", Password.of(password))),
-        node -> {});
+        node -> RedisUnit.killAndRestart(units, node));
   }
 
   private int portForPeers(String name, Endpoint target) {

@@ -2,8 +2,10 @@ package io.upm.plugin.redis.it;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.function.Supplier;
 
 /**
  * Forwards a loopback port to the same port of a container. The plugin runs outside the container,
@@ -11,12 +13,23 @@ import java.net.Socket;
  */
 final class LoopbackPort implements AutoCloseable {
   private final ServerSocket listener;
-  private final String container;
+  private final Supplier<InetSocketAddress> target;
 
   LoopbackPort(String container, int port) throws IOException {
-    this.container = container;
+    this(port, () -> new InetSocketAddress(container, port));
+  }
+
+  /**
+   * Forwards each connection to the current target, like a Service. The port 0 chooses a free one.
+   */
+  LoopbackPort(int port, Supplier<InetSocketAddress> target) throws IOException {
+    this.target = target;
     this.listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
     Thread.startVirtualThread(this::accept);
+  }
+
+  int port() {
+    return listener.getLocalPort();
   }
 
   private void accept() {
@@ -32,7 +45,8 @@ final class LoopbackPort implements AutoCloseable {
 
   private void forward(Socket client) {
     try (client;
-        var server = new Socket(container, listener.getLocalPort())) {
+        var server = new Socket()) {
+      server.connect(target.get());
       Thread.startVirtualThread(() -> copy(client, server));
       copy(server, client);
     } catch (IOException refused) {

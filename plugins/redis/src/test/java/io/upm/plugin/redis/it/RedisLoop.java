@@ -93,6 +93,6 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
                 MANAGER.attendants(spec(), memory()).stream().map(sentinels::get))
             .toList(),
         Map.of("redis", new Credential("admin", Password.of(password))),
-        node -> {});
+        node -> RedisUnit.killAndRestart(units, node));
   }
 }

@@ -68,6 +68,7 @@ final class RedisUnit implements AutoCloseable {
 
   private final EnginePlugin plugin;
   private boolean agent = true;
+  private boolean hangs;
   private Set<String> hiddenFacts = Set.of();
 
   private RedisUnit(EngineBox box, Instance instance, EnginePlugin plugin) {
@@ -303,7 +304,24 @@ final class RedisUnit implements AutoCloseable {
 
   /** Returns the node with the health that its agent would report. */
   Node node() {
-    return new Node(endpoint(), true, agent ? Optional.of(probe()) : Optional.empty());
+    var node = new Node(endpoint(), true, agent ? Optional.of(probe()) : Optional.empty());
+    return hangs ? node.withProcess(Node.ProcessPhase.RUNNING) : node;
+  }
+
+  /** Freezes the processes, but not the agent. */
+  void hang() {
+    hangs = true;
+    box.signal("STOP");
+  }
+
+  /** Does what the agent of that unit does when the runtime asks it to kill its engine. */
+  static void killAndRestart(List<RedisUnit> units, String name) {
+    RedisUnit unit =
+        units.stream().filter(one -> one.endpoint().name().equals(name)).findFirst().orElseThrow();
+    unit.kill();
+    unit.hangs = false;
+    unit.box.start(unit.lifecycle.start(unit.instance));
+    unit.lifecycle.companion(unit.instance).ifPresent(unit.box::start);
   }
 
   /** Freezes all processes and the agent, as on a hung node. */

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -135,6 +134,15 @@ public final class RedisModel {
     int priority = 100;
     String version = "7.0.15";
     Files files = READ;
+
+    boolean holdsWrites;
+
+    /** Whether clients are still routed to the server, and come back when they are disconnected. */
+    boolean routedTo;
+
+    /** Whether its agent reports that it hangs. */
+    boolean hangs;
+
     private final Map<String, Instant> heard = new HashMap<>();
 
     Server(String name) {
@@ -165,6 +173,8 @@ public final class RedisModel {
     /** Restarts the server as from an AOF: it keeps its data, but loses its replication ID. */
     void restart() {
       up = true;
+      hangs = false;
+      holdsWrites = false;
       run = fresh("run");
       history = fresh("history");
       former = "";
@@ -175,7 +185,7 @@ public final class RedisModel {
     }
 
     boolean answers() {
-      return up && !cut && !unseen && !mute && busy.isEmpty();
+      return up && !hangs && !cut && !unseen && !mute && busy.isEmpty();
     }
 
     boolean isConnectedTo(Server source) {
@@ -184,6 +194,8 @@ public final class RedisModel {
           && !cut
           && !source.cut
           && !source.mute
+          && !source.hangs
+          && !hangs
           && source.busy.isEmpty()
           && source.upstream.isEmpty()
           && upstream.filter(new Address(source.name, 6379)::equals).isPresent();
@@ -217,7 +229,8 @@ public final class RedisModel {
           new RedisServerState.MinReplicas(needed, lag),
           (int) servers.values().stream().filter(other -> other.isConnectedTo(this)).count(),
           priority,
-          RedisServerState.Tls.NONE);
+          RedisServerState.Tls.NONE,
+          new RedisServerState.Hold(holdsWrites, holdsWrites && routedTo ? 1 : 0));
     }
   }
 
@@ -308,7 +321,7 @@ public final class RedisModel {
         return last;
       }
       boolean waits = last instanceof Decision.WaitFor;
-      if (waits && memory.intent().isEmpty()) {
+      if (waits && memory.intent().isEmpty() && !last.toString().contains("no longer routed")) {
         return last;
       }
       pass(waits ? Duration.ofSeconds(1) : Duration.ofMillis(50));
@@ -330,18 +343,30 @@ public final class RedisModel {
             .filter(server -> !server.up && !server.cut && !server.unseen)
             .map(server -> server.name)
             .collect(Collectors.toSet());
-    return new RedisObservation(now, readings, ended);
+    Set<String> hung =
+        servers.values().stream()
+            .filter(server -> server.hangs)
+            .map(server -> server.name)
+            .collect(Collectors.toSet());
+    return new RedisObservation(now, readings, ended, hung, Map.of(), Map.of(), Map.of(), hung);
   }
 
   private void act(Step step) {
     Server server = server(step.node());
+    if (Set.of(RedisSteps.MAKE_READ_ONLY, RedisSteps.MAKE_WRITABLE, RedisSteps.REPLICATE)
+        .contains(step.kind())) {
+      server.holdsWrites = false;
+    }
     switch (step.kind()) {
+      case RedisSteps.REDIRECT_CLIENTS -> pass(Duration.ofMillis(500));
+      case RedisSteps.KILL_SERVER -> server.restart();
       case RedisSteps.MAKE_READ_ONLY -> server.upstream = Optional.of(Address.NO_SOURCE);
       case RedisSteps.DETACH_REPLICAS ->
           List.of(step.argument(RedisSteps.REPLICAS).split(",", -1))
-              .forEach(name ->
-                  Objects.requireNonNull(servers.get(name)).upstream =
-                      Optional.of(Address.NO_SOURCE));
+              .forEach(name -> {
+                server(name).upstream = Optional.of(Address.NO_SOURCE);
+                server(name).holdsWrites = true;
+              });
       case RedisSteps.MAKE_WRITABLE -> {
         server.needed = 0;
         server.upstream = Optional.empty();
@@ -361,6 +386,8 @@ public final class RedisModel {
       case RedisSteps.HAND_OVER -> {
         if (replicate(server(step.argument(RedisSteps.TO))) == 1) {
           server.upstream = Optional.of(Address.NO_SOURCE);
+          server.holdsWrites = true;
+          server(step.argument(RedisSteps.TO)).holdsWrites = true;
         }
       }
       default -> throw new AssertionError(step.toString());

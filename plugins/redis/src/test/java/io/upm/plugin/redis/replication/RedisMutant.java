@@ -184,6 +184,7 @@ enum RedisMutant {
         need,
         state.connectedReplicas(),
         state.priority(),
-        state.tls());
+        state.tls(),
+        state.hold());
   }
 }

@@ -15,7 +15,10 @@ class RedisServerStateTest {
   void aSourceThatDoesNotCheckItsReplicasInTimeRequiresNoAcks(String lag, int needed) {
     var settings = Map.of("min-replicas-to-write", "1", "min-replicas-max-lag", lag);
 
-    assertThat(RedisServerState.of(RedisInfo.parse("role:master"), settings).requiredReplicas())
+    assertThat(
+            RedisServerState.of(
+                    RedisInfo.parse("role:master"), settings, RedisServerState.Hold.NONE)
+                .requiredReplicas())
         .isEqualTo(needed);
   }
 
@@ -23,9 +26,15 @@ class RedisServerStateTest {
   void oneThatIsGivenAllDataDoesNotReadItsOwn() {
     String replica = "role:slave\r\nmaster_host:a\r\nmaster_port:1\r\nloading:1\r\n";
 
-    assertThat(RedisServerState.of(RedisInfo.parse(replica), Map.of()).isLoading()).isTrue();
     assertThat(
-            RedisServerState.of(RedisInfo.parse(replica + "master_sync_in_progress:1"), Map.of())
+            RedisServerState.of(RedisInfo.parse(replica), Map.of(), RedisServerState.Hold.NONE)
+                .isLoading())
+        .isTrue();
+    assertThat(
+            RedisServerState.of(
+                    RedisInfo.parse(replica + "master_sync_in_progress:1"),
+                    Map.of(),
+                    RedisServerState.Hold.NONE)
                 .isLoading())
         .isFalse();
   }

@@ -61,7 +61,9 @@ final class SimulatedServer {
   private @Nullable Instant syncedAt;
 
   private final Map<String, Follower> followers = new HashMap<>();
-  private Instant pausedUntil = Instant.EPOCH;
+
+  /** A hold stops the writes of clients and of the source alike. */
+  boolean holdsWrites;
 
   /** Rows whose clients wait for replicas, by their offsets. */
   private final TreeMap<Long, Integer> clients = new TreeMap<>();
@@ -100,11 +102,7 @@ final class SimulatedServer {
   }
 
   boolean takesWrites() {
-    return world.network().runs(name) && isMaster() && !isPaused() && need.isMet();
-  }
-
-  private boolean isPaused() {
-    return world.now().isBefore(pausedUntil);
+    return world.network().runs(name) && isMaster() && !holdsWrites && need.isMet();
   }
 
   RedisServerState state() {
@@ -123,7 +121,8 @@ final class SimulatedServer {
         need.state(),
         followers.size(),
         100,
-        RedisServerState.Tls.NONE);
+        RedisServerState.Tls.NONE,
+        new RedisServerState.Hold(holdsWrites, 0));
   }
 
   BitSet rows() {
@@ -163,7 +162,7 @@ final class SimulatedServer {
   /** Simulates {@code REPLICAOF NO ONE}, which starts a new replication ID. */
   void lead() {
     need.none();
-    pausedUntil = Instant.EPOCH;
+    holdsWrites = false;
     files.belong();
     if (isMaster()) {
       return;
@@ -185,11 +184,9 @@ final class SimulatedServer {
     }
     successor.receive(this);
     follow(Address.NO_SOURCE);
+    holdsWrites = true;
+    successor.holdsWrites = true;
     return true;
-  }
-
-  void unpause() {
-    pausedUntil = Instant.EPOCH;
   }
 
   /**
@@ -220,7 +217,7 @@ final class SimulatedServer {
   void start() {
     upstream = Optional.of(Address.NO_SOURCE);
     need.reset();
-    pausedUntil = Instant.EPOCH;
+    holdsWrites = false;
     former = "";
     users.start();
     if (!files.start()) {
@@ -344,6 +341,9 @@ final class SimulatedServer {
 
   /** Receives the new rows, and acknowledges them. */
   private void receive(SimulatedServer source) {
+    if (holdsWrites) {
+      return;
+    }
     files.take(source.files, (int) (source.offset - offset));
     if (!id.equals(source.id)) {
       disconnectReplicas();

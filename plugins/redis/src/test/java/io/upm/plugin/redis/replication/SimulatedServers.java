@@ -190,10 +190,13 @@ final class SimulatedServers
       throw changed(step, "it reads its files");
     }
     switch (step.kind()) {
-      case RedisSteps.MAKE_READ_ONLY -> server.follow(Address.NO_SOURCE);
+      case RedisSteps.MAKE_READ_ONLY -> {
+        server.holdsWrites = false;
+        server.follow(Address.NO_SOURCE);
+      }
       case RedisSteps.MAKE_WRITABLE -> open(server, step);
       case RedisSteps.REPLICATE -> {
-        server.unpause();
+        server.holdsWrites = false;
         server.follow(server(step.argument(RedisSteps.SOURCE)).address());
       }
       case RedisSteps.REQUIRE_REPLICAS ->
@@ -210,7 +213,10 @@ final class SimulatedServers
             .toList();
     replicas.stream()
         .filter(one -> answers(one.name))
-        .forEach(one -> one.follow(Address.NO_SOURCE));
+        .forEach(one -> {
+          one.holdsWrites = true;
+          one.follow(Address.NO_SOURCE);
+        });
     if (!replicas.stream().allMatch(one -> answers(one.name))) {
       throw changed(step, "a server does not answer");
     }
@@ -306,6 +312,9 @@ final class SimulatedServers
     SimulatedServer source = memory.source().map(this::server).orElse(null);
     if (source == null || !source.takesWrites()) {
       return Optional.of("no server takes writes\n" + this);
+    }
+    if (servers.values().stream().anyMatch(server -> server.holdsWrites)) {
+      return Optional.of("a server still holds writes\n" + this);
     }
     return servers.values().stream()
         .filter(server -> !isolated.contains(server.name) && !server.rows().equals(source.rows()))

@@ -3,6 +3,7 @@ package io.upm.plugin.redis.replication.sentinel;
 import io.upm.plugin.kit.Questions;
 import io.upm.plugin.redis.replication.Address;
 import io.upm.plugin.redis.replication.InSyncReplicas;
+import io.upm.plugin.redis.replication.ReattachDelay;
 import io.upm.plugin.redis.replication.RedisDecide;
 import io.upm.plugin.redis.replication.RedisFailover;
 import io.upm.plugin.redis.replication.RedisFirstSource;
@@ -11,6 +12,7 @@ import io.upm.plugin.redis.replication.RedisSituation;
 import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
 import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.plugin.redis.replication.RedisSwitchover;
+import io.upm.plugin.redis.replication.ReplacedSource;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;
@@ -165,6 +167,7 @@ public final class ManagedSentinels {
   }
 
   private Decision maintain(ReachableServer source) {
+    var reattachDelay = new ReattachDelay(situation);
     return Questions.<Decision>first(
             () -> standalone.resetOnDuplicateAddress(source),
             () -> makeWritable(source),
@@ -173,15 +176,18 @@ public final class ManagedSentinels {
             () -> common.recordReplicationId(source),
             standalone::announceAddress,
             () -> attachReplicas(source),
+            reattachDelay::redirectClients,
             () -> standalone.disableReplicationTls(source),
             () -> common.reconcileRequiredAcks(source),
             () -> new InSyncReplicas(situation, source).admit(),
+            reattachDelay::next,
             () -> standalone.awaitPlainPort(source),
             standalone::registerSentinels,
             () -> configureSentinels(source),
             () -> resetStaleSentinel(source),
             () -> restoreDefaultPriority(),
             () -> RedisSwitchover.startIfRequested(situation, source),
+            () -> new ReplacedSource(situation).next(source),
             () -> common.awaitUnrelatedDataRemoval(),
             situation::awaitUnknown,
             () -> common.awaitReplication(source),
@@ -191,7 +197,7 @@ public final class ManagedSentinels {
 
   private Optional<Decision> makeWritable(ReachableServer source) {
     if (source.state().isMaster()) {
-      return Optional.empty();
+      return common.makeWritable(source);
     }
     boolean nobodyElseWill =
         source.state().isDetached()
@@ -215,7 +221,10 @@ public final class ManagedSentinels {
                 && one.belongs()
                 && !one.state().isLoading()
                 && !RedisDecide.hasUnrelatedData(situation, one)
-                && (one.state().isDetached() || settled && one.state().isMaster()))
+                && !new ReattachDelay(situation).delays(one)
+                && (one.state().isDetached()
+                    || one.state().hold().active()
+                    || settled && one.state().isMaster()))
         .map(one ->
             new Perform(
                 RedisSteps.replicate(
