@@ -19,6 +19,7 @@ declare_tests() {
   if ((!DEFAULT_TIER)); then for_agent+=" servers"; fi
   if ! has_only_quick nodes || ! has_only_quick alone; then on_nodes+=" servers"; fi
   if is_due nodes/MysqlSmokeIT || is_due nodes/MysqlArchiveIT || is_due nodes/BucketRulesIT || is_due nodes/PostgresStolenKeyIT || is_due alone/MysqlSmallVolumeIT; then on_nodes+=" minio"; fi
+  if is_due nodes/RedisWorkersIT; then on_nodes+=" client_tools"; fi
   step minio "packaged object store for tests" "" engines
   step servers "registry and object store for tests" "programs go"
   step containers "containers for integration tests" packages engines

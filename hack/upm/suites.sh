@@ -6,7 +6,7 @@
 #
 #   quick          It is in the default tier. All others are in the second tier.
 #   side-by-side   It may run beside others of its suite.
-#   client-tools   In a plugin: it runs the tools of hack/client-tools.
+#   client-tools   It runs the tools of hack/client-tools.
 #   scenarios      In acceptance: it runs the suite of upm-scenarios.
 #   authors        In acceptance: it builds a plugin's project and needs no node.
 #   hub            In acceptance: it needs the hub on the nodes, a browser and the console's dependencies.
@@ -88,6 +88,7 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"
   [MysqlAwkwardRestoreIT]=plugins/mysql/src/test/resources/awkward [PostgresAwkwardRestoreIT]=plugins/postgresql/src/test/resources/awkward
   [MysqlScenariosIT]=plugins/mysql/src/test/resources/awkward [PostgresScenariosIT]=plugins/postgresql/src/test/resources/awkward
+  [JobQueuesIT]="docs/operate/databases.md docs/redis/clients.md" [RedisWorkersIT]="docs/operate/databases.md docs/redis/clients.md"
   [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward
   [BucketAuthenticationIT]="acceptance/released/bucket plugins/mysql/src/main plugins/postgresql/src/main"
   [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)

@@ -70,18 +70,23 @@ do_hub_mysql() {
   conda_package "$HUB_MYSQL_DIR" "mysql-server=$HUB_MYSQL_VERSION"
 }
 
-# Debezium, Flyway, Django and mysqldump, which tests run as declared users.
+# Debezium, Flyway, Django, mysqldump, Celery, RQ and BullMQ, which tests run as declared users.
 do_client_tools() {
   lower_priority
-  local sources=$REPO/hack/client-tools tools=$CLIENT_TOOLS_DIR complete
-  complete=$tools/.complete-$MYSQL_CLIENT_VERSION-$(cat "$sources"/{pom.xml,requirements.txt} | sha256sum | cut -c1-16)
+  local sources=$REPO/hack/client-tools tools=$CLIENT_TOOLS_DIR complete nodejs
+  nodejs=$("$REPO/hack/console" path)
+  complete=$tools/.complete-$MYSQL_CLIENT_VERSION-$(cat "$sources"/{pom.xml,requirements.txt,package.json} | sha256sum | cut -c1-16)
   if [[ ! -e $complete ]]; then
     rm -rf "$tools"
     maven --quiet --file "$sources/pom.xml" dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$tools/lib"
     python_packages "$tools/python" --requirement "$sources/requirements.txt"
+    cp "$sources/package.json" "$tools"
+    PATH=$nodejs:$PATH npm install --silent --ignore-scripts --omit=optional --no-audit --no-fund --prefix "$tools"
     conda_package "$tools/mysql" "mysql-client=$MYSQL_CLIENT_VERSION"
     touch "$complete"
   fi
+  ln -sfn "$nodejs" "$tools/nodejs"
+  cp -r "$sources/queues" "$tools"
   "$JAVA_HOME/bin/javac" -proc:none -cp "$tools/lib/*" -d "$tools/classes" "$sources"/*.java
   cp -r "$sources"/{run,store} "$tools"
 }

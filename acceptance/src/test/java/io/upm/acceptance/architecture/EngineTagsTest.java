@@ -53,7 +53,15 @@ class EngineTagsTest {
           "elasticsearch");
 
   private static final Set<String> OTHER_TAGS =
-      Set.of("quick", "side-by-side", "base-image", "docs", "scenarios", "hub", "two-clusters");
+      Set.of(
+          "quick",
+          "side-by-side",
+          "base-image",
+          "docs",
+          "scenarios",
+          "hub",
+          "two-clusters",
+          "client-tools");
 
   /**
    * Maps a tag to the pattern of code that needs it. For all other plugins, the pattern is the name

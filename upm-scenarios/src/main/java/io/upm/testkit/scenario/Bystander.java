@@ -42,7 +42,9 @@ public interface Bystander extends AutoCloseable {
     /** Every unit gets an empty volume, one after the other. */
     NEW_VOLUMES,
     /** A consumer should stop until {@link #resume}, and keep its position. */
-    STOPPED_CONSUMERS
+    STOPPED_CONSUMERS,
+    /** The user stops the set or a unit, so too few units may be left to accept writes. */
+    STOPPED_UNITS
   }
 
   /** Describes a step of the walk. */

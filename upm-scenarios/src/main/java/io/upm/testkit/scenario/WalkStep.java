@@ -79,6 +79,7 @@ record WalkStep(WalkOperation first, WalkOperation second, int delaySeconds) {
         case PRIMARY_POD_LOSS, REPLICA_POD_LOSS -> traits.add(Bystander.Trait.CRASH);
         case BACKUP, DUMP, LOG_ARCHIVING -> traits.add(Bystander.Trait.BACKUP);
         case VOLUME_REPLACEMENT -> traits.add(Bystander.Trait.NEW_VOLUMES);
+        case HIBERNATION, REPLICA_STOP -> traits.add(Bystander.Trait.STOPPED_UNITS);
         default -> {}
       }
     }

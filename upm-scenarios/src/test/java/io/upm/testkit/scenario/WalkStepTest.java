@@ -44,6 +44,8 @@ class WalkStepTest {
   @Test
   void theTextOfAStepDecidesWhatBystandersExpect() {
     assertThat(WalkStep.parse("restart+switchover+2").forBystanders().traits()).isEmpty();
+    assertThat(WalkStep.parse("hibernation+restart+0").forBystanders().traits())
+        .containsOnly(Bystander.Trait.STOPPED_UNITS);
     assertThat(WalkStep.parse("dump+primary-pod-loss+0").forBystanders().traits())
         .containsOnly(Bystander.Trait.BACKUP, Bystander.Trait.CRASH);
     assertThat(WalkStep.parse("restart+volume-replacement+5").forBystanders().traits())

@@ -30,6 +30,45 @@ public final class ClientTools {
   /** Like {@link #run}, and repeats another client's work twice a second meanwhile. */
   public static String runBeside(Runnable work, String... command)
       throws IOException, InterruptedException {
+    return supervise(
+        (tool, _) -> {
+          long start = System.nanoTime();
+          while (!tool.waitFor(INTERVAL) && System.nanoTime() - start < TIMEOUT.toNanos()) {
+            work.run();
+          }
+        },
+        command);
+  }
+
+  /**
+   * Like {@link #run}, for a tool that prints the line {@code ready}, and ends after its standard
+   * input has ended. The work runs once in between, and may take any time.
+   */
+  public static String runAround(Runnable work, String... command)
+      throws IOException, InterruptedException {
+    return supervise(
+        (tool, log) -> {
+          long start = System.nanoTime();
+          while (!Files.readAllLines(log).contains("ready")) {
+            if (tool.waitFor(INTERVAL) || System.nanoTime() - start > TIMEOUT.toNanos()) {
+              throw new AssertionError(
+                  "%s didn't become ready:%n%s".formatted(command[0], Files.readString(log)));
+            }
+          }
+          work.run();
+          tool.getOutputStream().close();
+          tool.waitFor(TIMEOUT);
+        },
+        command);
+  }
+
+  /** Returns when the tool should have ended. */
+  private interface Wait {
+    void forTool(Process tool, Path log) throws IOException, InterruptedException;
+  }
+
+  private static String supervise(Wait wait, String... command)
+      throws IOException, InterruptedException {
     String program = System.getenv().getOrDefault("UPM_CLIENT_TOOLS", "");
     Assumptions.assumeFalse(program.isEmpty(), "UPM_CLIENT_TOOLS is not set");
     var line = new ArrayList<>(List.of(command));
@@ -39,10 +78,7 @@ public final class ClientTools {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process tool = builder.start();
     try {
-      long start = System.nanoTime();
-      while (!tool.waitFor(INTERVAL) && System.nanoTime() - start < TIMEOUT.toNanos()) {
-        work.run();
-      }
+      wait.forTool(tool, log);
       if (tool.isAlive() || tool.exitValue() != 0) {
         throw new AssertionError(
             "%s %s:%n%s"

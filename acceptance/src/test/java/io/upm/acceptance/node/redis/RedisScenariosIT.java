@@ -7,21 +7,30 @@ import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.NodeScenarios;
 import io.upm.acceptance.node.support.RedisLedger;
 import io.upm.testkit.scenario.Applicability;
+import io.upm.testkit.scenario.Bystander;
 import io.upm.testkit.scenario.ScenarioSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
-/** Runs the scenario suite on Redis in the mode {@code replication}. */
+/**
+ * Runs the scenario suite on Redis in the mode {@code replication}. For a walk, {@code
+ * UPM_WALK_EXAMPLE} may name the example with Sentinels or with Valkey.
+ */
 @Tag("side-by-side")
 @Tag("scenarios")
 @Tag("redis")
 class RedisScenariosIT extends NodeScenarios {
+  private static final String EXAMPLE =
+      System.getenv().getOrDefault("UPM_WALK_EXAMPLE", "redis-replication.yaml");
+  private static final boolean HAS_SENTINELS = EXAMPLE.equals("redis-sentinel.yaml");
+
   /** The connection of the declared user. Redis closes it when the user is dropped. */
   private Jedis userSession;
 
@@ -32,7 +41,7 @@ class RedisScenariosIT extends NodeScenarios {
 
   @Override
   public String manifest() throws IOException {
-    return example("redis-replication.yaml");
+    return example(EXAMPLE);
   }
 
   @Override
@@ -134,7 +143,22 @@ class RedisScenariosIT extends NodeScenarios {
   /** The writer waits until a replica confirms each write. */
   @Override
   public int minimumUnitsWithData() {
-    return 2;
+    return HAS_SENTINELS ? 3 : 2;
+  }
+
+  @Override
+  public Applicability<Bystanders> bystanders() {
+    return Applicability.of(
+        new Bystanders(
+            Map.of(),
+            Stream.of(RedisConsumer.values())
+                .<Bystander.Starter>map(consumer -> set -> new RedisBystander(set, consumer))
+                .toList()));
+  }
+
+  @Override
+  public boolean replacesVolumes() {
+    return !HAS_SENTINELS;
   }
 
   @Override
