@@ -19,6 +19,8 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the command against a real API server. The test answers its calls; the plugins test the
@@ -148,6 +151,29 @@ class ImportCommandIT {
     assertThat(output.toString()).contains("CLEAN;");
     assertThat(calls.getLast().getSpec().parameterTree().path("targetOnly").asBoolean()).isTrue();
     assertThat(importSecrets()).isEmpty();
+  }
+
+  @Test
+  void checksASourceWithoutUserAndPassword() {
+    succeed("Checked.", "blockers", "");
+
+    assertThat(run("--from", "redis://old.example", "--no-password", "--check")).isZero();
+
+    assertThat(calls.getLast().getSpec().parameterTree().toString()).contains("\"user\":\"\"");
+  }
+
+  @Test
+  void uploadsNoFileAfterABlocker(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("dump.rdb");
+    assertThat(run("--file", file.toString())).isEqualTo(2);
+    Files.writeString(file, "data");
+    succeed("The import can't start.", "blockers", "The UnitSet has keys.");
+
+    assertThat(run("--file", file.toString(), "--yes")).isEqualTo(1);
+
+    assertThat(output.toString()).containsSubsequence("Fix first:", "has keys");
+    assertThat(calls.getLast().getSpec().parameterTree().toString())
+        .contains("\"step\":\"prepare\"", "\"bytes\":4");
   }
 
   private void succeed(String message, String key, String value) {
