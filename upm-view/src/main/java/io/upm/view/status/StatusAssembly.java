@@ -23,7 +23,7 @@ import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.Subject;
 import io.upm.view.StatusView.TopologyRow;
 import io.upm.view.StatusView.UnitRow;
-import io.upm.view.advice.FirstBackup;
+import io.upm.view.advice.FirstBackupHint;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RootCauseFilter;
@@ -178,7 +178,7 @@ public final class StatusAssembly {
 
   private List<Concern> concerns() {
     var concerns = new ArrayList<Concern>();
-    var firstBackup = new FirstBackup(snapshot);
+    var firstBackup = new FirstBackupHint(snapshot);
     for (var unit : snapshot.units()) {
       ProblemFinder.inConditions(
               ProblemFinder.Subject.of(unit),

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Replaces the hint of a primary that has no backup while one is in progress. Its agent reports
  * that, and doesn't know of Backup objects. It does no I/O.
  */
-public record FirstBackup(Snapshot snapshot) {
+public record FirstBackupHint(Snapshot snapshot) {
 
   /** Returns a problem of a unit, with a hint to wait if it is about the missing backup. */
   public Concern withHintToWait(Unit unit, Concern concern) {
