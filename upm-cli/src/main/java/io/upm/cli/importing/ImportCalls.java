@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -24,10 +26,12 @@ import io.upm.view.operation.TargetReader;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs import actions on a UnitSet's current primary, and shows their progress. */
 final class ImportCalls {
   private static final String LABEL = "upm.io/import";
+  private static final String FILE = "file";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** The calls that change something are kept for a day, as a record. */
@@ -55,7 +59,17 @@ final class ImportCalls {
    * @throws CliException if it fails, or doesn't end in time
    */
   GrpcCallStatus run(String step, Secret secret, ObjectNode options) throws InterruptedException {
-    return await(create(step, secret, options));
+    return await(
+        create(
+            step,
+            ImportSecret.value(secret, ImportSecret.ID),
+            ImportSecret.parameters(secret).setAll(options),
+            new GrpcCallSpec.SecretReference(secret.getMetadata().getName())));
+  }
+
+  /** Runs the action {@code import-file}, which needs no Secret. */
+  GrpcCallStatus runForFile(ObjectNode parameters) throws InterruptedException {
+    return await(create(FILE, parameters.path(ImportSecret.ID).asText(), parameters, null));
   }
 
   /**
@@ -130,15 +144,20 @@ final class ImportCalls {
             : "");
   }
 
-  private GrpcCall create(String step, Secret secret, ObjectNode options) {
-    Unit primary = primary();
+  private GrpcCall create(
+      String step,
+      String id,
+      ObjectNode parameters,
+      GrpcCallSpec.@Nullable SecretReference secret) {
+    boolean isFirst = step.equals("check") || parameters.path("step").asText().equals("prepare");
+    Unit primary = isFirst ? unitForCheck() : primary();
     boolean isQuery = step.equals("status") || step.equals("check");
     var call = new GrpcCall();
     call.setMetadata(
         new ObjectMetaBuilder()
             .withGenerateName("%s-import-%s-".formatted(set.getMetadata().getName(), step))
             .withNamespace(set.getMetadata().getNamespace())
-            .addToLabels(LABEL, ImportSecret.value(secret, ImportSecret.ID))
+            .addToLabels(LABEL, id)
             .withOwnerReferences(ImportSecret.owner(set))
             .build());
     call.setSpec(
@@ -146,8 +165,8 @@ final class ImportCalls {
             primary.getMetadata().getName(),
             EngineContainer.of(primary).map(EngineContainer::type).orElse(""),
             "import-" + step,
-            ImportSecret.parameters(secret).setAll(options),
-            new GrpcCallSpec.SecretReference(secret.getMetadata().getName()),
+            parameters,
+            secret,
             isQuery ? QUERY_TTL_SECONDS : RECORD_TTL_SECONDS,
             null,
             null,
@@ -165,10 +184,22 @@ final class ImportCalls {
     }
   }
 
-  private Unit primary() {
+  /** A ready set may have no single primary. Its plugin then says why it can't import. */
+  private Unit unitForCheck() {
+    boolean ready =
+        set.getStatus() != null
+            && Conditions.isTrue(set.getStatus().conditions(), ConditionTypes.READY);
+    return ready ? readTarget().preferredUnit() : primary();
+  }
+
+  private Target readTarget() {
+    return new TargetReader(client, set.getMetadata().getNamespace())
+        .find("unitset/" + set.getMetadata().getName());
+  }
+
+  Unit primary() {
     String name = set.getMetadata().getName();
-    Target target =
-        new TargetReader(client, set.getMetadata().getNamespace()).find("unitset/" + name);
+    Target target = readTarget();
     return target.units().stream()
         .filter(unit -> target.units().size() == 1 || target.isPrimary(unit))
         .findFirst()
@@ -182,7 +213,9 @@ final class ImportCalls {
   private static CliException unsupported(GrpcCall call) {
     return new CliException(
         ExitCodes.FAILURE,
-        "the %1$s plugin can't import from another server. To list its actions, run: upm explain %1$s"
-            .formatted(call.getSpec().type()));
+        "the %1$s plugin can't import from %2$s. To list its actions, run: upm explain %1$s"
+            .formatted(
+                call.getSpec().type(),
+                call.getSpec().action().endsWith(FILE) ? "a file" : "another server"));
   }
 }

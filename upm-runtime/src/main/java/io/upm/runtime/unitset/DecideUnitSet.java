@@ -9,6 +9,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.engine.ImageName;
+import io.upm.runtime.unit.MinimumMemory;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.SetSubject;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  *       unknown, and no ready unit is removed while the topology of the remaining ones isn't ready.
  *   <li>A changed template is rolled out in {@link RollingOrder}. All other changes reach every
  *       unit at once.
+ *   <li>An outdated status of the topology permits no removal, and no restart of a healthy unit.
  * </ol>
  */
 public final class DecideUnitSet {
@@ -73,7 +75,11 @@ public final class DecideUnitSet {
     LegacyLabels legacyLabels = LegacyLabels.of(view, subject);
     List<Problem> implied =
         Stream.concat(
-                legacyLabels.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream(),
+                legacyLabels
+                    .problem(view)
+                    .or(() -> GroupMembership.changeOfGroup(view))
+                    .or(() -> MinimumMemory.check(view.set().getSpec(), view.units()))
+                    .stream(),
                 view.references().backup().problems().stream())
             .toList();
     return switch (SetValidation.validate(view.set(), subject, view.references().ports())) {
@@ -183,12 +189,16 @@ public final class DecideUnitSet {
     Map<String, String> needed =
         new HashMap<>(view.topology().state().map(state -> state.needed()).orElse(Map.of()));
     needed.putAll(holds);
-    return replicasFirst.orElseGet(() ->
-        DeferredRollout.plan(
-            view,
-            plan,
-            candidates,
-            due -> RollingOrder.nextBatch(due, strategy, primary(), needed)));
+    RollingOrder.Rollout rollout =
+        replicasFirst.orElseGet(() ->
+            DeferredRollout.plan(
+                view,
+                plan,
+                candidates,
+                due -> RollingOrder.nextBatch(due, strategy, primary(), needed)));
+    return view.isTopologyOutdated() && !strategy.onDelete()
+        ? RollingOrder.withoutCurrentStatus(rollout, candidates, view.primary())
+        : rollout;
   }
 
   /**
@@ -229,6 +239,7 @@ public final class DecideUnitSet {
     String name = unit.getMetadata().getName();
     boolean outdatedPod = !unit.getSpec().replacesPod() && !UnitState.isUpdated(unit);
     boolean outdatedTemplate = !plan.inputsHash(name).equals(UnitObjects.inputsHash(unit));
+    boolean pending = unit.getSpec().running() && isPending(name);
     return new RollingOrder.Candidate(
         name,
         UnitLabels.ordinal(unit),
@@ -236,7 +247,8 @@ public final class DecideUnitSet {
         UnitState.isReady(unit),
         UnitState.isSettled(unit)
             && !UnitState.isWithinMinReady(unit, plan.spec().minReady(), view.now())
-            && !(unit.getSpec().running() && isPending(name)));
+            && !pending,
+        pending);
   }
 
   /**
