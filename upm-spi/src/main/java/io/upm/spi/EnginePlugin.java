@@ -266,8 +266,9 @@ public interface EnginePlugin {
   }
 
   /**
-   * Whether every unit has all data in this mode, and the topology refills a unit that starts on
-   * empty volumes. The host may then replace volumes one unit at a time.
+   * Whether the topology refills a unit that starts on empty volumes in this mode. The host may
+   * then replace volumes one unit at a time. Unless every unit has all data, also implement {@link
+   * TopologyManager#replacementObstacle}.
    */
   default boolean refillsEmptyUnits(String mode) {
     return false;

@@ -5,6 +5,7 @@ import io.upm.host.plugin.PluginFault;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class ReplacementCheck {
       return Optional.of(lastRefusal.message());
     }
     TopologyResource object = reader.get().orElse(null);
-    if (object == null || !isSteadyReplica(object, node)) {
+    if (object == null || steadySource(object).isEmpty()) {
       return Optional.of(NOT_READY);
     }
     Optional<String> obstacle =
@@ -59,17 +60,18 @@ final class ReplacementCheck {
     // A failover or switchover may have begun while the plugin was asked.
     return reader
             .get()
-            .filter(now -> now.generation() == object.generation() && isSteadyReplica(now, node))
+            .filter(now ->
+                now.generation() == object.generation()
+                    && steadySource(now).equals(steadySource(object)))
             .isPresent()
         ? Optional.empty()
         : Optional.of(NOT_READY);
   }
 
-  private static boolean isSteadyReplica(TopologyResource object, String node) {
+  /** Returns the source of a topology that is ready and isn't changing it. */
+  private static Optional<String> steadySource(TopologyResource object) {
     Memory memory = MemoryFields.read(object.status());
-    return object.ready()
-        && memory.intent().isEmpty()
-        && memory.source().filter(source -> !source.equals(node)).isPresent();
+    return memory.source().filter(_ -> object.ready() && memory.intent().isEmpty());
   }
 
   private Optional<String> ask(ReconcileContext context, String node) {
@@ -103,5 +105,17 @@ final class ReplacementCheck {
         .map(node ->
             "Unit %1$s doesn't replicate. If it is fenced, run: upm unfence %1$s -n %2$s"
                 .formatted(node.name(), namespace));
+  }
+
+  /** If every node accepts writes, the source is only the node that administration goes through. */
+  static Optional<String> findPrimaryObstacle(TopologyReport report, Memory memory, String node) {
+    boolean hasNoPrimary =
+        report.nodes().size() > 1
+            && report.nodes().stream()
+                .allMatch(one -> one.route().equals(Optional.of(NodeReport.Route.READWRITE)));
+    return memory
+        .source()
+        .filter(source -> source.equals(node) && !hasNoPrimary)
+        .map(_ -> "It is the primary. Switch over to another unit first.");
   }
 }

@@ -22,6 +22,7 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -201,13 +202,14 @@ final class TopologyObserver {
           topology,
           "replacementObstacle",
           OBSERVE_TIMEOUT,
-          () ->
-              ReplacementCheck.findObstacleIn(
-                      topology.report(seen.spec(), seen.value(), memory),
-                      context.object().namespace())
-                  .or(() ->
-                      topology.replacementObstacle(
-                          seen.spec(), seen.value(), memory, node, seen.nodes())));
+          () -> {
+            TopologyReport report = topology.report(seen.spec(), seen.value(), memory);
+            return ReplacementCheck.findObstacleIn(report, context.object().namespace())
+                .or(() -> ReplacementCheck.findPrimaryObstacle(report, memory, node))
+                .or(() ->
+                    topology.replacementObstacle(
+                        seen.spec(), seen.value(), memory, node, seen.nodes()));
+          });
     } finally {
       closeSessions();
     }

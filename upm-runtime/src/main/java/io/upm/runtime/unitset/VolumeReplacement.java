@@ -15,7 +15,8 @@ import java.util.Set;
  * Has no side effects.
  *
  * <p>Only a replica loses its volumes, and only while all units are ready and the topology has
- * taken each one back. The primary is last, after a switchover.
+ * taken each one back. The primary is last, after a switchover. In a cluster without a primary, the
+ * unit that status names as the source is last too, but needs no switchover.
  *
  * @param now the unit whose PVCs and Pod are deleted now
  * @param rollout the progress, in the form of a rolling update
@@ -48,7 +49,10 @@ record VolumeReplacement(Optional<Unit> now, RollingOrder.Rollout rollout) {
           new RollingOrder.Rollout(Set.of(), names, "new volumes, until " + obstacle.get()));
     }
     Optional<Unit> replica =
-        waiting.stream().filter(unit -> !nameOf(unit).equals(view.primary())).findFirst();
+        waiting.stream()
+            .filter(unit -> !nameOf(unit).equals(view.primary()))
+            .findFirst()
+            .or(() -> waiting.stream().findFirst().filter(_ -> mayHaveNoPrimary(view)));
     return new VolumeReplacement(
         replica,
         replica.isPresent()
@@ -58,6 +62,18 @@ record VolumeReplacement(Optional<Unit> now, RollingOrder.Rollout rollout) {
                 names,
                 "a switchover, and then new volumes",
                 Optional.of(view.primary()).filter(_ -> !view.successor().isEmpty())));
+  }
+
+  /**
+   * Such a topology guards each node itself, and offers no switchover. The check before the
+   * deletion confirms it with a fresh report.
+   */
+  private static boolean mayHaveNoPrimary(ObservedSet view) {
+    return view.successor().isEmpty()
+        && view.topology()
+            .state()
+            .filter(state -> state.needed().containsKey(state.source()))
+            .isPresent();
   }
 
   static boolean isPending(ObservedSet view) {

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Validates volumes and their mount paths. */
 final class VolumeRules {
   private static final int MIN_UNITS_FOR_REPLACEMENT = 3;
+  private static final String REPLACEMENT_HINT =
+      "With spec.storagePolicy.allowReplacement, UPM refills the units of a replicated set on new volumes";
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._@+-]+)+");
   private static final String PATH_ALLOWED =
@@ -105,9 +107,18 @@ final class VolumeRules {
               "true",
               refills
                   ? "scale the set to at least three units first, so that two keep the data"
-                  : "remove it, because only a primary with replicas can refill a new volume; restore a backup into a new set instead"));
+                  : "remove it, because the other units can't refill a new volume in this mode; "
+                      + (hasBackups(subject)
+                          ? "restore a backup into a new set instead"
+                          : "copy the data to a new set instead")));
     }
     return policy.replaces();
+  }
+
+  private static boolean hasBackups(SetSubject subject) {
+    SetTopologySpec topology = subject.spec().topology();
+    String mode = topology == null ? "" : topology.mode();
+    return subject.engine().flatMap(engine -> engine.backupProfile(mode)).isPresent();
   }
 
   private void checkStorage(StorageSpec storage, @Nullable ExistingVolume existing) {
@@ -124,11 +135,12 @@ final class VolumeRules {
           new Problem(
               field + ".storageClassName",
               storageClass,
-              "keep the existing volume's class (%s), because Kubernetes can't move a volume. With spec.storagePolicy.allowReplacement, UPM re-clones a primary and its replicas on new volumes"
+              "keep %s, because Kubernetes can't move a volume. %s"
                   .formatted(
                       existing.storageClass().isEmpty()
-                          ? "none"
-                          : '"' + existing.storageClass() + '"')));
+                          ? "the default class"
+                          : "the class \"" + existing.storageClass() + '"',
+                      REPLACEMENT_HINT)));
     }
     if (size.isPresent()) {
       Sizes.bytes(existing.size())
@@ -138,9 +150,8 @@ final class VolumeRules {
                   new Problem(
                       field + ".size",
                       storage.size(),
-                      ("use at least the current size, %s: a volume can't shrink, so move the data"
-                              + " to a new UnitSet with smaller volumes")
-                          .formatted(existing.size()))));
+                      "use at least the current size, %s, because a volume can't shrink. %s"
+                          .formatted(existing.size(), REPLACEMENT_HINT))));
     }
   }
 

@@ -13,6 +13,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
@@ -204,5 +205,19 @@ final class AppliedTopologyObjectsTest {
             ReplacementCheck.findObstacleIn(new TopologyReport(List.of(fenced), true, ""), "shop")
                 .orElseThrow())
         .endsWith("upm unfence demo-2 -n shop");
+  }
+
+  @Test
+  void theSourceKeepsItsVolumesUnlessEveryNodeAcceptsWrites() {
+    Memory memory = Memory.EMPTY.withSource("a");
+    NodeReport source = NodeFitnessTest.node("a", true, Route.READWRITE, 0);
+    var replicated =
+        NodeFitnessTest.report(source, NodeFitnessTest.node("b", true, Route.READONLY, 0));
+    var equals =
+        NodeFitnessTest.report(source, NodeFitnessTest.node("b", true, Route.READWRITE, 0));
+
+    assertThat(ReplacementCheck.findPrimaryObstacle(replicated, memory, "a")).isPresent();
+    assertThat(ReplacementCheck.findPrimaryObstacle(replicated, memory, "b")).isEmpty();
+    assertThat(ReplacementCheck.findPrimaryObstacle(equals, memory, "a")).isEmpty();
   }
 }

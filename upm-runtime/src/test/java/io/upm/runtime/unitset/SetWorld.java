@@ -51,6 +51,9 @@ final class SetWorld {
   /** Units that have a PVC which is being deleted. */
   final Set<String> losing = new TreeSet<>();
 
+  /** Units whose volumes differ from the spec, and can only be replaced. */
+  final Set<String> outdatedVolumes = new TreeSet<>();
+
   /**
    * The capacity of each unit's PVC, by unit name. An empty string means that the PVC is Pending.
    * Units without an entry report no PVC.
@@ -276,7 +279,14 @@ final class SetWorld {
                     .edit()
                     .withMessage(runningVersion.orElse(""))
                     .build(),
+                condition(ConditionTypes.VOLUMES_SIZED, false, since)
+                    .edit()
+                    .withReason(Reasons.NEEDS_REPLACEMENT)
+                    .build(),
                 condition(ConditionTypes.VOLUMES_KEPT, false, since))
+            .filter(one ->
+                outdatedVolumes.contains(name)
+                    || !one.getType().equals(ConditionTypes.VOLUMES_SIZED))
             .filter(one ->
                 runningVersion.isPresent() || !one.getType().equals(ConditionTypes.RUNNING_VERSION))
             .filter(

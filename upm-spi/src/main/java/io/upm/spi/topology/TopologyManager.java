@@ -165,6 +165,9 @@ public interface TopologyManager<S extends Record, O> {
    * call runs beside the object's reconciliation and delays no failover, so it may read what is too
    * expensive for {@link #observe}. It must change nothing.
    *
+   * <p>It asks about the {@linkplain Memory#source source} only if there is no {@link #successor},
+   * and all nodes have the route {@code READWRITE} and the detail {@link NodeReport#NEEDED}.
+   *
    * <p>The default relies on {@link io.upm.spi.EnginePlugin#refillsEmptyUnits} alone.
    */
   default Optional<String> replacementObstacle(
