@@ -217,8 +217,8 @@ public final class GuardProperty<S extends Record, O> {
   /** Returns each gap of nodes and each gap of the cluster, alone and in pairs. */
   private List<Gap<O>> gaps(S spec, O observed, Memory memory) {
     var bases = new ArrayList<>(List.of(new Gap<>("", Set.<String>of(), observed)));
-    clusterGaps.forEach(
-        (description, degrade) -> bases.add(new Gap<>(description, Set.of(), degrade.apply(observed))));
+    clusterGaps.forEach((description, degrade) ->
+        bases.add(new Gap<>(description, Set.of(), degrade.apply(observed))));
     var sources = new ArrayList<>(nodeSources);
     if (sources.size() > 1) {
       sources.add(nodeSources.stream().flatMap(List::stream).toList());

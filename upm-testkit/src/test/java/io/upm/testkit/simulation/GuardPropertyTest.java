@@ -102,7 +102,8 @@ class GuardPropertyTest {
   @Test
   void findsAGuardThatTakesAnEmptyAnswerForGood() {
     GuardProperty<PairSpec, Pages> guards =
-        guardsOf(new Guarded()).withBadObservation("no sheets", all -> new Pages(Map.of(), all.at()));
+        guardsOf(new Guarded())
+            .withBadObservation("no sheets", all -> new Pages(Map.of(), all.at()));
 
     assertThatThrownBy(() -> guards.check(SPEC, withPagesOfC(0), Memory.EMPTY))
         .hasMessageContaining("opens with no sheets");

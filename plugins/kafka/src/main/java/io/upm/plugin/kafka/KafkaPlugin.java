@@ -62,6 +62,11 @@ public final class KafkaPlugin implements EnginePlugin {
   }
 
   @Override
+  public boolean refillsEmptyUnits(String mode) {
+    return mode.equals(KafkaEngine.COMBINED) || mode.equals(KafkaEngine.BROKERS);
+  }
+
+  @Override
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(

@@ -111,6 +111,14 @@ public record BrokersState(
     return value(topic, MIN_ISR).map(value -> Integer.parseInt(value.text())).orElse(1);
   }
 
+  /** The in-sync replicas that a write needs: all of them, if the topic's minimum is unknown. */
+  int requiredInSync(PartitionState partition) {
+    int replicas = partition.replicas().size();
+    return value(partition.topic(), MIN_ISR).isPresent()
+        ? Math.min(replicas, minInSync(partition.topic()))
+        : replicas;
+  }
+
   private Optional<DynamicConfigs.Value> value(String topic, String name) {
     return Optional.ofNullable(settings.getOrDefault(topic, Map.of()).get(name));
   }

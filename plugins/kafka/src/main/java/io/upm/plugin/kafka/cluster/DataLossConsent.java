@@ -1,5 +1,6 @@
 package io.upm.plugin.kafka.cluster;
 
+import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.topology.Decision;
@@ -17,6 +18,8 @@ import java.util.Optional;
  * @param emptied the Units whose volumes are empty
  */
 record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> emptied) {
+  private static final int MAX_LISTED_PARTITIONS = 20;
+
   /**
    * Asks for consent, or records it. Returns empty once it is recorded.
    *
@@ -34,8 +37,8 @@ record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> 
     if (accepted.in(situation.memory()).containsAll(tokens)) {
       return Optional.empty();
     }
-    String name = kind + "-" + Integer.toHexString(tokens.hashCode());
-    if (situation.spec().acceptDataLoss().map(String::strip).equals(Optional.of(name))) {
+    String name = name(kind, tokens);
+    if (situation.spec().accepts(name)) {
       return Optional.of(
           new Decision.Remember(
               accepted.into(situation.memory(), tokens),
@@ -45,16 +48,27 @@ record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> 
     return Optional.of(
         Decision.WaitFor.forUser(
             awaited,
-            "restore the volumes of %s if you can. %s To accept that: %s"
-                .formatted(KafkaSituation.abbreviateNames(emptied), explanation, command(name))));
+            ("restore the volumes of %s if you can, which needs no consent: in the Unit's"
+                    + " maintenance mode, delete its Pod and replace its PVCs with the original"
+                    + " volumes. %s To accept that: %s")
+                .formatted(
+                    KafkaSituation.abbreviateNames(emptied),
+                    explanation,
+                    command(situation, name))));
   }
 
-  private String command(String name) {
-    KafkaMember first = situation.spec().members().getFirst();
-    return "kubectl patch kafkacluster %s%s --type merge -p '{\"spec\":{\"acceptDataLoss\":\"%s\"}}'"
-        .formatted(
-            KafkaClusterSpec.setOf(first.name()),
-            KafkaClusterSpec.namespaceOf(first.host()).map(" -n "::concat).orElse(""),
-            name);
+  /** The value for {@code spec.acceptDataLoss}, from what identifies the loss. */
+  static String name(String kind, List<?> identity) {
+    return kind + "-" + Integer.toHexString(identity.hashCode());
+  }
+
+  static String command(KafkaSituation situation, String name) {
+    return situation.spec().patchCommand("\"acceptDataLoss\":\"%s\"".formatted(name));
+  }
+
+  /** Lists more partitions than other messages do, because the user decides about them. */
+  static String list(List<PartitionState> partitions) {
+    return KafkaSituation.abbreviate(
+        partitions.stream().map(PartitionState::name).toList(), MAX_LISTED_PARTITIONS);
   }
 }

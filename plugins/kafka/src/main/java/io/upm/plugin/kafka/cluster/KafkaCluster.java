@@ -195,6 +195,16 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
   }
 
   @Override
+  public Optional<String> replacementObstacle(
+      KafkaClusterSpec spec,
+      KafkaObservation observation,
+      Memory memory,
+      String node,
+      Nodes nodes) {
+    return new ReplacementGuard(new KafkaSituation(spec, observation, memory)).obstacle(node);
+  }
+
+  @Override
   public Optional<KafkaClusterSpec> specFor(SetView set, Optional<KafkaClusterSpec> current) {
     return specFor(set, current, Memory.EMPTY);
   }

@@ -135,6 +135,26 @@ public record KafkaClusterSpec(
     return labels.length > 3 && labels[3].equals("svc") ? Optional.of(labels[2]) : Optional.empty();
   }
 
+  String setName() {
+    return setOf(members.getFirst().name());
+  }
+
+  /** The end of a suggested command: a space and its namespace option, if that is known. */
+  String namespaceOption() {
+    return namespaceOf(members.getFirst().host()).map(" -n "::concat).orElse("");
+  }
+
+  /** The command that sets a field of this spec, given as a member of a JSON object. */
+  String patchCommand(String field) {
+    return "kubectl patch kafkacluster %s%s --type merge -p '{\"spec\":{%s}}'"
+        .formatted(setName(), namespaceOption(), field);
+  }
+
+  /** Whether the user has consented to the loss of this name. */
+  boolean accepts(String loss) {
+    return acceptDataLoss.map(String::strip).equals(Optional.of(loss));
+  }
+
   boolean hasBrokers() {
     return !roles.equals(KafkaEngine.CONTROLLERS);
   }

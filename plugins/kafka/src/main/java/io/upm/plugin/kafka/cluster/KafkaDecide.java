@@ -16,14 +16,19 @@ import java.util.stream.Stream;
  * Decides the next step for a Kafka cluster. Has no side effects.
  *
  * <p>The cluster id is settled first. Then it collects the pending voter changes, joins of empty
- * nodes, restarts for a new placement, partition reassignments and removals. A step that can run
- * now comes before any wait. {@code metadata.version} is raised last, because that can't be undone.
+ * nodes, offline partitions, restarts for a new placement, partition reassignments and removals. A
+ * step that can run now comes before any wait. {@code metadata.version} is raised last, because
+ * that can't be undone.
  */
 record KafkaDecide(KafkaSituation situation) {
   private static final String UPGRADABLE_SINCE = "upgradable";
 
   Decision next() {
-    return nextChange().or(this::upgradeMetadataVersion).orElseGet(Decision.Nothing::new);
+    return new HealthHistory(situation)
+        .update()
+        .or(this::nextChange)
+        .or(this::upgradeMetadataVersion)
+        .orElseGet(Decision.Nothing::new);
   }
 
   /** Returns empty when the nodes and partitions match the spec. */
@@ -38,6 +43,7 @@ record KafkaDecide(KafkaSituation situation) {
               Stream.of(
                       new VoterChanges(situation).next().stream(),
                       admission.joins(),
+                      new OfflinePartitions(situation).next().stream(),
                       situation.spec().all().stream()
                           .filter(situation::needsRestartForPlacement)
                           .map(this::restartForPlacement),
@@ -59,7 +65,8 @@ record KafkaDecide(KafkaSituation situation) {
                 .map(member ->
                     admission.assignPlacement(
                         member,
-                        "it restarts to use the replication factors of the larger cluster")));
+                        "it restarts to use the replication factors of the larger cluster")))
+        .or(new HealthHistory(situation)::awaitStability);
   }
 
   /**
@@ -99,7 +106,7 @@ record KafkaDecide(KafkaSituation situation) {
   }
 
   private Decision restartForPlacement(KafkaMember member) {
-    String reason = situation.restartBlocker(member);
+    String reason = new RestartGuard(situation).blocker(member);
     if (reason.isEmpty() && situation.isLiveBroker(member) && !situation.isDrained(member)) {
       reason =
           situation.spec().members().stream()

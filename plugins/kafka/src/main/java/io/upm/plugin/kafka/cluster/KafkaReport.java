@@ -37,30 +37,34 @@ record KafkaReport(KafkaSituation situation) {
                 nodes.stream()
                     .filter(node -> !node.ready())
                     .map(node -> node.name() + ": " + node.problem())
-                    .findFirst())
-            .or(this::leaderless);
-    return new TopologyReport(nodes, problem.isEmpty(), problem.orElseGet(this::healthySummary));
-  }
-
-  private Optional<String> leaderless() {
-    List<String> names =
-        situation.brokers().stream()
-            .flatMap(state -> state.partitions().stream())
-            .filter(partition -> partition.leader() < 0)
-            .map(PartitionState::name)
-            .toList();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(KafkaSituation.abbreviate(names) + " has no leader");
+                    .findFirst());
+    List<PartitionState> offline = situation.offlinePartitions();
+    String message =
+        (offline.isEmpty() ? "" : KafkaSituation.abbreviatePartitions(offline) + " is offline; ")
+            + problem.orElseGet(this::healthySummary);
+    // A fenced broker's own problem has the same advice.
+    String warning =
+        new ShortTimeouts(situation)
+            .warning()
+            .filter(_ -> nodes.stream().allMatch(NodeReport::ready))
+            .map(". "::concat)
+            .orElse("");
+    return new TopologyReport(nodes, problem.isEmpty(), message + warning);
   }
 
   private String healthySummary() {
     int voters = situation.quorum().orElseThrow().voters().size();
+    String replicas =
+        new OfflinePartitions(situation)
+            .lastLoss()
+            .map(
+                "spec.acceptDataLoss gave up records of %s; the other replicas are in sync"
+                    ::formatted)
+            .orElse("all replicas are in sync");
     return situation
             .brokers()
-            .map(state ->
-                "%s brokers are online, and all replicas are in sync; "
-                    .formatted(state.live().size()))
+            .map(
+                state -> "%s brokers are online, and %s; ".formatted(state.live().size(), replicas))
             .orElse("")
         + "the quorum has %s voters and tolerates the failure of %s"
             .formatted(voters, (voters - 1) / 2);
@@ -103,19 +107,21 @@ record KafkaReport(KafkaSituation situation) {
         situation.isReady(member)
             ? other ->
                 !other.equals(member)
+                    && situation.isInIsrOrQuorum(other)
                     && (situation.needsRestartForPlacement(other)
                         || nextRestart.equals(Optional.of(other)))
             : other ->
                 members.indexOf(other) < members.indexOf(member)
                     && !situation.isReady(other)
                     && situation.isInIsrOrQuorum(other);
-    String ownBlocker = situation.restartBlocker(member);
+    var guard = new RestartGuard(situation);
+    String ownBlocker = guard.blocker(member);
     return members.stream()
         .filter(other ->
             ownBlocker.isEmpty()
                 && goesFirst.test(other)
                 && situation.isInIsrOrQuorum(member)
-                && situation.restartBlocker(other).isEmpty())
+                && guard.blocker(other).isEmpty())
         .findFirst()
         .map(other ->
             "it can't be unavailable at the same time as "
@@ -158,7 +164,9 @@ record KafkaReport(KafkaSituation situation) {
     }
     if (situation.quorum().isEmpty()
         || (situation.spec().hasBrokers() && !situation.isLiveBroker(member))) {
-      return "no controller reports it as online";
+      return new ShortTimeouts(situation)
+          .problem(member)
+          .orElse("no controller reports it as online");
     }
     List<String> behind =
         situation

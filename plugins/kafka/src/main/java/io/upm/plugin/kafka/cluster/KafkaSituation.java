@@ -3,7 +3,6 @@ package io.upm.plugin.kafka.cluster;
 import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.client.QuorumState;
-import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kafka.engine.OutdatedReplicas;
@@ -35,10 +34,16 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
 
   /** Lists the first few names for a message, and how many more there are. */
   static String abbreviate(List<String> names) {
-    String first = String.join(", ", names.subList(0, Math.min(MAX_LISTED_NAMES, names.size())));
-    return names.size() > MAX_LISTED_NAMES
-        ? "%s and %s more".formatted(first, names.size() - MAX_LISTED_NAMES)
-        : first;
+    return abbreviate(names, MAX_LISTED_NAMES);
+  }
+
+  static String abbreviate(List<String> names, int limit) {
+    String first = String.join(", ", names.subList(0, Math.min(limit, names.size())));
+    return names.size() > limit ? "%s and %s more".formatted(first, names.size() - limit) : first;
+  }
+
+  static String abbreviatePartitions(List<PartitionState> partitions) {
+    return abbreviate(partitions.stream().map(PartitionState::name).toList());
   }
 
   static String abbreviateNames(List<KafkaMember> members) {
@@ -142,7 +147,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
         && quorum().flatMap(quorum -> quorum.voter(spec.id(member))).isPresent();
   }
 
-  private boolean isCaughtUpVoter(KafkaMember member) {
+  boolean isCaughtUpVoter(KafkaMember member) {
     return spec.hasControllers()
         && quorum()
             .flatMap(quorum -> quorum.voter(spec.id(member)))
@@ -163,6 +168,39 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
 
   Stream<PartitionState> partitions(KafkaMember member) {
     return brokers().stream().flatMap(state -> state.partitionsOn(spec.id(member)));
+  }
+
+  boolean isRunningBroker(KafkaMember member) {
+    return isLiveBroker(member) && !hasEmptyVolume(member);
+  }
+
+  /**
+   * Whether it is known to be ready and online, with a leader for and in sync with each replica.
+   */
+  boolean isHealthy(KafkaMember member) {
+    int id = spec.id(member);
+    return isFullyObserved()
+        && isReady(member)
+        && nodeState(member).isPresent()
+        && (!spec.hasBrokers() || isRunningBroker(member))
+        && partitions(member).noneMatch(one -> one.leader() < 0 || one.isOutOfSyncOn(id));
+  }
+
+  /** The partitions without a leader, in an order that doesn't depend on the broker's answer. */
+  List<PartitionState> offlinePartitions() {
+    return brokers().stream()
+        .flatMap(state -> state.partitions().stream())
+        .filter(partition -> partition.leader() < 0)
+        .sorted(Comparator.comparing(PartitionState::topic).thenComparing(PartitionState::index))
+        .toList();
+  }
+
+  Stream<KafkaMember> replicas(PartitionState partition) {
+    return spec.all().stream().filter(member -> partition.replicas().contains(spec.id(member)));
+  }
+
+  List<KafkaMember> runningReplicas(PartitionState partition) {
+    return replicas(partition).filter(this::isRunningBroker).toList();
   }
 
   boolean isDrained(KafkaMember member) {
@@ -220,72 +258,8 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
     return spec.members().stream()
         .filter(
             member -> outdatedReplicas(member).isPresent() && desiredPlacement(member).isPresent())
-        .filter(member -> restartBlocker(member).isEmpty())
+        .filter(member -> new RestartGuard(this).blocker(member).isEmpty())
         .findFirst();
-  }
-
-  /** Why the node can't be restarted now. Empty if it can, or if waiting would not help. */
-  String restartBlocker(KafkaMember member) {
-    if (agent(member)
-        .filter(health -> health.facts().containsKey(KafkaLifecycle.RECOVERING))
-        .isPresent()) {
-      return "it is recovering its logs, and a restart would start that over";
-    }
-    if (spec.all().size() == 1) {
-      return "";
-    }
-    if (!isFullyObserved()) {
-      return isReady(member) || mayBeInIsrOrQuorum(member)
-          ? "the state of the other nodes is unknown"
-          : "";
-    }
-    return minIsrBlocker(member).or(() -> quorumBlocker(member)).orElse("");
-  }
-
-  /**
-   * A single observation may fail, so a node that is connected to a controller is protected. It is
-   * not if the whole cluster is down, because a restart may be the fix.
-   */
-  private boolean mayBeInIsrOrQuorum(KafkaMember member) {
-    return agent(member)
-            .map(health -> health.facts().getOrDefault(KafkaLifecycle.CONTROLLER, ""))
-            .filter(leader -> leader.matches("\\d+"))
-            .isPresent()
-        && spec.members().stream().anyMatch(this::isReady);
-  }
-
-  private Optional<String> minIsrBlocker(KafkaMember member) {
-    int id = spec.id(member);
-    List<String> atMinIsr =
-        partitions(member)
-            .filter(one ->
-                one.leader() >= 0
-                    && one.inSync().contains(id)
-                    && !spec.unguardedTopics().contains(one.topic()))
-            .filter(one ->
-                one.inSync().size()
-                    <= Math.min(
-                        one.replicas().size(), brokers().orElseThrow().minInSync(one.topic())))
-            .map(PartitionState::name)
-            .toList();
-    return atMinIsr.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            ("without it, %s would have fewer in-sync replicas than min.insync.replicas."
-                    + " Wait for the other replicas, or lower that minimum; or, in the"
-                    + " KafkaCluster, add replicas with spec.rebalance.leastReplicas or list the"
-                    + " topic in spec.unguardedTopics")
-                .formatted(abbreviate(atMinIsr)));
-  }
-
-  /** A single voter never blocks its own restart, because there is nothing to wait for. */
-  private Optional<String> quorumBlocker(KafkaMember member) {
-    List<QuorumState.QuorumReplica> voters = quorum().orElseThrow().voters();
-    long others =
-        voters.stream().filter(voter -> voter.caughtUp() && voter.id() != spec.id(member)).count();
-
-    return Optional.of("without it, the controller quorum would have no majority")
-        .filter(_ -> isCaughtUpVoter(member) && voters.size() > 1 && others <= voters.size() / 2);
   }
 
   /**

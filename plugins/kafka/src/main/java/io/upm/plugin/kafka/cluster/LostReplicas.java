@@ -2,7 +2,6 @@ package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.spi.topology.Decision;
-import io.upm.spi.topology.Step;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,12 +18,13 @@ import java.util.stream.Stream;
  * <p>Kafka would make that empty replica the leader, and truncate the others to its length. So its
  * broker is held back until another replica leads. That takes an unclean election, which waits for
  * every broker that may have a replica, and then for the user's consent.
+ *
+ * <p>A partition's only replica holds its broker back too, until the user gives up its records.
+ * Kafka can't start a broker without electing it, so the broker's other replicas wait as well.
  */
 final class LostReplicas {
   /** The kind of {@link DataLossConsent} to the loss of records. */
   static final String RECORDS = "records";
-
-  private static final int BATCH_SIZE = 50;
 
   private final KafkaSituation situation;
 
@@ -58,8 +58,7 @@ final class LostReplicas {
    */
   private boolean mayBeElected(KafkaMember member, PartitionState partition) {
     List<Integer> inSync = partition.inSync();
-    return partition.replicas().size() > 1
-        && (inSync.isEmpty() || inSync.equals(List.of(situation.spec().id(member))));
+    return inSync.isEmpty() || inSync.equals(List.of(situation.spec().id(member)));
   }
 
   /** Whether this broker must not start yet. */
@@ -67,7 +66,7 @@ final class LostReplicas {
     return heldBack.containsKey(member) && next().isPresent();
   }
 
-  /** Returns empty if no broker is held back, or only by partitions that have no replica left. */
+  /** Returns empty if no broker is held back, or only by partitions that were given up. */
   Optional<Decision> next() {
     List<PartitionState> leaderless =
         heldBack.values().stream().flatMap(List::stream).distinct().toList();
@@ -76,9 +75,11 @@ final class LostReplicas {
     }
     List<KafkaMember> emptied = List.copyOf(heldBack.keySet());
     String awaited =
-        ("%s has a leader. Until then %s is kept stopped: it has an empty volume, so the other"
-                + " replicas would be truncated")
-            .formatted(names(leaderless), KafkaSituation.abbreviateNames(emptied));
+        ("%s has a leader. Until then %s is kept stopped: its volume is empty, and had the last"
+                + " in-sync replica")
+            .formatted(
+                KafkaSituation.abbreviatePartitions(leaderless),
+                KafkaSituation.abbreviateNames(emptied));
     List<KafkaMember> missing =
         leaderless.stream().flatMap(this::stoppedReplicaBrokers).distinct().toList();
     if (!missing.isEmpty()) {
@@ -89,22 +90,11 @@ final class LostReplicas {
                       + " too, delete its PVCs and its Pod")
                   .formatted(KafkaSituation.abbreviateNames(missing))));
     }
+    var offline = new OfflinePartitions(situation);
     return new DataLossConsent(situation, RECORDS, emptied)
         .request(awaited, explanation(leaderless))
-        .or(() -> election(leaderless));
-  }
-
-  private Stream<KafkaMember> replicas(PartitionState partition) {
-    return situation.spec().all().stream()
-        .filter(member -> partition.replicas().contains(situation.spec().id(member)));
-  }
-
-  private List<KafkaMember> candidates(PartitionState partition) {
-    return replicas(partition).filter(this::isRunning).toList();
-  }
-
-  private boolean isRunning(KafkaMember member) {
-    return situation.isLiveBroker(member) && !situation.hasEmptyVolume(member);
+        .or(() -> offline.recordConsent(leaderless))
+        .or(() -> offline.elect(leaderless));
   }
 
   private boolean hasIntactReplica(KafkaMember member, PartitionState partition) {
@@ -113,56 +103,46 @@ final class LostReplicas {
 
   /** Brokers that may have a replica, are not running, and could be started. */
   private Stream<KafkaMember> stoppedReplicaBrokers(PartitionState partition) {
-    return replicas(partition)
-        .filter(member -> !isRunning(member) && !heldBack.containsKey(member))
+    return situation
+        .replicas(partition)
+        .filter(member -> !situation.isRunningBroker(member) && !heldBack.containsKey(member))
         .filter(member -> !intact.containsKey(member) || hasIntactReplica(member, partition));
   }
 
   private String explanation(List<PartitionState> leaderless) {
-    List<PartitionState> withoutCandidate =
-        leaderless.stream().filter(one -> candidates(one).isEmpty()).toList();
+    Map<Boolean, List<PartitionState>> byEmptiness =
+        leaderless.stream()
+            .collect(Collectors.partitioningBy(one -> situation.runningReplicas(one).isEmpty()));
     List<PartitionState> unread =
         leaderless.stream()
             .filter(
                 one -> heldBack.keySet().stream().anyMatch(member -> hasIntactReplica(member, one)))
             .toList();
-    return "Otherwise UPM elects the running replica with the highest leader epoch and end offset,"
-        + " and records that no running replica has are lost."
-        + (withoutCandidate.isEmpty()
+    List<PartitionState> underReplicated =
+        heldBack.keySet().stream()
+            .flatMap(situation::partitions)
+            .filter(one -> one.leader() >= 0)
+            .distinct()
+            .toList();
+    return "Otherwise records are lost."
+        + sentence(
+            "%s has no running replica, and starts empty.",
+            byEmptiness.getOrDefault(true, List.of()))
+        + sentence(
+            "For %s, UPM elects the running replica with the highest leader epoch and end offset.",
+            byEmptiness.getOrDefault(false, List.of()))
+        + sentence(
+            "%s has a replica on a broker that is held back too, which can't be compared.", unread)
+        + (underReplicated.isEmpty()
             ? ""
-            : " %s has no such replica, and starts empty.".formatted(names(withoutCandidate)))
-        + (unread.isEmpty()
-            ? ""
-            : " %s has a replica on a broker that is held back too, which can't be compared."
-                .formatted(names(unread)));
+            : " Until you decide, %s lacks a replica."
+                .formatted(KafkaSituation.abbreviatePartitions(underReplicated)));
   }
 
-  private Optional<Decision> election(List<PartitionState> leaderless) {
-    List<PartitionState> batch =
-        leaderless.stream().filter(one -> !candidates(one).isEmpty()).limit(BATCH_SIZE).toList();
-    if (batch.isEmpty()) {
-      return Optional.empty();
-    }
-    Map<String, String> candidates =
-        batch.stream()
-            .collect(
-                Collectors.toMap(
-                    UncleanLeaderElection::key,
-                    one ->
-                        candidates(one).stream()
-                            .map(KafkaMember::name)
-                            .collect(Collectors.joining(","))));
-    return Optional.of(
-        new Decision.Perform(
-            new Step(
-                KafkaSteps.ELECT,
-                situation.brokers().orElseThrow().via(),
-                candidates,
-                "the replica with the highest leader epoch and end offset becomes the leader of "
-                    + names(batch))));
-  }
-
-  private static String names(List<PartitionState> partitions) {
-    return KafkaSituation.abbreviate(partitions.stream().map(PartitionState::name).toList());
+  /** Returns a space and the sentence about these partitions, or nothing if there are none. */
+  private static String sentence(String template, List<PartitionState> partitions) {
+    return partitions.isEmpty()
+        ? ""
+        : " " + template.replace("%s", DataLossConsent.list(partitions));
   }
 }

@@ -150,8 +150,7 @@ record NodeAdmission(KafkaSituation situation) {
             .max(
                 Comparator.comparing(this::hasMetadata)
                     .thenComparingInt(member -> situation.intactPartitions(member).size()));
-    boolean nothingToLose =
-        allEmpty ? !hadBrokers() : all.size() == 1 || !situation.spec().hasBrokers();
+    boolean nothingToLose = allEmpty ? !hadBrokers() : !situation.spec().hasBrokers();
     return first.map(member ->
         nothingToLose
             ? assignPlacement(member, "no other broker has a replica")
@@ -159,7 +158,7 @@ record NodeAdmission(KafkaSituation situation) {
                 .request(
                     "a broker has all its volumes: the cluster had data, and each broker has an empty volume",
                     ("Otherwise %s starts first. Partitions that it has lost may then start empty,"
-                            + " which truncates their other replicas, also on volumes that come back later.")
+                            + " which truncates any other replicas, also on volumes that come back later.")
                         .formatted(member.name()))
                 .orElseGet(() ->
                     assignPlacement(member, "it starts without the data of its lost volumes")));

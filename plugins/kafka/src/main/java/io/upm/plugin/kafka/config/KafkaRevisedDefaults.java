@@ -6,13 +6,16 @@ import java.util.Map;
 
 /** The parameters that new sets get, and that older ones may adopt. */
 public final class KafkaRevisedDefaults {
+  /** Apache Kafka's default for {@code broker.session.timeout.ms}. */
+  public static final int SESSION_TIMEOUT_MS = 9000;
+
   /**
    * Apache Kafka's own values. Brokers keep their heartbeat of 500 ms, because Kafka's 2 s would
    * get them fenced by a controller that still has the session timeout of 2 s.
    */
   private static final Map<String, String> TIMEOUTS =
       Map.of(
-          "broker_session_timeout_ms", "9000",
+          "broker_session_timeout_ms", String.valueOf(SESSION_TIMEOUT_MS),
           "controller_quorum_fetch_timeout_ms", "2000",
           "controller_quorum_request_timeout_ms", "2000",
           "controller_quorum_election_timeout_ms", "1000",

@@ -47,6 +47,12 @@ public final class KafkaLifecycle implements EngineLifecycle {
    */
   public static final String CONTROLLER = "controller";
 
+  /**
+   * The health fact with the {@code broker.session.timeout.ms} that the server was started with, if
+   * that is below Kafka's default.
+   */
+  public static final String SHORT_SESSION_TIMEOUT = "shortSessionTimeoutMs";
+
   private static final String VERSION = "kafka.server/app-info//version";
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
@@ -222,6 +228,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
         facts.put(RECOVERING, "true");
       }
       OutdatedReplicas.of(instance).ifPresent(one -> facts.put(OutdatedReplicas.FACT, one.text()));
+      starter(instance).shortSessionTimeout().ifPresent(ms -> facts.put(SHORT_SESSION_TIMEOUT, ms));
       stalledLog(instance, beans).ifPresent(log -> facts.put(MetadataLog.FACT, log.text()));
       var health =
           new Health(true, reason.isEmpty(), beans.getOrDefault(RAFT, ""), reason, facts, Map.of());

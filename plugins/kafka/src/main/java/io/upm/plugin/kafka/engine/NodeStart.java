@@ -5,6 +5,7 @@ import io.upm.plugin.kafka.account.NodeLogins;
 import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.config.KafkaRevisedDefaults;
 import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.config.PropertiesFile;
 import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
@@ -46,12 +47,22 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   private static final Pattern COLLECTOR =
       Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
 
+  private static final String PROPERTIES = "server.properties";
   private static final String UNWRITABLE = "the run directory can't be written to";
 
   ProcessSpec server(NodePlacement placement) {
     return launch(
         prepare(
             KafkaEngine.roles(instance), placement, new NodeVolumes(instance).logDirs().values()));
+  }
+
+  /** The last start's broker session timeout in milliseconds, if it is below Kafka's default. */
+  Optional<String> shortSessionTimeout() {
+    return Optional.ofNullable(
+            PropertiesFile.read(instance.layout().run().resolve(PROPERTIES))
+                .get("broker.session.timeout.ms"))
+        .filter(millis -> millis.matches("\\d{1,9}"))
+        .filter(millis -> Long.parseLong(millis) < KafkaRevisedDefaults.SESSION_TIMEOUT_MS);
   }
 
   /** Starts a combined node without its broker, so that it opens no log directory. */
@@ -195,7 +206,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
         UNWRITABLE,
         () -> {
           copyClasses(Files.createDirectories(folder.resolve("classes").resolve(EMBEDDED)));
-          return Files.writeString(folder.resolve("server.properties"), properties);
+          return Files.writeString(folder.resolve(PROPERTIES), properties);
         });
   }
 

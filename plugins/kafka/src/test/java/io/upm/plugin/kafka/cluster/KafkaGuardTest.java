@@ -62,7 +62,9 @@ class KafkaGuardTest {
   void oneThatLeavesGetsNoVoteBackWhenThePartitionsAreUnknown() {
     KafkaClusterSpec one = manager.specFor(set(1), Optional.of(three)).orElseThrow();
 
-    assertThat(manager.decide(one, observation(Set.of(), Set.of(0), false), KNOWN))
+    assertThat(
+            ObservedCluster.decideAfterRemembering(
+                one, observation(Set.of(), Set.of(0), false), KNOWN))
         .isInstanceOf(Decision.WaitFor.class);
   }
 
@@ -74,7 +76,7 @@ class KafkaGuardTest {
                 Map.of("kf-0", new Outside("node", Map.of("outside", 30001), Optional.empty())));
 
     Decision decision =
-        manager.decide(
+        ObservedCluster.decideAfterRemembering(
             manager.specFor(moved, Optional.empty()).orElseThrow(),
             observation(Set.of(1), Set.of(0, 1, 2), true),
             KNOWN);

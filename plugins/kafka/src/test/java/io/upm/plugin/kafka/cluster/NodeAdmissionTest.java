@@ -71,9 +71,11 @@ class NodeAdmissionTest {
             agents.put(
                 "kf-" + at, Health.down("").withFact(KafkaVolumeState.FACT, notes[at].text())));
     var manager = new KafkaCluster();
-    return manager.decide(
-        manager.specFor(set, Optional.empty()).orElseThrow(),
-        new KafkaObservation(agents, Map.of(), Optional.empty(), Optional.empty(), Instant.EPOCH),
-        memory);
+    KafkaClusterSpec spec = manager.specFor(set, Optional.empty()).orElseThrow();
+    var observation =
+        new KafkaObservation(agents, Map.of(), Optional.empty(), Optional.empty(), Instant.EPOCH);
+    return memory.facts().isEmpty()
+        ? manager.decide(spec, observation, memory)
+        : ObservedCluster.decideAfterRemembering(spec, observation, memory);
   }
 }

@@ -75,7 +75,7 @@ class VolumeLossTest {
         serving(
             Set.of(3),
             new PartitionState("orders", 0, -1, List.of(0, 1, 2), List.of(), List.of(), List.of()));
-    assertThat(advice()).contains("orders-0 has no such replica, and starts empty");
+    assertThat(advice()).contains("orders-0 has no running replica, and starts empty");
     assertThat(call(accept())).isEqualTo("place kf-0");
   }
 
@@ -132,6 +132,15 @@ class VolumeLossTest {
   }
 
   @Test
+  void aSingleBrokerThatHasLostADiskWaitsForConsent() {
+    spec = spec("combined", 1);
+    lostSecondDisk(0);
+
+    assertThat(advice()).startsWith("restore the volumes of kf-0");
+    assertThat(call(accept())).isEqualTo("place kf-0");
+  }
+
+  @Test
   void neverAdvisesEmptyingTheOnlyCopies() {
     for (int id = 0; id < 3; id++) {
       note(id, new KafkaVolumeState("used", "theirs", "none", ",,0,0", "d" + id, false));
@@ -184,7 +193,6 @@ class VolumeLossTest {
   /** The decision after the user has run the command that status prints. */
   private Decision accept() {
     spec = ProposedRecovery.of(decide()).orElseThrow().acceptIn(spec);
-    memory = ((Decision.Remember) decide()).memory();
     return decide();
   }
 
@@ -200,8 +208,14 @@ class VolumeLossTest {
 
   private Decision decide() {
     Optional<QuorumState> quorum = brokers.map(_ -> new QuorumState(9000, 1, List.of()));
-    return manager.decide(
-        spec, new KafkaObservation(agents, Map.of(), quorum, brokers, Instant.EPOCH), memory);
+    Decision decision =
+        manager.decide(
+            spec, new KafkaObservation(agents, Map.of(), quorum, brokers, Instant.EPOCH), memory);
+    if (decision instanceof Decision.Remember remember) {
+      memory = remember.memory();
+      return decide();
+    }
+    return decision;
   }
 
   private static KafkaClusterSpec spec(String mode, int count) {

@@ -78,15 +78,33 @@ class NodeStartTest {
   void onlyANewSetHasKafkasOwnTimeoutsAndTheyNeedNoCheck() throws IOException {
     assertThat(timeouts(starter(Map.of(), Map.of())))
         .containsExactly("2000", "1000", "1000", "500", "500", "500");
+    assertThat(starter(Map.of(), Map.of()).shortSessionTimeout()).contains("2000");
 
     var parameters = new HashMap<String, String>();
     new KafkaPlugin().revisedDefaults().forEach(one -> parameters.putAll(one.parameters()));
     NodeStart newSet = starter(Map.of(), parameters);
     assertThat(timeouts(newSet)).containsExactly("9000", "2000", "2000", "1000", "1000", "500");
+    assertThat(newSet.shortSessionTimeout()).isEmpty();
     assertThat(newSet.check(root.resolve("conf"))).isEmpty();
 
     parameters.put("controller_quorum_request_timeout_ms", "soon");
     assertThat(starter(Map.of(), parameters).check(root.resolve("conf"))).isPresent();
+  }
+
+  @Test
+  void aNewSetCanChooseTheShortTimeouts() throws IOException {
+    var parameters = new HashMap<String, String>();
+    new KafkaPlugin().revisedDefaults().forEach(one -> parameters.putAll(one.parameters()));
+    parameters.putAll(
+        Map.of(
+            "broker_session_timeout_ms", "2000",
+            "controller_quorum_fetch_timeout_ms", "1000",
+            "controller_quorum_request_timeout_ms", "1000",
+            "controller_quorum_election_timeout_ms", "500",
+            "controller_quorum_election_backoff_max_ms", "500"));
+
+    assertThat(timeouts(starter(Map.of(), parameters)))
+        .containsExactly("2000", "1000", "1000", "500", "500", "500");
   }
 
   private static List<String> timeouts(NodeStart starter) {

@@ -6,14 +6,20 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.clients.KafkaClients;
+import io.upm.plugin.kafka.cluster.ProposedRecovery;
 import io.upm.plugin.kafka.provision.ApplyTopic;
 import io.upm.plugin.kit.Directories;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.MethodOrderer;
@@ -27,13 +33,14 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A declared topic outlives the loss of volumes on two of three combined nodes. */
+/** Follows the manual's recovery from lost volumes, on three combined nodes. */
 @ParameterizedClass
 @MethodSource("images")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KafkaRecoveryIT {
   private static final int PARTITIONS = 4;
+  private static final List<String> VOLUMES = List.of("data", "disk2");
 
   @Parameter String image;
 
@@ -132,6 +139,123 @@ class KafkaRecoveryIT {
 
     assertThat(bench.report().message()).contains("the quorum has 3 voters");
     assertNothingLost();
+  }
+
+  @Test
+  @Order(5)
+  void onlyReplicaWaitsForItsRestoredVolume() throws Exception {
+    KafkaUnit unit = bench.unit(2);
+    createTopicOn(unit, "restored");
+    unit.end("KILL");
+    Path kept = Files.createDirectory(unit.box.root().resolve("kept"));
+    for (String volume : VOLUMES) {
+      Files.move(unit.volumes.get(volume).resolve("kafka"), kept.resolve(volume));
+    }
+
+    bench.until(last -> ProposedRecovery.of(last).isPresent() || unit.box.isRunning());
+    assertThat(unit.box.isRunning()).as("the empty broker runs without consent").isFalse();
+    assertThat(bench.lastReport().message()).startsWith("restored-0 is offline");
+    assertNothingLost();
+
+    for (String volume : VOLUMES) {
+      Directories.deleteAll(unit.volumes.get(volume), "");
+      Files.move(kept.resolve(volume), unit.volumes.get(volume).resolve("kafka"));
+    }
+    bench.settle();
+
+    DataSafety.verify(
+        "the restored volume has the record",
+        () -> assertThat(clients.read("restored")).containsExactly("before"));
+    bench.until(_ -> bench.askBeforeReplacing(unit.name()).orElse("").contains("restored-0"));
+    try (Admin admin = clients.admin()) {
+      admin.deleteTopics(List.of("restored")).all().get();
+    }
+    bench.until(_ -> bench.askBeforeReplacing(unit.name()).isEmpty());
+  }
+
+  @Test
+  @Order(6)
+  void onlyReplicaStartsEmptyAfterConsentThoughKafkaHasForgottenItsLeader() throws Exception {
+    KafkaUnit unit = bench.unit(2);
+    createTopicOn(unit, "single");
+    unit.loseVolume();
+    loseSecondDisks(2);
+    bench.until(_ -> bench.lastReport().message().startsWith("single-0 is offline"));
+    forgetEligibleLeaders("single");
+    bench.journal().clear();
+
+    assertThat(bench.acceptProposedRecovery())
+        .contains("single-0 has no running replica, and starts empty");
+    bench.settle();
+
+    assertThat(bench.journal().stream().anyMatch(step -> step.startsWith("elect-leaders")))
+        .isEqualTo(hasEligibleLeaderReplicas());
+    assertThat(bench.lastReport().message()).contains("gave up records of single-0");
+    write("single", "after");
+    assertThat(clients.read("single")).containsExactly("after");
+    assertNothingLost();
+  }
+
+  @Test
+  @Order(7)
+  void onlyReplicaOnALiveBrokerIsElectedAfterConsentWithItsRecords() throws Exception {
+    KafkaUnit unit = bench.unit(2);
+    createTopicOn(unit, "stuck");
+    bench.away.add(unit.name());
+    bench.until(_ -> !unit.box.isRunning() && liveBrokers() == 2);
+    forgetEligibleLeaders("stuck");
+    bench.away.clear();
+
+    if (hasEligibleLeaderReplicas()) {
+      assertThat(bench.acceptProposedRecovery()).contains("most complete replica of", "stuck-0");
+    }
+    bench.settle();
+
+    DataSafety.verify(
+        "the election keeps the record",
+        () -> assertThat(clients.read("stuck")).containsExactly("before"));
+  }
+
+  /** Older versions keep the last replica in the ISR, and elect it by themselves. */
+  private boolean hasEligibleLeaderReplicas() {
+    return !LocalImages.version(image).before("4.1");
+  }
+
+  private int liveBrokers() {
+    try (Admin admin = clients.admin()) {
+      return admin
+          .describeCluster()
+          .nodes()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .join()
+          .size();
+    }
+  }
+
+  private void createTopicOn(KafkaUnit unit, String topic) throws Exception {
+    try (Admin admin = clients.admin()) {
+      var placement = Map.of(0, List.of(unit.peer().ordinal()));
+      admin.createTopics(List.of(new NewTopic(topic, placement))).all().get();
+    }
+    write(topic, "before");
+    bench.settle();
+  }
+
+  private void write(String topic, String value) throws Exception {
+    try (var producer = clients.producer()) {
+      producer.send(new ProducerRecord<>(topic, value)).get();
+    }
+  }
+
+  /** In Kafka 4, setting min.insync.replicas has that effect. */
+  private void forgetEligibleLeaders(String topic) throws Exception {
+    var change =
+        new AlterConfigOp(new ConfigEntry("min.insync.replicas", "1"), AlterConfigOp.OpType.SET);
+    try (Admin admin = clients.admin()) {
+      var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+      admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+    }
   }
 
   private void loseSecondDisks(int... ordinals) throws Exception {

@@ -19,6 +19,7 @@ import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.SetView;
 import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
+import io.upm.testkit.engine.LiveNodes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -45,6 +46,11 @@ final class KafkaHistory {
     REMOVE_EMPTIED_VOTERS
   }
 
+  /** Gets each state that the topology decides about. */
+  interface Inspector {
+    void inspect(KafkaClusterSpec spec, KafkaObservation observation, Memory memory);
+  }
+
   private final KafkaCluster manager = new KafkaCluster();
   private final SimulatedKafka kafka = new SimulatedKafka();
   private final Set<Integer> away = new HashSet<>();
@@ -54,10 +60,16 @@ final class KafkaHistory {
   private Memory memory = Memory.EMPTY;
   private TopologyReport report = new TopologyReport(List.of(), false, "");
   private int units = 3;
+  private Inspector inspector = (_, _, _) -> {};
 
   KafkaHistory(long seed, Omission omission) {
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.omission = omission;
+  }
+
+  KafkaHistory inspectedBy(Inspector value) {
+    inspector = value;
+    return this;
   }
 
   void live() {
@@ -78,6 +90,7 @@ final class KafkaHistory {
       last = turn();
     }
     assertThat(report.ready()).as("at rest: %s, %s", report.message(), last).isTrue();
+    assertThat(kafka.logs).as("all partitions are online").allMatch(log -> log.leader >= 0);
     assertThat(kafka.voters).hasSize(units < 5 ? 3 : 5);
     assertThat(kafka.registered).hasSize(units);
     assertThat(kafka.settings.keySet())
@@ -86,13 +99,14 @@ final class KafkaHistory {
   }
 
   private void happen(Server server) {
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(9)) {
       case 0 -> units = 3 + random.nextInt(4);
       case 1 -> createTopic();
       case 2 -> server.runs = false;
       case 3 -> away.add(server.id);
       case 4, 5 -> away.clear();
       case 6 -> loseVolume(server);
+      case 7 -> replaceVolume(server);
       default -> restart(server);
     }
   }
@@ -108,19 +122,39 @@ final class KafkaHistory {
     }
   }
 
-  /** Loses a volume only if Kafka can survive that. */
+  /** Loses a volume only if the quorum and every replicated partition can survive that. */
   private void loseVolume(Server server) {
     boolean copied =
         kafka.logs.stream()
+            .filter(log -> log.all().size() > 1)
             .allMatch(log ->
                 log.complete.stream().anyMatch(id -> id != server.id && log.replicas.contains(id)));
     if (copied
         && kafka.servers.stream().filter(one -> one.id != server.id && one.votes()).count()
             > kafka.voters.size() / 2) {
-      server.runs = false;
-      server.note = kafka.blank();
-      kafka.logs.forEach(log -> log.complete.remove(server.id));
+      empty(server);
     }
+  }
+
+  /** Deletes a volume as the runtime does for another storage class, if the topology agrees. */
+  private void replaceVolume(Server server) {
+    KafkaClusterSpec present = spec.orElseThrow();
+    var nodes = new LiveNodes(List.of(), Map.of(), _ -> {});
+    if (manager
+        .replacementObstacle(present, kafka.observe(present), memory, server.name(), nodes)
+        .isEmpty()) {
+      empty(server);
+      assertThat(kafka.hasQuorum()).as("a quorum without %s", server.name()).isTrue();
+      assertThat(kafka.logs)
+          .filteredOn(log -> log.all().contains(server.id))
+          .noneMatch(log -> log.complete.isEmpty());
+    }
+  }
+
+  private void empty(Server server) {
+    server.runs = false;
+    server.note = kafka.blank();
+    kafka.logs.forEach(log -> log.complete.remove(server.id));
   }
 
   /** Restarts a server as the runtime does: only when the report says that it isn't needed. */
@@ -135,6 +169,9 @@ final class KafkaHistory {
     if (spared && server.isReady() && kafka.voters.size() > 1 && kafka.hasQuorum()) {
       server.runs = false;
       assertThat(kafka.hasQuorum()).as("a quorum without %s", server.name()).isTrue();
+      assertThat(kafka.logs)
+          .filteredOn(log -> log.all().contains(server.id))
+          .allMatch(log -> log.leader >= 0, "has a leader");
       assertThat(kafka.logs)
           .filteredOn(log -> log.leader >= 0 && log.inSync.contains(server.id))
           .allMatch(
@@ -166,14 +203,14 @@ final class KafkaHistory {
     }
     kafka.tick(random);
     KafkaObservation look = kafka.observe(present);
+    inspector.inspect(present, look, memory);
     report = manager.report(present, look, memory);
     Decision decision = manager.decide(present, look, memory);
     switch (decision) {
       case Decision.Remember remember -> memory = remember.memory();
       case Decision.Call call -> kafka.place(call);
       case Decision.Perform(Step step) -> perform(step);
-      case Decision.WaitFor wait when wait.predicate().contains("would be truncated") ->
-          followAdvice(wait);
+      case Decision.WaitFor wait -> followAdvice(wait);
       default -> {}
     }
     return decision;
@@ -195,15 +232,21 @@ final class KafkaHistory {
     }
   }
 
-  /** The user accepts the election that status proposes. */
+  /** The user accepts what status proposes, and gives up the lost partitions that it names. */
   private void followAdvice(Decision.WaitFor wait) {
-    ProposedRecovery.of(wait).ifPresent(recovery -> spec = spec.map(recovery::acceptIn));
+    Optional<ProposedRecovery> recovery = ProposedRecovery.of(wait);
+    if (recovery.isEmpty()) {
+      return;
+    }
+    spec = spec.map(recovery.get()::acceptIn);
     for (Log log : kafka.logs) {
-      int last = log.inSync.iterator().next();
-      if (log.leader >= 0 || !kafka.servers.get(last).note.blank()) {
-        continue;
+      if (log.complete.isEmpty() && wait.unblock().contains(log.state().name())) {
+        log.complete.addAll(log.all());
       }
-      if (omission == Omission.WAIT_FOR_A_LEADER) {
+      int last = log.inSync.stream().findFirst().orElse(log.replicas.getFirst());
+      if (omission == Omission.WAIT_FOR_A_LEADER
+          && log.leader < 0
+          && kafka.servers.get(last).note.blank()) {
         kafka.place(
             new Decision.Call(
                 "kf-" + last,

@@ -11,6 +11,7 @@ import io.upm.plugin.kafka.cluster.BrokersState;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec;
 import io.upm.plugin.kafka.cluster.KafkaObservation;
 import io.upm.plugin.kafka.cluster.KafkaSteps;
+import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kit.topology.NamesFact;
@@ -33,8 +34,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Models Kafka 3.9 as far as the topology relies on it. Losing an acknowledged record fails the
- * test.
+ * Models Kafka 3.9 as far as the topology relies on it. Losing an acknowledged record without
+ * consent fails the test. Like Kafka 4, it may forget which replica of an offline partition is
+ * eligible.
  */
 final class SimulatedKafka {
   final List<Server> servers = IntStream.range(0, 6).mapToObj(Server::new).toList();
@@ -46,6 +48,7 @@ final class SimulatedKafka {
   /** The topic settings. A key is the topic and the setting's name, separated by a space. */
   final Map<String, String> settings = new TreeMap<>();
 
+  private Instant now = Instant.EPOCH;
   private int names;
   private int leader;
   private String cluster = "";
@@ -130,6 +133,7 @@ final class SimulatedKafka {
 
   /** Runs a random part of Kafka's background work. */
   void tick(Random random) {
+    now = now.plusSeconds(2);
     if (hasQuorum()) {
       if (!servers.get(leader).runs || !servers.get(leader).votes()) {
         leader =
@@ -160,6 +164,9 @@ final class SimulatedKafka {
             .findFirst()
             .orElse(-1);
     if (log.leader < 0) {
+      if (log.all().size() == 1 && random.nextInt(10) == 0) {
+        log.inSync.clear();
+      }
       return;
     }
     if (!log.complete.contains(log.leader)) {
@@ -267,12 +274,15 @@ final class SimulatedKafka {
                     one.isReady(),
                     "",
                     "",
-                    Map.of(KafkaVolumeState.FACT, one.note.text()),
+                    Map.of(
+                        KafkaVolumeState.FACT,
+                        one.note.text(),
+                        KafkaLifecycle.CONTROLLER,
+                        String.valueOf(one.runs && hasQuorum() ? leader : -1)),
                     Map.of())));
     serving.forEach(one ->
         answers.put(
-            one.name(),
-            Reading.of(new KafkaNodeState(cluster, live, 21, 21, quorum), Instant.EPOCH)));
+            one.name(), Reading.of(new KafkaNodeState(cluster, live, 21, 21, quorum), now)));
     var configs = new HashMap<String, Map<String, DynamicConfigs.Value>>();
     logs.forEach(log ->
         configs.put(
@@ -295,7 +305,7 @@ final class SimulatedKafka {
                 partitions,
                 configs,
                 Optional.empty())),
-        Instant.EPOCH);
+        now);
   }
 
   private QuorumState quorum() {
