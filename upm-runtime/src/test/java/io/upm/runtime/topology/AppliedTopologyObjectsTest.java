@@ -35,6 +35,7 @@ final class AppliedTopologyObjectsTest {
   private final KubernetesClient client = new KubernetesClientBuilder().build();
   private Optional<TopologyResource> known = Optional.empty();
   private Set<String> seen = Set.of();
+  private boolean observed = true;
   private PluginDirectory plugins;
   private AppliedTopologyObjects objects;
 
@@ -60,6 +61,11 @@ final class AppliedTopologyObjectsTest {
     @Override
     public Optional<ReplacementCheck> replacementCheck(String kind, ObjectKey key) {
       return Optional.empty();
+    }
+
+    @Override
+    public boolean hasObserved(String kind, ObjectKey key) {
+      return observed;
     }
 
     @Override
@@ -112,6 +118,7 @@ final class AppliedTopologyObjectsTest {
   @Test
   void reportsTheStateWithoutThePlugin() {
     known = Optional.of(object("error"));
+    seen = Set.of("demo-0", "demo-1", "demo-2");
     long faults = plugins.engines().getFirst().faults();
 
     assertThat(objects.state("toy", "here", "demo"))
@@ -121,7 +128,7 @@ final class AppliedTopologyObjectsTest {
                 "all is well",
                 "demo-0",
                 Set.of("demo-0", "demo-1", "demo-2"),
-                Set.of("demo-0", "demo-1", "demo-2")));
+                Set.of("demo-2")));
     assertThat(plugins.engines().getFirst().faults()).isEqualTo(faults);
   }
 
@@ -135,6 +142,27 @@ final class AppliedTopologyObjectsTest {
             assertThat(state.pending())
                 .as("nobody looked at demo-1, demo-2 isn't well")
                 .containsExactlyInAnyOrder("demo-1", "demo-2"));
+  }
+
+  @Test
+  void theStateIsCurrentOnlyAfterTheSpecAndAllEnginesWereObserved() {
+    known = Optional.of(object("no"));
+    seen = Set.of("demo-0", "demo-1");
+    assertThat(isCurrent()).as("demo-2 has restarted").isFalse();
+
+    seen = Set.of("demo-0", "demo-1", "demo-2");
+    assertThat(isCurrent()).isTrue();
+
+    observed = false;
+    assertThat(isCurrent()).as("the observation failed").isFalse();
+
+    observed = true;
+    known.orElseThrow().raw().getMetadata().setGeneration(2L);
+    assertThat(isCurrent()).as("the spec has changed").isFalse();
+  }
+
+  private boolean isCurrent() {
+    return objects.state("toy", "here", "demo").orElseThrow().current();
   }
 
   @Test
