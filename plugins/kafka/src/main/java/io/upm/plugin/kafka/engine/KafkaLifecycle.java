@@ -6,6 +6,7 @@ import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeProtocol;
+import io.upm.plugin.kafka.metric.ConsumerAudit;
 import io.upm.plugin.kafka.metric.KafkaActivity;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
@@ -47,6 +48,12 @@ public final class KafkaLifecycle implements EngineLifecycle {
    */
   public static final String CONTROLLER = "controller";
 
+  /**
+   * The health fact with the {@code broker.session.timeout.ms} that the server was started with, if
+   * that is below Kafka's default.
+   */
+  public static final String SHORT_SESSION_TIMEOUT = "shortSessionTimeoutMs";
+
   private static final String VERSION = "kafka.server/app-info//version";
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
@@ -62,6 +69,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private final BrokerReadiness readiness = new BrokerReadiness();
   private final StalledMetadata stalled = new StalledMetadata();
   private final PeriodicAdvice audit;
+  private final ConsumerAudit consumers;
   private final AgentContext context;
   private final CertificateRenewal renewal;
 
@@ -71,6 +79,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public KafkaLifecycle(AgentContext context) {
     this.context = context;
     this.audit = new PeriodicAdvice(context.clock());
+    this.consumers = new ConsumerAudit(context.clock());
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofSeconds(20), this::renew);
     this.nodeRenewal =
         new CertificateRenewal(
@@ -183,7 +192,8 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health = new NodeEncryption(instance).addTo(probeWithoutAudit(instance));
     return KafkaEngine.isBroker(instance)
-        ? audit.addTo(health, () -> new BrokerAudit(node(instance)).run())
+        ? consumers.addTo(
+            audit.addTo(health, () -> new BrokerAudit(node(instance)).run()), node(instance))
         : health;
   }
 
@@ -222,6 +232,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
         facts.put(RECOVERING, "true");
       }
       OutdatedReplicas.of(instance).ifPresent(one -> facts.put(OutdatedReplicas.FACT, one.text()));
+      starter(instance).shortSessionTimeout().ifPresent(ms -> facts.put(SHORT_SESSION_TIMEOUT, ms));
       stalledLog(instance, beans).ifPresent(log -> facts.put(MetadataLog.FACT, log.text()));
       var health =
           new Health(true, reason.isEmpty(), beans.getOrDefault(RAFT, ""), reason, facts, Map.of());
@@ -336,13 +347,14 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<EngineMetrics> metrics() {
-    return Optional.of(new KafkaMetrics(context.accounts()));
+    return Optional.of(new KafkaMetrics(context.accounts(), consumers));
   }
 
   @Override
   public void close() {
     readiness.close();
     audit.close();
+    consumers.close();
   }
 
   private LocalNode node(Instance instance) {

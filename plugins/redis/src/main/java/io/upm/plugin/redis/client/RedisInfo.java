@@ -1,6 +1,7 @@
 package io.upm.plugin.redis.client;
 
 import io.upm.plugin.redis.RedisEdition;
+import io.upm.plugin.redis.RedisEngine;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,6 +46,11 @@ public record RedisInfo(Map<String, String> values) {
     return get(name).equals(value);
   }
 
+  /** Whether it is its UnitSet's source, but replicates from its agent until an import ends. */
+  public boolean isImporting() {
+    return RedisEngine.isImportRelay(get("master_host"), get("master_port"));
+  }
+
   /** An integer field, or 0 if it is missing. */
   public long number(String name) {
     String text = get(name);
@@ -57,6 +63,20 @@ public record RedisInfo(Map<String, String> values) {
    */
   public boolean hasRole() {
     return is("role", "master") || is("master_link_status", "up");
+  }
+
+  /** The bytes that Redis compares with {@code maxmemory}. */
+  public long countedMemory() {
+    return number("used_memory") - number("mem_not_counted_for_evict");
+  }
+
+  /** Whether that {@code maxmemory-policy} finds keys to evict, instead of refusing writes. */
+  public boolean canEvictWith(String policy) {
+    return policy.startsWith("allkeys-")
+        || (policy.startsWith("volatile-")
+            && values.entrySet().stream()
+                .anyMatch(entry ->
+                    entry.getKey().matches("db\\d+") && !entry.getValue().contains(",expires=0,")));
   }
 
   /** The number of keys in all databases. */

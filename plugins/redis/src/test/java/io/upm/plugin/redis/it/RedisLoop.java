@@ -99,7 +99,7 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
                     MANAGER.attendants(spec(), memory()).stream().map(sentinels::get))
                 .toList(),
             Map.of("redis", new Credential("admin", Password.of(password))),
-            node -> {});
+            node -> RedisUnit.killAndRestart(units, node));
     return new ForwardingNodes() {
       @Override
       public Nodes own() {
