@@ -125,9 +125,9 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
             ImportHold.apply(session);
           } else {
             WriteHold.end(session, state, List.of(List.of("REPLICAOF", "NO", "ONE")));
+            nodes.reportWritable(step.node());
           }
         });
-    nodes.reportWritable(step.node());
   }
 
   private void requireNoOtherWriter(Map<String, Reading<Boolean>> others) {
