@@ -26,6 +26,8 @@ import io.upm.view.operation.TargetReader;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs import actions on a UnitSet's current primary, and shows their progress. */
@@ -76,15 +78,28 @@ final class ImportCalls {
    * Returns the import's calls that have not ended, such as a copy that an earlier command started.
    */
   List<GrpcCall> unfinished(Secret secret) {
+    return all(secret)
+        .filter(call -> call.getStatus() == null || !call.getStatus().ended())
+        .toList();
+  }
+
+  /** Returns the result of a cutover that has succeeded, perhaps after its command had ended. */
+  Optional<GrpcCallStatus> successfulCutover(Secret secret) {
+    return all(secret)
+        .filter(call -> call.getSpec().action().equals("import-cutover"))
+        .map(GrpcCall::getStatus)
+        .filter(status -> status != null && status.result() == GrpcCallStatus.Result.SUCCESS)
+        .findFirst();
+  }
+
+  private Stream<GrpcCall> all(Secret secret) {
     return client
         .resources(GrpcCall.class)
         .inNamespace(set.getMetadata().getNamespace())
         .withLabel(LABEL, ImportSecret.value(secret, ImportSecret.ID))
         .list()
         .getItems()
-        .stream()
-        .filter(call -> call.getStatus() == null || !call.getStatus().ended())
-        .toList();
+        .stream();
   }
 
   void cancel(GrpcCall call) {

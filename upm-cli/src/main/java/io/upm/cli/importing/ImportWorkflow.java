@@ -97,6 +97,9 @@ record ImportWorkflow(
         printed = message;
       }
       String state = status.values().getOrDefault("state", "");
+      if (state.equals("absent") && calls.successfulCutover(secret).isPresent()) {
+        return printNextStep("complete");
+      }
       if (!state.equals("copying")
           || calls.remaining().compareTo(STATUS_INTERVAL.multipliedBy(2)) < 0) {
         return printNextStep(state);
@@ -122,7 +125,13 @@ record ImportWorkflow(
   }
 
   void cutOver(Secret secret) throws InterruptedException {
-    GrpcCallStatus result = calls.run("cutover", secret, options);
+    GrpcCallStatus result;
+    try {
+      result = calls.run("cutover", secret, options);
+    } catch (CliException e) {
+      // An interrupted command's cutover continues, and then the unit has no import any more.
+      result = calls.successfulCutover(secret).orElseThrow(() -> e);
+    }
     printOpened(result);
     print(
         "The source stays read-only. To make it writable again, run there: "

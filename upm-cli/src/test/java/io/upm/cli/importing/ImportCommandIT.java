@@ -124,6 +124,33 @@ class ImportCommandIT {
   }
 
   @Test
+  void finishesACutoverThatSucceededAfterItsCommandHadEnded() {
+    succeed("Checked.", "blockers", "");
+    succeed("Started.", "state", "copying");
+    succeed("The lag is 3 ms.", "state", "following");
+    assertThat(start("--yes")).isZero();
+    String refusal = "{\"phase\":\"Failed\",\"result\":\"Failed\",\"message\":\"Not following.\"}";
+    answers.add(refusal);
+    assertThat(run("--cutover")).isEqualTo(1);
+    cluster
+        .client()
+        .resource(calls.getLast())
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"status\":{\"phase\":\"Succeeded\",\"result\":\"Success\",\"values\":{\"unfence\":\"UNDO;\"}}}");
+
+    succeed("The UnitSet has no unfinished import.", "state", "absent");
+    assertThat(run()).isZero();
+    assertThat(output.toString()).contains("--cutover").doesNotContain("--abort");
+
+    answers.add(refusal);
+    assertThat(run("--cutover")).isZero();
+    assertThat(output.toString()).contains("Point your applications", "UNDO;");
+    assertThat(importSecrets()).isEmpty();
+  }
+
+  @Test
   void startsNothingAfterABlockerOrWithoutConfirmation() {
     succeed("The import can't start.", "blockers", "Add a primary key.");
     assertThat(start("--yes")).isEqualTo(1);
