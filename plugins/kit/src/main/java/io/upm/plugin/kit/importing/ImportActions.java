@@ -122,6 +122,11 @@ public final class ImportActions {
   }
 
   private static ActionResult compare(Importer importer, ImportStatus status) throws SQLException {
+    if (status.state() == State.COPYING) {
+      throw PluginException.user(
+          "The import is still copying. %s Repeat the command when the copy is complete."
+              .formatted(status.message()));
+    }
     if (status.state() != State.FOLLOWING) {
       throw PluginException.user("The import is not following the source. " + status.message());
     }

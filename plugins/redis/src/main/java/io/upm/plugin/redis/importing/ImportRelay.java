@@ -83,14 +83,19 @@ public final class ImportRelay implements AutoCloseable {
     follower()
         .filter(_ -> usedMemory.matches("\\d{1,18}"))
         .ifPresent(running -> running.checkMemory(Long.parseLong(usedMemory)));
-    return snapshotIsReady
-            || markerInTransit != null
-            || follower().filter(SourceFollower::isRunning).isPresent()
+    String command =
+        "upm import %s -n %s".formatted(instance.identity().set(), instance.identity().namespace());
+    if (follower().filter(SourceFollower::isRunning).isPresent()) {
+      return health.withFact(
+          Health.ADVICE + "cutover",
+          "It refuses writes until its import is cut over. To see the progress, run: " + command);
+    }
+    return snapshotIsReady || markerInTransit != null
         ? health
         : health.withFact(
             Health.ADVICE + "import",
-            "It refuses writes, because an import is unfinished and isn't copying. To resume it, run: upm import %s -n %s"
-                .formatted(instance.identity().set(), instance.identity().namespace()));
+            "It refuses writes, because an import is unfinished and isn't copying. To resume it, run: "
+                + command);
   }
 
   /** The probe may be older than a link that an action has just set up. */

@@ -126,6 +126,8 @@ final class ImportTarget implements AutoCloseable {
       }
       Thread.sleep(100);
     }
+    // Without an AOF, a restart during the copy would lose the marker, and accept writes.
+    saveUnlessAppending();
   }
 
   private TargetLink hold() throws IOException, RedisFailure, InterruptedException {

@@ -143,7 +143,7 @@ final class KeyComparison {
       throws IOException, InterruptedException {
     follower.pauseAt(0);
     try {
-      long offset = startTransaction(batch);
+      long offset = runOnSource(batch);
       follower.pauseAt(offset);
       var answers = new ArrayList<Answer>();
       for (KeyRead read : batch) {
@@ -168,18 +168,41 @@ final class KeyComparison {
   }
 
   /** Runs the batch on the source, and returns its offset. The batch's replies can then be read. */
-  private long startTransaction(List<KeyRead> batch) throws IOException {
+  private long runOnSource(List<KeyRead> batch) throws IOException {
+    if (!runInTransaction(batch)) {
+      // A write may come between these reads. It shows as a difference, which is read again.
+      writeOffsetAndBatch(batch);
+      source.output().flush();
+    }
+    return follower.offsetIn(RedisInfo.parse(source.read(MAX_TEXT_BYTES).toString()));
+  }
+
+  /** Returns false if the source's memory is full, so that it refuses to queue commands. */
+  private boolean runInTransaction(List<KeyRead> batch) throws IOException {
     RespConnection.writeCommand(source.output(), List.of("MULTI"));
-    RespConnection.writeCommand(source.output(), List.of("INFO", "replication"));
-    write(source, batch);
+    writeOffsetAndBatch(batch);
     source.send("EXEC");
-    for (int queued = 0; queued < batch.size() + 2; queued++) {
-      if (source.read(MAX_KEPT_BYTES) instanceof RespConnection.ErrorReply(String text)) {
-        throw new IOException("the source refused a read of the comparison (%s)".formatted(text));
+    boolean queued = true;
+    for (int reply = 0; reply < batch.size() + 2; reply++) {
+      if (source.read(MAX_KEPT_BYTES) instanceof RespConnection.ErrorReply error) {
+        if (!error.isOutOfMemory()) {
+          throw new IOException(
+              "the source refused a read of the comparison (%s)".formatted(error.text()));
+        }
+        queued = false;
       }
     }
-    source.readLength('*');
-    return follower.offsetIn(RedisInfo.parse(source.read(MAX_TEXT_BYTES).toString()));
+    if (queued) {
+      source.readLength('*');
+    } else {
+      source.read(MAX_KEPT_BYTES); // EXECABORT
+    }
+    return queued;
+  }
+
+  private void writeOffsetAndBatch(List<KeyRead> batch) throws IOException {
+    RespConnection.writeCommand(source.output(), List.of("INFO", "replication"));
+    write(source, batch);
   }
 
   private static void write(RespConnection server, List<KeyRead> batch) throws IOException {

@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,8 +14,9 @@ import java.util.TreeSet;
 
 /**
  * What an RDB file says about itself. {@code redis-check-rdb} accepts a module's values silently,
- * and a server exits when it loads them, so this walks over all entries (see {@code rdb.h}). It
- * stops at one that it doesn't know, and leaves the integrity to that program.
+ * and a server exits when it loads them, so this walks over all entries (see {@code rdb.h}). After
+ * one that it doesn't know, it finds only the data of Redis 8's modules. It leaves the integrity to
+ * that program.
  *
  * @param format the magic string and the version; empty if it is not an RDB file
  * @param writer the version of the server that wrote it; empty if that is unknown
@@ -31,6 +33,7 @@ record RdbContents(
     }
     var walk = new Walk(new DataInputStream(file), format.startsWith("VALKEY"));
     walk.run();
+    file.transferTo(new ModuleDataDetector(OutputStream.nullOutputStream(), walk.moduleTypes::add));
     Map<String, String> fields = walk.fields;
     String memory = fields.getOrDefault("used-mem", "");
     return new RdbContents(
@@ -48,8 +51,6 @@ record RdbContents(
 
     private static final Set<String> FIELDS =
         Set.of("redis-ver", "valkey-ver", "used-mem", SLOT_INFO);
-    private static final String TYPE_NAME_CHARACTERS =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     private static final int MAX_TEXT_BYTES = 64;
     private static final int MAX_MODULE_TYPES = 100;
     private static final int STREAM_ID_BYTES = 16;
@@ -150,12 +151,7 @@ record RdbContents(
     }
 
     private void skipModuleData() throws IOException {
-      long id = length();
-      var name = new StringBuilder();
-      for (int shift = 58; shift >= 10; shift -= 6) {
-        name.append(TYPE_NAME_CHARACTERS.charAt((int) (id >>> shift) & 63));
-      }
-      moduleTypes.add(name.toString());
+      moduleTypes.add(ModuleDataDetector.typeName(length()));
       for (long kind = length(); kind != 0; kind = length()) {
         switch ((int) kind) {
           case 1, 2 -> length();

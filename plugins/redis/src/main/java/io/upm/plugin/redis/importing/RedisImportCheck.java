@@ -17,9 +17,11 @@ final class RedisImportCheck {
   private static final String USE_A_FILE =
       "Stop its writers, export an RDB file, and import that with --file.";
 
+  static final String MODULES_SETTING =
+      "%s: %s in spec.env".formatted(RedisEngine.MODULES, RedisEngine.MODULES_OF_IMAGE);
+
   private static final String LOAD_MODULES =
-      "For the modules of Redis 8, set %s: %s in spec.env."
-          .formatted(RedisEngine.MODULES, RedisEngine.MODULES_OF_IMAGE);
+      "For the modules of Redis 8, set %s.".formatted(MODULES_SETTING);
 
   private static final int OLDEST_SOURCE = RedisReleaseSeries.number("6.2");
 
@@ -41,10 +43,7 @@ final class RedisImportCheck {
     long bytes = dataBytes(info);
     check.checkData("The source", info.keys(), databases, bytes);
     check.findings.blockFor(
-        source.modules().stream()
-            .filter(name -> !target.modules().contains(name))
-            .sorted()
-            .toList(),
+        source.missingModules().stream().sorted().toList(),
         "The source has modules whose data the UnitSet can't load: %s. "
             + LOAD_MODULES
             + " Otherwise delete their data, and restart the source without them.");
@@ -72,6 +71,12 @@ final class RedisImportCheck {
     }
     if (info.is("run_id", target.info().get("run_id"))) {
       return Optional.of("The address is that of the UnitSet itself. Use the source's.");
+    }
+    // All units start from the same path, and UPM reverts each kind of fence within seconds.
+    if (!info.get("config_file").isEmpty()
+        && info.is("config_file", target.info().get("config_file"))) {
+      return Optional.of(
+          "The source is a UnitSet, which UPM would make writable again after the cutover. Stop its writers, and copy it with upm backup and upm restore.");
     }
     if (!info.is("role", "master")) {
       return Optional.of(

@@ -52,7 +52,7 @@ public final class RedisImporter implements Importer {
 
   private ImportFindings check(TargetFacts target) throws IOException {
     try (RespConnection source = login().openOrExplain()) {
-      SourceFacts facts = SourceFacts.read(source);
+      SourceFacts facts = SourceFacts.read(source, target.modules());
       ImportFindings findings = RedisImportCheck.ofServer(facts, target);
       String database = Objects.requireNonNullElse(parameters.database(), "");
       findings.blockIf(

@@ -43,7 +43,11 @@ final class RespConnection implements AutoCloseable {
   }
 
   /** An error reply, without the arguments that it may repeat. */
-  record ErrorReply(String text) {}
+  record ErrorReply(String text) {
+    boolean isOutOfMemory() {
+      return text.startsWith("OOM ");
+    }
+  }
 
   /** The server has answered a command with an error. */
   static final class Refusal extends IOException {

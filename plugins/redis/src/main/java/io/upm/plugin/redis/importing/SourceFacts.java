@@ -5,47 +5,33 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What the check knows about a running source.
  *
- * @param modules the names of its modules
+ * @param missingModules the modules that its data may need, and that the target lacks
  * @param replicates whether it lets the user replicate
  * @param refusedCommands the comparison's commands that the user can't run
  */
 record SourceFacts(
     RedisInfo info,
-    Set<String> modules,
+    Set<String> missingModules,
     boolean replicates,
     List<String> refusedCommands,
     SourceFence.Method fence) {
-  private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\s]+)");
-
-  /** Valkey lists its own scripting engine as a module. */
-  private static final String LUA = "lua";
-
   private static final List<String> READS =
       List.of("SCAN 0", "TYPE k", "GETRANGE k 0 0", "HSCAN k 0", "XINFO GROUPS k");
 
   /** Reads the facts with commands that change nothing, and don't make the source fork. */
-  static SourceFacts read(RespConnection source) throws IOException {
+  static SourceFacts read(RespConnection source, Set<String> targetModules) throws IOException {
     String text = source.call("INFO").toString();
     RedisInfo info = RedisInfo.parse(text);
-    Set<String> modules =
-        MODULE
-            .matcher(text)
-            .results()
-            .map(module -> RespConnection.printable(module.group(1)))
-            .filter(name -> !name.equals(LUA))
-            .collect(Collectors.toSet());
     // The check stops at each of these, and the commands below are only safe on other servers.
     if (!info.is("role", "master")
         || info.is("cluster_enabled", "1")
         || RedisImportCheck.isTooOld(info)
         || !allowsReplication(source)) {
-      return new SourceFacts(info, modules, false, List.of(), SourceFence.Method.MANUAL);
+      return new SourceFacts(info, Set.of(), false, List.of(), SourceFence.Method.MANUAL);
     }
     var refused = new ArrayList<String>();
     for (String command : READS) {
@@ -54,7 +40,11 @@ record SourceFacts(
         refused.add(words[0]);
       }
     }
-    return new SourceFacts(info, modules, true, refused, SourceFence.method(source));
+    Set<String> missing =
+        refused.isEmpty()
+            ? SourceModules.findNeeded(source, info, SourceModules.findMissing(text, targetModules))
+            : Set.of();
+    return new SourceFacts(info, missing, true, refused, SourceFence.method(source));
   }
 
   /** A master that knows the command rejects this form of it, with an error of its own. */

@@ -24,11 +24,12 @@ final class SourceFence {
   }
 
   static final String MANUAL_STEP =
-      "Before the cutover, make it refuse writes: run CONFIG SET min-replicas-to-write 999 there, with the name and a user that CONFIG needs.";
+      "Before the cutover, make it refuse writes: run CONFIG SET min-replicas-to-write 999 there, with the name and a user that CONFIG needs. UPM verifies that with a DEL of an absent key, which the import's user must be allowed to run.";
 
   private static final String MIN_REPLICAS = "min-replicas-to-write";
   private static final String MAX_LAG = "min-replicas-max-lag";
   private static final String NO_PORT = "1";
+  private static final int MAX_REPLY_BYTES = 64;
   private static final long BASE = 1_000_000_000;
 
   /** The previous setting is kept in the last three digits. */
@@ -54,11 +55,15 @@ final class SourceFence {
         : Method.MANUAL;
   }
 
+  /** A server checks the permissions first, and then whether it has memory for the queue. */
   static boolean wouldAccept(RespConnection source, String... command) throws IOException {
     source.call("MULTI");
-    boolean queued = source.accepts(command);
+    source.send(command);
+    boolean allowed =
+        !(source.read(MAX_REPLY_BYTES) instanceof RespConnection.ErrorReply error)
+            || error.isOutOfMemory();
     source.call("DISCARD");
-    return queued;
+    return allowed;
   }
 
   private static boolean hasNoSentinels(RespConnection source) throws IOException {
@@ -129,10 +134,10 @@ final class SourceFence {
     return info;
   }
 
-  /** The command changes nothing if it is accepted, because the key doesn't exist. */
+  /** The key doesn't exist, so the command changes nothing. A full server accepts it too. */
   private boolean refusesWrite() throws IOException {
     try {
-      source.call("SET", RedisImportMarker.LIBRARY + ":" + ownNumber(), "", "XX");
+      source.call("DEL", RedisImportMarker.LIBRARY + ":" + ownNumber());
       return false;
     } catch (RespConnection.Refusal e) {
       return String.valueOf(e.getMessage()).matches(".*\\((NOREPLICAS|READONLY) .*");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class SourceFollower {
 
   private final ImportRelay relay;
   private final CommandFilter filter;
+  private final Set<String> targetModules;
   private final long maxMemory;
   private final long errorsBefore;
   private final Thread thread = Thread.ofVirtual().name("import-follower").unstarted(this::run);
@@ -53,6 +55,7 @@ final class SourceFollower {
     this.relay = relay;
     this.login = login;
     this.filter = filter;
+    this.targetModules = target.modules();
     this.maxMemory = target.maxMemory();
     this.errorsBefore = target.info().number(ImportTarget.REPLICATION_ERRORS);
   }
@@ -82,6 +85,8 @@ final class SourceFollower {
 
   private TargetLink copy() throws IOException, InterruptedException {
     RespConnection connection = connect();
+    Set<String> missingModules =
+        SourceModules.findMissing(connection.call("INFO", "modules").toString(), targetModules);
     String[] reply = connection.call("PSYNC", "?", "-1").toString().split(" ", -1);
     if (reply.length != 3 || !reply[0].equals("FULLRESYNC") || !reply[2].matches("\\d{1,18}")) {
       throw new ProtocolException("the source did not start a full sync");
@@ -95,7 +100,12 @@ final class SourceFollower {
             : SnapshotCopy.ofLength(connection::readBytes, RespConnection.length(header, '$'));
     TargetLink target =
         relay.replaceData(
-            filter.marker(), out -> snapshot.writeTo(out, filter.marker(), this::reportCopied));
+            filter.marker(),
+            out ->
+                snapshot.writeTo(
+                    ModuleDataDetector.refusing(missingModules, out),
+                    filter.marker(),
+                    this::reportCopied));
     link = target;
     progress = "The UnitSet is loading the snapshot.";
     startAcknowledging(connection, target);

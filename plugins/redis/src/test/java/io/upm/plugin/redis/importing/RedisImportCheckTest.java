@@ -45,6 +45,7 @@ class RedisImportCheckTest {
           cluster_enabled:1 db0:keys=1                  | ''                         | node of a Redis Cluster
           ''                                            | cluster_enabled:1          | UnitSet is a Redis Cluster
           redis_mode:sentinel role:                     | ''                         | SENTINEL MASTERS
+          config_file:/run/upm/redis/redis.conf         | config_file:/run/upm/redis/redis.conf | upm restore
           run_id:target                                 | ''                         | UnitSet itself
           role:slave master_host:old-0 master_port:6379 | ''                         | old-0 port 6379
           redis_version:6.0.9                           | ''                         | --file
@@ -70,14 +71,14 @@ class RedisImportCheckTest {
     assertThat(
             blockers(
                 "redis_version:7.2.4 used_memory:209715200 mem_replication_backlog:200000000",
-                Set.of("vectorset"),
+                Set.of(),
                 target("valkey_version:8.1.0", Optional.empty())))
         .isEmpty();
   }
 
   @Test
   void namesTheModulesThatTheTargetLacks() {
-    assertThat(blockers("", Set.of("vectorset", "ReJSON"), target("", Optional.empty())))
+    assertThat(blockers("", Set.of("ReJSON"), target("", Optional.empty())))
         .singleElement()
         .asString()
         .contains("load: ReJSON.", "REDIS_MODULES: image");
@@ -102,6 +103,17 @@ class RedisImportCheckTest {
     assertThat(unusable("REDIS0012", "fe00" + stream + compressedString + json + "ff"))
         .hasValueSatisfying(message -> assertThat(message).contains("ReJSON-RL"));
     assertThat(unusable("REDIS0012", "fe00" + stream + compressedString + "ff")).isEmpty();
+  }
+
+  /** Redis 8.8 writes every stream with type 27. */
+  @Test
+  void findsAModulesValueBehindAnUnknownType() throws IOException {
+    String unknown = "1b0173" + "00".repeat(20);
+    String json = "07016a" + "8145e25238df912c03" + "05027b7d" + "00";
+
+    assertThat(unusable("REDIS0014", "fe00" + unknown + json + "ff"))
+        .hasValueSatisfying(message -> assertThat(message).contains("ReJSON-RL"));
+    assertThat(unusable("REDIS0014", "fe00" + unknown + "ff")).isEmpty();
   }
 
   @ParameterizedTest

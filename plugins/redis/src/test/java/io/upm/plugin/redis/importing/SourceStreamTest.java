@@ -3,6 +3,7 @@ package io.upm.plugin.redis.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.redis.client.RedisInfo;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,10 +13,12 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what reaches the target of all that a source may send. */
@@ -101,6 +104,40 @@ class SourceStreamTest {
 
     assertThatThrownBy(() -> copy(changed, changed.length)).hasMessageContaining("checksum");
     assertThatThrownBy(() -> copy(changed, changed.length + 1)).hasMessageContaining("truncated");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8.2.1, ReJSON search bf timeseries, 0, hash, ''",
+    "8.2.1, ReJSON search bf timeseries, 0, MBbloomCF, bf",
+    "8.2.1, ReJSON search bf timeseries, 1, hash, search",
+    "8.2.1, search graph, 0, hash, graph",
+    "7.4.0, search, 0, hash, search"
+  })
+  void needsOnlyTheModulesThatMayHaveData(
+      String version, String loaded, int indexes, String type, String needed) throws IOException {
+    RespConnection source =
+        sending(
+            "+search_number_of_indexes:%d\r\n".formatted(indexes)
+                + "+OK\r\n*2\r\n+7\r\n*1\r\n+a\r\n+string\r\n"
+                + "*2\r\n+0\r\n*1\r\n+b\r\n+%s\r\n".formatted(type));
+    RedisInfo info = RedisInfo.parse("redis_version:%s\ndb3:keys=2".formatted(version));
+
+    Set<String> found = SourceModules.findNeeded(source, info, Set.of(loaded.split(" ")));
+
+    assertThat(String.join(" ", found)).isEqualTo(needed);
+  }
+
+  @Test
+  void stopsASnapshotAtTheDataOfAMissingModule() throws IOException {
+    byte[] json = HexFormat.of().parseHex("07016a8145e25238df912c0305027b7d00");
+    ModuleDataDetector.refusing(Set.of("search"), target).write(json);
+    assertThat(target.toByteArray()).isEqualTo(json);
+
+    OutputStream out = ModuleDataDetector.refusing(Set.of("ReJSON"), target);
+    out.write(json, 0, 7);
+    assertThatThrownBy(() -> out.write(json, 7, json.length - 7))
+        .hasMessageContainingAll("ReJSON", "REDIS_MODULES: image");
   }
 
   private void copy(byte[] snapshot, int length) throws IOException {

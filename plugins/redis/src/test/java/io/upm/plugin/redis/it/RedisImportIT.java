@@ -203,6 +203,60 @@ class RedisImportIT {
     }
   }
 
+  /** Redis 7.0 then refuses to queue any command in a transaction. */
+  @Test
+  void importsASourceWhoseMemoryIsFull() throws Exception {
+    try (var source = new ForeignServer(ForeignServer.box(RedisImages.REDIS.all().getFirst()));
+        var set = new ImportingSet(newestRedis(), RedisEngine.STANDALONE, 1, _ -> {})) {
+      source.call("CONFIG", "SET", "maxmemory", "1");
+      source.call("ACL", "SETUSER", "mover", "on", ">" + ForeignServer.PASSWORD);
+      source.call(("ACL SETUSER mover " + DOCUMENTED_RULES).split(" "));
+      ImportParameters parameters = source.parameters("g7", "mover");
+      assertThat(set.run("check", parameters, SECRET).message())
+          .doesNotContain("Fix first", "CONFIG");
+
+      set.run("start", parameters, SECRET);
+      assertFollows(set, parameters, SECRET);
+      assertThat(set.run("compare", parameters, SECRET).message()).contains("match in all");
+
+      // A full memory is no fence, because it ends when keys expire.
+      source.call("ACL", "SETUSER", "mover", "-config", "+del");
+      assertThatThrownBy(() -> set.run("cutover", parameters, SECRET))
+          .hasMessageContainingAll("min-replicas-to-write 999", "DEL");
+      source.call("CONFIG", "SET", "min-replicas-to-write", "999");
+      set.run("cutover", parameters, SECRET);
+      assertHasTheData(set.source());
+      assertThat(set.source().call("SET", "first", "1")).isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void staysReadOnlyAfterARestartWithoutPersistence() throws Exception {
+    try (var source =
+            new ForeignServer(
+                ForeignServer.box(newestRedis()), "--repl-diskless-sync-delay", "600");
+        var set =
+            new ImportingSet(
+                newestRedis(),
+                RedisEngine.REPLICATION_MODE,
+                1,
+                unit -> unit.configure(Map.of("appendonly", "no")))) {
+      ImportParameters parameters = source.parameters("h8", "");
+      set.run("start", parameters, SECRET);
+      assertThatThrownBy(() -> set.run("cutover", parameters, SECRET))
+          .hasMessageContaining("when the copy is complete");
+      RedisUnit unit = set.source();
+      Map<String, String> factsDuringCopy = unit.probe().facts();
+
+      unit.kill();
+      unit.start();
+      set.settle();
+
+      assertNoUnitAcceptsWrites(set);
+      assertThat(factsDuringCopy.get("advice.cutover")).contains("refuses writes", "upm import db");
+    }
+  }
+
   @Test
   void loadsOnlyAnIntactFileThatTheUnitsCanRead() throws Exception {
     try (var source = new ForeignServer(ForeignServer.box(RedisImages.REDIS.all().getFirst()));
