@@ -9,10 +9,7 @@ public final class KafkaRevisedDefaults {
   /** Apache Kafka's default for {@code broker.session.timeout.ms}. */
   public static final int SESSION_TIMEOUT_MS = 9000;
 
-  /**
-   * Apache Kafka's own values. Brokers keep their heartbeat of 500 ms, because Kafka's 2 s would
-   * get them fenced by a controller that still has the session timeout of 2 s.
-   */
+  /** Apache Kafka's own values. The heartbeat interval follows the session timeout. */
   private static final Map<String, String> TIMEOUTS =
       Map.of(
           "broker_session_timeout_ms", String.valueOf(SESSION_TIMEOUT_MS),

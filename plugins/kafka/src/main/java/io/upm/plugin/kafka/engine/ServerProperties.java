@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.NodeProtocol;
+import io.upm.plugin.kafka.config.KafkaRevisedDefaults;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.PropertiesFile;
 import io.upm.plugin.kafka.config.SuperuserLimits;
@@ -43,6 +44,7 @@ record ServerProperties(
     values.put("logs", logs.stream().map(Path::toString).collect(Collectors.joining(",")));
     values.put(
         "cleaner", String.valueOf(Math.min(128, KafkaSettings.heapMiB(instance) / 16) << 20));
+    values.put("heartbeat", String.valueOf(heartbeatMillis(parameters)));
     values.put("rack", placement.rack());
     values.put("listeners", listeners(hasCertificate));
     values.put(
@@ -72,6 +74,16 @@ record ServerProperties(
             String.valueOf(
                 Long.parseLong(millis) + STAGGER_MS * (instance.identity().ordinal() % 5)));
     return parameters;
+  }
+
+  /**
+   * Kafka also uses this interval as a heartbeat's timeout, and reconnects after each one that it
+   * misses. So a short interval keeps brokers fenced on a busy node. The long one is below Kafka's
+   * default of 2 s, because an older controller may still have a session timeout of 2 s.
+   */
+  private static int heartbeatMillis(Map<String, String> parameters) {
+    long sessionMillis = Long.parseLong(parameters.getOrDefault("broker_session_timeout_ms", "0"));
+    return sessionMillis < KafkaRevisedDefaults.SESSION_TIMEOUT_MS ? 500 : 1500;
   }
 
   /**

@@ -83,7 +83,7 @@ class NodeStartTest {
     var parameters = new HashMap<String, String>();
     new KafkaPlugin().revisedDefaults().forEach(one -> parameters.putAll(one.parameters()));
     NodeStart newSet = starter(Map.of(), parameters);
-    assertThat(timeouts(newSet)).containsExactly("9000", "2000", "2000", "1000", "1000", "500");
+    assertThat(timeouts(newSet)).containsExactly("9000", "2000", "2000", "1000", "1000", "1500");
     assertThat(newSet.shortSessionTimeout()).isEmpty();
     assertThat(newSet.check(root.resolve("conf"))).isEmpty();
 
