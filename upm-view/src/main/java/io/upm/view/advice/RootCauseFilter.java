@@ -63,6 +63,7 @@ public final class RootCauseFilter {
           .filter(one -> one.about().equals(about))
           .filter(one -> !filter.isConsequence(one))
           .map(filter::withHaltNotice)
+          .map(filter::withPointerToTopology)
           .sorted(Comparator.comparingInt(RootCauseFilter::rank))
           .forEach(remaining::add);
     }
@@ -83,6 +84,26 @@ public final class RootCauseFilter {
         one.message()
             + separator
             + "Until this is fixed, no changes are applied to %s.".formatted(one.about()));
+  }
+
+  /**
+   * A topology that waits for the user, and so has no deadline, may keep a unit from starting.
+   * Neither waiting nor the unit's log helps then.
+   */
+  private Concern withPointerToTopology(Concern one) {
+    boolean mayBeHeldBack =
+        (one.condition().equals("EngineRunning=False") && one.reason().equals("Blocked"))
+            || (one.condition().equals("Ready=False") && one.reason().equals("EngineNotReady"));
+    return all.stream()
+        .filter(_ -> mayBeHeldBack)
+        .filter(other -> other.condition().equals(Concern.WAITING))
+        .filter(other -> other.since() != null && other.deadline() == null)
+        .findFirst()
+        .map(topology ->
+            one.withAdvice(
+                "%s may be holding this unit back, so read its advice first. %s"
+                    .formatted(topology.about(), one.advice())))
+        .orElse(one);
   }
 
   private static int rank(Concern concern) {

@@ -3,6 +3,7 @@ package io.upm.view.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.view.StatusView.Concern;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -86,6 +87,23 @@ class RootCauseFilterTest {
     Concern other = Concern.ofNode("Replication a", "a-10", "refuses connections", "");
 
     assertThat(causes(STOPPED, waits, other)).containsExactly(STOPPED, waits, other);
+  }
+
+  @Test
+  void aUnitThatMayBeHeldBackPointsToTheTopologyThatWaitsForTheUser() {
+    Concern blocked = concern("Unit a-1", "EngineRunning=False", "Blocked", "empty", "See logs.");
+    Concern unready = concern("Unit a-1", "Ready=False", "EngineNotReady", "empty", "Wait.");
+    Concern forUser = new Concern("Cluster a", "waiting", "x", "", Instant.EPOCH, null, "");
+    Concern timed = new Concern("Cluster a", "waiting", "x", "", Instant.EPOCH, Instant.MAX, "");
+    Concern unobserved = concern("UnitSet a", "waiting", "generation 2 is processed", "", "");
+    String pointer = "Cluster a may be holding this unit back, so read its advice first. ";
+
+    assertThat(causes(blocked, forUser))
+        .containsExactly(blocked.withAdvice(pointer + "See logs."), forUser);
+    assertThat(causes(unready, forUser))
+        .containsExactly(unready.withAdvice(pointer + "Wait."), forUser);
+    assertThat(causes(blocked, timed)).containsExactly(blocked, timed);
+    assertThat(causes(blocked, unobserved)).containsExactly(blocked, unobserved);
   }
 
   @Test
