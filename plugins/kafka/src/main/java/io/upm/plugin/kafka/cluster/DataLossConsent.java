@@ -50,11 +50,9 @@ record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> 
             awaited,
             ("restore the volumes of %s if you can, which needs no consent: in the Unit's"
                     + " maintenance mode, delete its Pod and replace its PVCs with the original"
-                    + " volumes. %s To accept that: %s")
+                    + " volumes. %s %s")
                 .formatted(
-                    KafkaSituation.abbreviateNames(emptied),
-                    explanation,
-                    command(situation, name))));
+                    KafkaSituation.abbreviateNames(emptied), explanation, offer(situation, name))));
   }
 
   /** The value for {@code spec.acceptDataLoss}, from what identifies the loss. */
@@ -62,8 +60,16 @@ record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> 
     return kind + "-" + Integer.toHexString(identity.hashCode());
   }
 
-  static String command(KafkaSituation situation, String name) {
-    return situation.spec().patchCommand("\"acceptDataLoss\":\"%s\"".formatted(name));
+  /** Says how to consent, and that a mistyped or earlier value in the spec has no effect. */
+  static String offer(KafkaSituation situation, String name) {
+    KafkaClusterSpec spec = situation.spec();
+    String otherValue =
+        spec.acceptDataLoss()
+            .filter(value -> !value.isBlank())
+            .map("spec.acceptDataLoss is \"%s\", which doesn't cover this loss. "::formatted)
+            .orElse("");
+    return "%sTo accept the loss: %s"
+        .formatted(otherValue, spec.patchCommand("\"acceptDataLoss\":\"%s\"".formatted(name)));
   }
 
   /** Lists more partitions than other messages do, because the user decides about them. */

@@ -75,8 +75,8 @@ record OfflinePartitions(KafkaSituation situation) {
                 .formatted(KafkaSituation.abbreviatePartitions(stuck)),
             ("if one of those brokers has lost a volume, restore it if you can. Otherwise UPM elects"
                     + " the most complete replica of %s, and records that no replica has are lost."
-                    + " To accept that: %s")
-                .formatted(DataLossConsent.list(stuck), DataLossConsent.command(situation, name))));
+                    + " %s")
+                .formatted(DataLossConsent.list(stuck), DataLossConsent.offer(situation, name))));
   }
 
   private Decision awaitBrokers(List<PartitionState> offline) {

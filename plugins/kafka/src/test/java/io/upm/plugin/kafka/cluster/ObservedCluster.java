@@ -160,6 +160,10 @@ final class ObservedCluster {
     return reconcile();
   }
 
+  void setConsent(String value) {
+    spec = new ProposedRecovery(value).acceptIn(spec);
+  }
+
   TopologyReport status() {
     return manager.report(spec, observe(), memory);
   }

@@ -38,6 +38,17 @@ class OfflinePartitionsTest {
   }
 
   @Test
+  void aValueThatNamesAnotherLossIsReported() {
+    loseOnlyReplica("first");
+    assertThat(advice()).doesNotContain("doesn't cover");
+
+    cluster.setConsent("records-5f3a9c1e");
+    assertThat(advice())
+        .contains("spec.acceptDataLoss is \"records-5f3a9c1e\", which doesn't cover this loss.");
+    assertThat(cluster.accept()).isInstanceOf(Decision.Call.class);
+  }
+
+  @Test
   void aRestoredVolumeOrADeletedTopicNeedsNoConsent() {
     loseOnlyReplica("first");
     assertThat(advice()).contains("acceptDataLoss");
