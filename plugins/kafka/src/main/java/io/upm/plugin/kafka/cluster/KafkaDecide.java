@@ -106,7 +106,7 @@ record KafkaDecide(KafkaSituation situation) {
   }
 
   private Decision restartForPlacement(KafkaMember member) {
-    String reason = new RestartGuard(situation).blocker(member);
+    String reason = new KafkaRestartGuard(situation).blocker(member);
     if (reason.isEmpty() && situation.isLiveBroker(member) && !situation.isDrained(member)) {
       reason =
           situation.spec().members().stream()

@@ -114,7 +114,7 @@ record KafkaReport(KafkaSituation situation) {
                 members.indexOf(other) < members.indexOf(member)
                     && !situation.isReady(other)
                     && situation.isInIsrOrQuorum(other);
-    var guard = new RestartGuard(situation);
+    var guard = new KafkaRestartGuard(situation);
     String ownBlocker = guard.blocker(member);
     return members.stream()
         .filter(other ->

@@ -258,7 +258,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
     return spec.members().stream()
         .filter(
             member -> outdatedReplicas(member).isPresent() && desiredPlacement(member).isPresent())
-        .filter(member -> new RestartGuard(this).blocker(member).isEmpty())
+        .filter(member -> new KafkaRestartGuard(this).blocker(member).isEmpty())
         .findFirst();
   }
 

@@ -21,7 +21,7 @@ record ReplacementGuard(KafkaSituation situation) {
         .or(() -> lastReplicas(member.get()))
         .or(() -> neededVote(member.get()))
         .or(() ->
-            Optional.of(new RestartGuard(situation).blocker(member.get()))
+            Optional.of(new KafkaRestartGuard(situation).blocker(member.get()))
                 .filter(blocker -> !blocker.isEmpty())
                 .map("The cluster can't spare it: %s."::formatted));
   }
@@ -67,6 +67,7 @@ record ReplacementGuard(KafkaSituation situation) {
     return Optional.of(
             "Without its vote, the controller quorum would have no majority. Check the other controllers.")
         .filter(_ ->
-            situation.isVoter(member) && !new RestartGuard(situation).hasMajorityWithout(member));
+            situation.isVoter(member)
+                && !new KafkaRestartGuard(situation).hasMajorityWithout(member));
   }
 }

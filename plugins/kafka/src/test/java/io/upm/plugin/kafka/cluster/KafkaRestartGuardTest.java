@@ -6,7 +6,7 @@ import io.upm.spi.topology.Decision;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RestartGuardTest {
+class KafkaRestartGuardTest {
   private static final List<Integer> ALL = List.of(0, 1, 2);
 
   private final ObservedCluster cluster = new ObservedCluster();

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * while the cluster is unknown. A node that is known to be broken is not, because a restart with a
  * corrected spec may be the fix.
  */
-record RestartGuard(KafkaSituation situation) {
+record KafkaRestartGuard(KafkaSituation situation) {
   /** After that, a replica that runs without being ready counts as broken rather than slow. */
   private static final Duration UNREADY_REPLICA_GRACE = Duration.ofMinutes(1);
 
