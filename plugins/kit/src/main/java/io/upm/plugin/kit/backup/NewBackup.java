@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.backup;
 
+import io.upm.spi.engine.EngineDescriptor;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -69,6 +70,22 @@ public final class NewBackup implements AutoCloseable {
         below.apply(Place.ofSet("destination", parameters.destination(), identity, store));
     this.place = findUnusedLocation(folder, startedAt, identity, store);
     Leftovers.remove(folder, startedAt, store, context);
+  }
+
+  /**
+   * Starts a dump that is no backup of the set, and that the caller must delete.
+   *
+   * @param method the method to record in the manifest
+   * @param folder a folder below the destination, and outside the set's backup folder
+   */
+  public static NewBackup temporary(
+      EngineDescriptor engine, String method, Place folder, BackupParameters parameters, InstantSource clock, ActionContext context) {
+    return new NewBackup(new Origin(engine.engine(), method, clock), _ -> folder, parameters, context);
+  }
+
+  /** Returns the objects that were put so far. */
+  public List<StoredObject> objects() {
+    return List.copyOf(objects);
   }
 
   /**

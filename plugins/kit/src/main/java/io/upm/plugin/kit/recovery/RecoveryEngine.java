@@ -1,0 +1,81 @@
+package io.upm.plugin.kit.recovery;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.records.recovery.RecoveredData;
+import io.upm.records.recovery.TableName;
+import io.upm.spi.action.ActionContext;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What an engine contributes to the recovery of one table or database.
+ *
+ * <p>A {@link io.upm.spi.PluginException} of kind USER or an {@link SQLException} ends the recovery
+ * with its message, unless {@link #writableRunId} shows that the server was interrupted. Any other
+ * failure is retried.
+ */
+public interface RecoveryEngine {
+  /** The start of the names of all staging objects. Dropping one is no accident. */
+  String STAGING_PREFIX = "upm_recovery_";
+
+  /**
+   * What is recovered, with the exact names that the temporary server has.
+   *
+   * @param id up to 16 hexadecimal digits that identify the recovery
+   * @param table empty for the whole database
+   */
+  record Subject(String id, String database, Optional<TableName> table) {}
+
+  /**
+   * The result of an export.
+   *
+   * @param position what the load needs from the dump's manifest; keep it small
+   * @param diskBytes the disk space of the dumped tables with their indexes
+   */
+  record Export(Map<String, String> position, long diskBytes) {}
+
+  /**
+   * Returns a value that changes when the server restarts; empty if the server is read-only or a
+   * replica.
+   */
+  Optional<String> writableRunId(ActionContext context) throws SQLException;
+
+  /** Returns a directory on the volume that has the server's transaction logs. */
+  Path logDirectory(ActionContext context);
+
+  /** Returns the databases that can be recovered. */
+  List<String> databases(ActionContext context) throws SQLException;
+
+  /** Returns the tables of a database that can be recovered. */
+  List<TableName> tables(String database, ActionContext context) throws SQLException;
+
+  /**
+   * Puts the dump's objects, which the caller then publishes. It runs only on a temporary server,
+   * and may change that, provided that it can be repeated after a crash.
+   */
+  Export export(Subject subject, NewBackup dump, ActionContext context) throws SQLException;
+
+  /**
+   * Loads the dump into the primary. It overwrites nothing, and clients never see a partial table.
+   * If the name is taken, the copy gets another one.
+   *
+   * <p>It is repeated after a crash, also on a new primary. If an earlier attempt has made the data
+   * visible, it finishes that attempt and returns its result, without a second copy.
+   */
+  RecoveredData load(Subject subject, FoundBackup dump, ActionContext context) throws SQLException;
+
+  /**
+   * Removes all staging objects of a recovery from the primary, whether or not its load has started
+   * or ended. The recovered data stay.
+   *
+   * @param database as the user named it; it need not exist
+   */
+  void discard(String id, String database, ActionContext context) throws SQLException;
+
+  /** Returns the server's message, without secrets. */
+  String describe(SQLException failure);
+}

@@ -1,0 +1,22 @@
+package io.upm.records.recovery;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The drops and truncations that a plugin has found.
+ *
+ * @param accidents sorted with the newest first
+ * @param notes complete sentences about what the list may lack, such as the logs of an older
+ *     archive
+ */
+public record AccidentList(List<Accident> accidents, List<String> notes) {
+  public AccidentList {
+    accidents =
+        accidents.stream()
+            .distinct()
+            .sorted(Comparator.comparing(Accident::time).reversed())
+            .toList();
+    notes = List.copyOf(notes);
+  }
+}

@@ -1,0 +1,40 @@
+package io.upm.spi.action;
+
+/**
+ * The actions with which an engine lets users recover one table or database into a running set. An
+ * engine offers all of them, or none. The kit's {@code RecoverySteps} implements them, and {@code
+ * upm-records} has the codec of their results.
+ *
+ * <p>The host restores the set into a temporary one, and runs {@link #EXPORT} there. It then runs
+ * {@link #LOAD} and {@link #DISCARD} on the primary. It repeats a failed step, also on a new
+ * primary, so each must be idempotent.
+ */
+public final class RecoveryActions {
+  /** Lists the drops and truncations in the archived logs. It may run beside any other action. */
+  public static final String LIST_ACCIDENTS = "list-accidents";
+
+  /** Checks a unit's disk space, and changes nothing. It may run beside any other action. */
+  public static final String CHECK = "recovery-check";
+
+  /** Dumps the table or database from the temporary server to the object store. */
+  public static final String EXPORT = "recovery-export";
+
+  /** Loads that dump into the primary, and overwrites nothing. */
+  public static final String LOAD = "recovery-load";
+
+  /** Deletes the dump, and what an unfinished load has left in the primary. */
+  public static final String DISCARD = "recovery-discard";
+
+  /**
+   * The instance's setting that is {@code true} in the temporary set of a recovery or a test
+   * restore. Such a server must run no scheduled events, jobs or subscriptions.
+   */
+  public static final String TEMPORARY_SERVER = "UPM_TEMPORARY_SERVER";
+
+  private RecoveryActions() {}
+
+  /** Whether an action only reads, and need not wait for the unit's other actions. */
+  public static boolean onlyReads(String action) {
+    return action.equals(LIST_ACCIDENTS) || action.equals(CHECK);
+  }
+}
