@@ -310,6 +310,12 @@ public final class Names {
    */
   public static final String PLATFORM_GROUP = "platform." + GROUP;
 
+  /** Version of the kind Recovery. */
+  public static final String RECOVERY_VERSION = "v1alpha1";
+
+  /** Holds a Recovery until its temporary set, its dump and its staging objects are gone. */
+  public static final String FINALIZER_RECOVERY = "upm.syntropycloud.io/recovery";
+
   /** Version of the kind SharedPodTemplate. */
   public static final String TEMPLATE_VERSION = "v1alpha1";
 

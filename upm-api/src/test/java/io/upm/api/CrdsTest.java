@@ -121,6 +121,7 @@ class CrdsTest {
         DatabaseUser.class,
         FailoverRecord.class,
         SharedPodTemplate.class,
+        Recovery.class,
         EngineResource.class);
   }
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.cli.author.AssembleCommand;
 import io.upm.cli.backup.BackupCommand;
 import io.upm.cli.backup.BackupsCommand;
+import io.upm.cli.backup.RecoverCommand;
 import io.upm.cli.backup.RestoreCommand;
 import io.upm.cli.change.AdoptDefaultsCommand;
 import io.upm.cli.change.CreateCommand;
@@ -90,6 +91,7 @@ import picocli.CommandLine.Command;
       BackupCommand.class,
       BackupsCommand.class,
       RestoreCommand.class,
+      RecoverCommand.class,
       ImportCommand.class,
       HubCommand.class,
       ClusterCommand.class,

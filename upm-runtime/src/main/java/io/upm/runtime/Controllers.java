@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.upm.api.Names;
+import io.upm.api.Recovery;
 import io.upm.api.SharedPodTemplate;
 import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupReconciler;
@@ -26,6 +27,7 @@ import io.upm.runtime.plugin.PluginReconciler;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
+import io.upm.runtime.recovery.RecoveryReconciler;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
 import java.time.Duration;
@@ -120,6 +122,9 @@ final class Controllers implements AutoCloseable {
         if (isCrdInstalled(client, Names.BACKUP_VERSION, "backupstores/status")) {
           reconcilers.stores().ifPresent(stores -> register(stores, settings(scope)));
         }
+        if (ServedKinds.isServed(client, Recovery.class)) {
+          reconcilers.recoveries().ifPresent(recoveries -> register(recoveries, settings(scope)));
+        }
       }
     }
     if (isCrdInstalled(client, Names.PROVISION_VERSION, DATABASES)) {
@@ -144,7 +149,10 @@ final class Controllers implements AutoCloseable {
     }
   }
 
-  /** One reconciler for each kind. Those of Projects, BackupStores and Plugins are optional. */
+  /**
+   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries and Plugins are
+   * optional.
+   */
   record Reconcilers(
       UnitSetReconciler unitSets,
       UnitReconciler units,
@@ -153,6 +161,7 @@ final class Controllers implements AutoCloseable {
       BackupReconciler backups,
       ScheduleReconciler schedules,
       Optional<StoreReconciler> stores,
+      Optional<RecoveryReconciler> recoveries,
       DatabaseReconciler databases,
       DatabaseUserReconciler users,
       Optional<PluginReconciler> plugins) {}

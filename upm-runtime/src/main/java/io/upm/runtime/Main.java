@@ -44,6 +44,7 @@ import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
 import io.upm.runtime.publish.EnginePublisher;
+import io.upm.runtime.recovery.RecoveryReconciler;
 import io.upm.runtime.topology.TopologyLoops;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitReconciler;
@@ -156,6 +157,7 @@ public final class Main {
                                 agents,
                                 units.index(),
                                 schedules)),
+                        Optional.of(new RecoveryReconciler(environment(client, "recovery"))),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(

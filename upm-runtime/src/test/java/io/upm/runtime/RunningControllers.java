@@ -115,6 +115,7 @@ final class RunningControllers implements AutoCloseable {
                     new NoTopologies()),
                 new ScheduleReconciler(environment(client, "backupschedule", metrics), engine),
                 /* stores= */ Optional.empty(),
+                /* recoveries= */ Optional.empty(),
                 new DatabaseReconciler(
                     environment(client, "database", metrics),
                     engine,

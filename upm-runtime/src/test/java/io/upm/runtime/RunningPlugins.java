@@ -102,6 +102,7 @@ final class RunningPlugins implements AutoCloseable {
                 new ScheduleReconciler(
                     RunningControllers.environment(client, "backupschedule", metrics), plugins),
                 /* stores= */ Optional.empty(),
+                /* recoveries= */ Optional.empty(),
                 new DatabaseReconciler(
                     RunningControllers.environment(client, "database", metrics),
                     plugins,

@@ -17,6 +17,8 @@ import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
+import io.upm.records.recovery.Accident;
+import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.RecoveryWindow;
@@ -106,6 +108,13 @@ public final class RestoreCommand implements Callable<Integer> {
   private String until = "";
 
   @Option(
+      names = "--before",
+      paramLabel = "TRANSACTION",
+      description =
+          "Stops just before a transaction that upm recover lists. The original set must be running.")
+  private String before = "";
+
+  @Option(
       names = "--backup",
       paramLabel = "BACKUP",
       description =
@@ -159,6 +168,12 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     requireValue("--until", until);
     requireValue("--backup", backup);
+    requireValue("--before", before);
+    if (!before.isEmpty() && !(until + backup).isEmpty()) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--before chooses the backup and the target, so omit --until and --backup.");
+    }
     if (units != null && units < 1) {
       throw new CliException(ExitCodes.USAGE, "--units: must be 1 or more, but is " + units);
     }
@@ -212,6 +227,8 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<UnitSet> original =
         named.filter(set -> dryRun || !set.getMetadata().getName().equals(name));
     PrintWriter err = spec.commandLine().getErr();
+    Optional<Accident> accident =
+        before.isEmpty() ? Optional.empty() : Optional.of(findAccident(client, original));
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
     if (!dryRun
         && original.isPresent()
@@ -222,7 +239,10 @@ public final class RestoreCommand implements Callable<Integer> {
             .flushTo(store.getMetadata().getName(), source)) {
       source = source(stores.read(client, store, selector, err), store, selector);
     }
-    RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
+    RestoreChoice choice =
+        accident.isPresent()
+            ? RestoreChoice.before(source, accident.get())
+            : RestoreChoice.of(source, backup, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
     source.switchoverNote().ifPresent(err::println);
     RecoveryWindow.of(source)
@@ -247,6 +267,17 @@ public final class RestoreCommand implements Callable<Integer> {
         given.isPresent()
             ? Optional.empty()
             : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
+  }
+
+  private Accident findAccident(KubernetesClient client, Optional<UnitSet> original)
+      throws InterruptedException {
+    UnitSet set =
+        original.orElseThrow(() ->
+            new CliException(
+                ExitCodes.NOT_FOUND,
+                "--before: the original set must search its logs, and this namespace doesn't have it. Name it with --from, or choose a time with --until."));
+    AccidentSearch search = AccidentSearch.forTransaction(set, before);
+    return search.matches(search.run(client, spec.commandLine().getErr())).getFirst();
   }
 
   /** The restore is already running, so a failure is only reported. */

@@ -10,6 +10,7 @@ import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
 import io.upm.api.Plugin;
 import io.upm.api.Project;
+import io.upm.api.Recovery;
 import io.upm.api.SharedPodTemplate;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -37,6 +38,7 @@ final class UnknownFieldRules {
           Database.class,
           DatabaseUser.class,
           SharedPodTemplate.class,
+          Recovery.class,
           Plugin.class);
 
   private UnknownFieldRules() {}

@@ -1,10 +1,8 @@
 package io.upm.runtime.backup;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Backup;
 import io.upm.api.BackupSpec;
 import io.upm.api.BackupStatus;
-import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
@@ -131,7 +129,7 @@ final class DecideTestRestore {
     if (!isRequested(backup.getSpec())) {
       return conclude(trial, null, Map.of(), "it was cancelled, because it is no longer requested");
     }
-    Optional<UnitSet> set = view.created().set();
+    Optional<UnitSet> set = view.temporary().set();
     if (set.isPresent() && !Owners.controls(backup, set.get())) {
       // The UnitSet is not deleted, because this Backup does not own it.
       return finish(
@@ -159,30 +157,20 @@ final class DecideTestRestore {
     if (set.isEmpty() || set.get().getMetadata().getDeletionTimestamp() != null) {
       return failed(trial, "UnitSet %s was deleted during the test restore".formatted(name(trial)));
     }
-    return trial.phase() == Phase.CHECKING ? check(trial) : restore(trial, set.get());
+    return trial.phase() == Phase.CHECKING ? check(trial) : restore(trial);
   }
 
-  private TestRestoreDecision restore(TrialStatus trial, UnitSet set) {
-    Optional<Condition> invalid =
-        Optional.ofNullable(set.getStatus())
-            .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.VALID))
-            .filter(valid -> Conditions.FALSE.equals(valid.getStatus()));
+  private TestRestoreDecision restore(TrialStatus trial) {
+    Optional<String> invalid = view.temporary().whyInvalid();
     if (invalid.isPresent()) {
-      return failed(
-          trial, "cannot create a UnitSet for the test restore: " + invalid.get().getMessage());
+      return failed(trial, "cannot create a UnitSet for the test restore: " + invalid.get());
     }
-    Optional<GrpcCallStatus> restored =
-        view.created().restores().stream()
-            .map(call -> call.getStatus())
-            .filter(Objects::nonNull)
-            .filter(GrpcCallStatus::ended)
-            .findFirst();
+    Optional<GrpcCallStatus> restored = view.temporary().endedRestore();
     if (restored.filter(call -> call.phase() != GrpcCallStatus.Phase.SUCCEEDED).isPresent()) {
       return failed(trial, "the restore failed: " + restored.get().message());
     }
-    Optional<UnitStatus> unit = view.created().unit().map(one -> one.getStatus());
-    if (restored.isPresent()
-        && unit.filter(is -> is.phase() == UnitStatus.Phase.READY).isPresent()) {
+    Optional<UnitStatus> unit = view.temporary().unit().map(one -> one.getStatus());
+    if (restored.isPresent() && view.temporary().isReady()) {
       return step(
           Step.NONE,
           trial
@@ -197,7 +185,7 @@ final class DecideTestRestore {
   }
 
   private TestRestoreDecision check(TrialStatus trial) {
-    Optional<GrpcCall> checkCall = view.created().checkCall();
+    Optional<GrpcCall> checkCall = view.checkCall();
     if (checkCall.isEmpty()) {
       return view.check().isPresent()
           ? step(Step.CREATE_CHECK, trial)
@@ -232,14 +220,13 @@ final class DecideTestRestore {
   }
 
   private TestRestoreDecision remove(TrialStatus trial) {
-    Optional<UnitSet> set = view.created().set().filter(one -> Owners.controls(backup, one));
+    Optional<UnitSet> set = view.temporary().set().filter(one -> Owners.controls(backup, one));
     if (set.isPresent()) {
       return poll(
           set.get().getMetadata().getDeletionTimestamp() == null ? Step.REMOVE_SET : Step.NONE,
           trial);
     }
-    boolean gone = view.created().unit().isEmpty() && view.created().pvcs().isEmpty();
-    return gone ? finish(trial) : poll(Step.NONE, trial);
+    return view.temporary().hasNoData() ? finish(trial) : poll(Step.NONE, trial);
   }
 
   private static TestRestoreDecision step(Step step, TrialStatus trial) {
@@ -272,7 +259,7 @@ final class DecideTestRestore {
 
   /** Whether a call has reported progress within the timeout. */
   private boolean hasProgressed() {
-    return Stream.concat(view.created().restores().stream(), view.created().checkCall().stream())
+    return Stream.concat(view.temporary().restores().stream(), view.checkCall().stream())
         .flatMap(call -> LastWrite.of(call).stream())
         .anyMatch(view.now().minusSeconds(limit())::isBefore);
   }

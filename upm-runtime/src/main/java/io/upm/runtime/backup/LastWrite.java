@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 /**
  * Finds when an object was last changed. For a running backup or call, that is its last progress.
  */
-final class LastWrite {
+public final class LastWrite {
   private LastWrite() {}
 
-  static Optional<Instant> of(HasMetadata object) {
+  public static Optional<Instant> of(HasMetadata object) {
     return object.getMetadata().getManagedFields().stream()
         .flatMap(entry -> Stream.ofNullable(entry.getTime()))
         .map(Instant::parse)

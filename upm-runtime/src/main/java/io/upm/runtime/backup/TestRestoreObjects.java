@@ -1,13 +1,11 @@
 package io.upm.runtime.backup;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
-import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
@@ -19,15 +17,12 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.runtime.engine.DataCheck;
-import io.upm.view.backup.SpecFields;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /** Builds the objects for the test restore of a Backup. Has no side effects. */
 final class TestRestoreObjects {
-  private static final JsonMapper JSON = new JsonMapper();
   private static final int UID_DIGITS = 8;
   private static final int MAX_PREFIX_LENGTH = 34;
   private static final int MAX_ATTEMPTS = 2;
@@ -81,14 +76,11 @@ final class TestRestoreObjects {
   private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
-    return inheritedFrom(original).toBuilder()
+    return TemporarySet.specLike(original).toBuilder()
         .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
         .resources(verify.resources() == null ? original.resources() : verify.resources())
         .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
         .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
-        .persistentVolumeClaimRetentionPolicy(
-            new ClaimRetentionSpec(
-                ClaimRetentionSpec.Policy.DELETE, ClaimRetentionSpec.Policy.DELETE))
         .build();
   }
 
@@ -100,15 +92,6 @@ final class TestRestoreObjects {
             .findFirst()
             .orElse(storage.size());
     return new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName());
-  }
-
-  /** Returns what the test takes from the original, without the short form of the volumes. */
-  private static UnitSetSpec inheritedFrom(UnitSetSpec original) {
-    ObjectNode spec =
-        SpecFields.keptBy(SpecFields.Purpose.TEST_RESTORE, JSON.valueToTree(original))
-            .put("units", 1);
-    return JSON.convertValue(
-        spec.remove(List.of("storageSize", "storageClassName")), UnitSetSpec.class);
   }
 
   /** Builds the call that checks the data. It receives the backup's result values. */

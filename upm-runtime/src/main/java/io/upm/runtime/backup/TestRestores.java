@@ -1,14 +1,12 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Backup;
 import io.upm.api.BackupSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.GrpcCall;
-import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.TrialStatus;
 import io.upm.api.Unit;
@@ -19,8 +17,8 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.view.planner.NamespaceReader;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +70,7 @@ final class TestRestores {
     boolean mayCreate = trial == null || !begun || trial.phase() == TrialStatus.Phase.STARTING;
     Optional<UnitSet> original = mayCreate ? original(backup) : Optional.empty();
     boolean ready = !begun && check.isPresent() && original.isPresent();
+    var cluster = new NamespaceReader(client, backup.getMetadata().getNamespace());
     return new TestRestoreView(
         backup,
         engine.isPresent(),
@@ -80,7 +79,12 @@ final class TestRestores {
         ready && DecideTestRestore.isRequested(spec)
             ? limiter.tryAcquire(backup)
             : Optional.empty(),
-        begun ? findCreated(backup) : TestRestoreView.Created.NOTHING,
+        begun ? TemporarySet.read(cluster, TestRestoreObjects.setName(backup)) : TemporarySet.NONE,
+        begun
+            ? cluster
+                .find(GrpcCall.class, TestRestoreObjects.checkCallName(backup))
+                .filter(call -> Owners.controls(backup, call))
+            : Optional.empty(),
         clock.instant());
   }
 
@@ -96,28 +100,8 @@ final class TestRestores {
         .filter(set -> set.getSpec() != null);
   }
 
-  private TestRestoreView.Created findCreated(Backup backup) {
-    String namespace = backup.getMetadata().getNamespace();
-    String set = TestRestoreObjects.setName(backup);
-    String unit = TestRestoreObjects.unitName(backup);
-    return new TestRestoreView.Created(
-        find(UnitSet.class, namespace, set),
-        find(Unit.class, namespace, unit),
-        labelled(GrpcCall.class, namespace, Names.LABEL_RESTORES, unit),
-        find(GrpcCall.class, namespace, TestRestoreObjects.checkCallName(backup))
-            .filter(call -> Owners.controls(backup, call)),
-        labelled(PersistentVolumeClaim.class, namespace, Names.LABEL_SET, set).stream()
-            .map(pvc -> pvc.getMetadata().getName())
-            .toList());
-  }
-
   private <T extends HasMetadata> Optional<T> find(Class<T> type, String namespace, String name) {
     return Optional.ofNullable(client.resources(type).inNamespace(namespace).withName(name).get());
-  }
-
-  private <T extends HasMetadata> List<T> labelled(
-      Class<T> type, String namespace, String label, String value) {
-    return client.resources(type).inNamespace(namespace).withLabel(label, value).list().getItems();
   }
 
   /**
@@ -142,7 +126,7 @@ final class TestRestores {
               TestRestoreObjects.checkCall(
                   backup, decision.status(), view.check().orElseThrow(), view.now()));
       case REMOVE_SET -> {
-        view.created().set().ifPresent(this::remove);
+        view.temporary().set().ifPresent(this::remove);
         yield decision;
       }
     };

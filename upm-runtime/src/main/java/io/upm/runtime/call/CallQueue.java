@@ -6,6 +6,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.LegacyOperator;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.activity.EngineActivity;
 import java.util.Comparator;
 import java.util.List;
@@ -61,10 +62,10 @@ final class CallQueue {
   }
 
   private Optional<GrpcCall> findBlockingCall(GrpcCall call, List<GrpcCall> all) {
-    if (endsSession(call)) {
+    if (skipsQueue(call)) {
       return Optional.empty();
     }
-    List<GrpcCall> open = all.stream().filter(other -> !endsSession(other)).toList();
+    List<GrpcCall> open = all.stream().filter(other -> !skipsQueue(other)).toList();
     Optional<GrpcCall> running =
         open.stream()
             .filter(other -> OLDEST_FIRST.compare(other, call) != 0 && isRunning(other))
@@ -115,9 +116,10 @@ final class CallQueue {
         call.getSpec() == null ? "" : call.getSpec().targetUnit());
   }
 
-  /** Such a call doesn't queue, because the session may block the running call. */
-  private static boolean endsSession(GrpcCall call) {
+  /** A session may block the running call, and an action that only reads need not wait for it. */
+  private static boolean skipsQueue(GrpcCall call) {
     return call.getSpec() != null
-        && EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action());
+        && (EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action())
+            || RecoveryActions.onlyReads(call.getSpec().action()));
   }
 }

@@ -78,12 +78,12 @@ final class RestoreTestWorld {
         check,
         original,
         before,
-        new TestRestoreView.Created(
+        new TemporarySet(
             set,
             unit.map(RestoreTestWorld::unit),
             restored.map(this::restore).stream().toList(),
-            checker,
             claims),
+        checker,
         now);
   }
 

@@ -52,6 +52,7 @@ public final class TestCluster implements AutoCloseable {
           "databaseusers.upm.syntropycloud.io",
           "engines.upm.syntropycloud.io",
           "sharedpodtemplates.platform.upm.syntropycloud.io",
+          "recoveries.platform.upm.syntropycloud.io",
           "failoverrecords.upm.syntropycloud.io");
 
   private static final String OCCUPIED =

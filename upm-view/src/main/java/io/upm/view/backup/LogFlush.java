@@ -71,7 +71,7 @@ public record LogFlush(
               .get();
       if (schedule != null
           && !schedule.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SUPERSEDED)) {
-        await(startLogBackup(schedule, primary));
+        await(startLogBackup(logBackup(schedule, primary)));
         return true;
       }
       boolean isContinuous =
@@ -103,7 +103,7 @@ public record LogFlush(
         : Optional.empty();
   }
 
-  private static String primaryOf(UnitSet set) {
+  static String primaryOf(UnitSet set) {
     return Optional.ofNullable(set.getStatus())
         .map(UnitSetStatus::primary)
         .filter(unit -> !unit.isEmpty())
@@ -151,15 +151,14 @@ public record LogFlush(
   }
 
   /** A replica may lag, so the primary takes it. It expires with the scheduled log backups. */
-  private Supplier<Poller.Result<Optional<String>>> startLogBackup(
-      BackupSchedule schedule, String primary) {
+  public static Backup logBackup(BackupSchedule schedule, String primary) {
     BackupSpec scheduled = schedule.getSpec().backup();
     String scheduleName = schedule.getMetadata().getName();
     var backup = new Backup();
     backup.setMetadata(
         new ObjectMetaBuilder()
             .withGenerateName(scheduleName + "-")
-            .withNamespace(namespace())
+            .withNamespace(schedule.getMetadata().getNamespace())
             .withLabels(Map.of(Names.LABEL_BACKUP_SCHEDULE, scheduleName))
             .build());
     backup.setSpec(
@@ -175,6 +174,10 @@ public record LogFlush(
             /* retries= */ null,
             /* verify= */ null,
             /* discard= */ null));
+    return backup;
+  }
+
+  private Supplier<Poller.Result<Optional<String>>> startLogBackup(Backup backup) {
     Backup created = client.resource(backup).create();
     return () -> {
       BackupStatus status =

@@ -2,6 +2,7 @@ package io.upm.view.backup;
 
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.recovery.Accident;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
@@ -70,6 +71,28 @@ public record RestoreChoice(StoredBackup base, String until) {
               .formatted(target));
     }
     return new RestoreChoice(bases.getLast(), target);
+  }
+
+  /**
+   * Chooses the backup for a restore that stops just before an accident.
+   *
+   * @throws ViewException if no backup is that old
+   */
+  public static RestoreChoice before(StoredSet set, Accident accident) {
+    List<StoredBackup> bases = bases(set, /* id= */ "");
+    // A backup's time may be rounded down, so one of the same second is the last resort.
+    return newestFor(accident.time().minusSeconds(1), set, bases)
+        .or(() -> newestFor(accident.time(), set, bases))
+        .map(base -> new RestoreChoice(base, accident.target()))
+        .orElseThrow(() ->
+            new ViewException(
+                ViewException.Kind.REFUSED,
+                "Transaction %s of %s is before the recovery window: backup %s is the earliest, and ended at %s."
+                    .formatted(
+                        accident.transaction(),
+                        accident.time(),
+                        bases.getFirst().id(),
+                        bases.getFirst().time())));
   }
 
   /**

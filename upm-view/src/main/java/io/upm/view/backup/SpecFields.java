@@ -36,9 +36,10 @@ public enum SpecFields {
   SPREAD(
       EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST, TEST_RESTORE),
       "podAntiAffinityPreset topologySpreadConstraints"),
+  /** A temporary set has the original's data and passwords, so it admits no other clients. */
+  NETWORK_POLICY(EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST, TEST_RESTORE), "networkPolicy"),
   POD_POLICY(
-      EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST),
-      "networkPolicy tls updateStrategy minReadySeconds resizePolicy"),
+      EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST), "tls updateStrategy minReadySeconds resizePolicy"),
   /** A test writes nothing to the bucket, and is deleted with its volumes. */
   DATA_POLICY(
       EnumSet.of(REPLACEMENT, MOVE),
@@ -67,13 +68,13 @@ public enum SpecFields {
     MOVE,
     /** The test restore in the target of a move. */
     MOVE_TEST,
-    /** The test restore of a Backup. */
+    /** The test restore of a Backup, or the temporary set of a Recovery. */
     TEST_RESTORE
   }
 
   /** The definitions that 0.3.0 has stored lack these. */
   public static final List<String> POLICIES =
-      Stream.of(POD_POLICY, DATA_POLICY, SAFEGUARD)
+      Stream.of(NETWORK_POLICY, POD_POLICY, DATA_POLICY, SAFEGUARD)
           .flatMap(group -> group.names().stream())
           .toList();
 

@@ -12,6 +12,7 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
@@ -177,7 +178,7 @@ public final class Operations {
   }
 
   private static boolean runsAlone(String action) {
-    return !EngineActivity.SESSION_ACTIONS.contains(action);
+    return !EngineActivity.SESSION_ACTIONS.contains(action) && !RecoveryActions.onlyReads(action);
   }
 
   private void releaseEngine(String action) {

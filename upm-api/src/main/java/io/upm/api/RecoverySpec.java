@@ -1,0 +1,60 @@
+package io.upm.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/** What to recover, and as of when. {@code upm recover} chooses the backup and the target. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+    value = "self == oldSelf",
+    message = "spec can't be changed: create another Recovery")
+@ValidationRule(
+    value = "has(self.backup) != has(self.source)",
+    message = "set exactly one of spec.backup and spec.source")
+public record RecoverySpec(
+    @Required
+        @Size(min = 1, max = 63)
+        @Pattern("^[a-z0-9][-a-z0-9]*$")
+        @JsonPropertyDescription(
+            "UnitSet in the same namespace that gets the data. It needs spec.backup.")
+        String unitSet,
+    @Required @Size(min = 1, max = 256) @JsonPropertyDescription("Name of the database.")
+        String database,
+    @Size(min = 1, max = 512)
+        @JsonPropertyDescription(
+            "Name of the table, optionally with its schema. By default the whole database is recovered.")
+        @Nullable String table,
+    @Required
+        @Size(min = 1, max = 256)
+        @JsonPropertyDescription(
+            "Target of the point-in-time recovery: a time with its zone, or a position in the engine's log.")
+        String until,
+    @Required
+        @Size(min = 1, max = 253)
+        @JsonPropertyDescription("BackupStore of the set. It also holds the temporary dump.")
+        String store,
+    @Size(min = 1, max = 63)
+        @Pattern("^[a-z0-9][-a-z0-9.]*$")
+        @JsonPropertyDescription("Backup in the same namespace that ended before the target.")
+        @Nullable String backup,
+    @Size(min = 1, max = 1024)
+        @JsonPropertyDescription("Instead of backup: the location of one in the set's BackupStore.")
+        @Nullable String source,
+    @Size(min = 1, max = 1024)
+        @JsonPropertyDescription(
+            "The set's own backup folder, if another set took the backup before a switchover.")
+        @Nullable String history,
+    @Size(min = 1, max = 63)
+        @JsonPropertyDescription("Engine version of the backup. Defaults to the set's version.")
+        @Nullable String version) {
+
+  /** Names what is recovered, for the middle of a message. */
+  public String subject() {
+    return (table == null ? "" : "table %s of ".formatted(table)) + "database " + database;
+  }
+}

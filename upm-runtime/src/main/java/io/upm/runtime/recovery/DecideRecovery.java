@@ -1,0 +1,348 @@
+package io.upm.runtime.recovery;
+
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Owners;
+import io.upm.api.Recovery;
+import io.upm.api.RecoveryStatus;
+import io.upm.api.RecoveryStatus.Phase;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
+import io.upm.records.recovery.RecoveryCodec;
+import io.upm.runtime.backup.LastWrite;
+import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.recovery.RecoveryDecision.Verb;
+import io.upm.runtime.recovery.RecoveryDecision.Write;
+import io.upm.runtime.recovery.StepAttempts.Done;
+import io.upm.runtime.recovery.StepAttempts.GivenUp;
+import io.upm.runtime.recovery.StepAttempts.Running;
+import io.upm.runtime.recovery.StepAttempts.State;
+import io.upm.spi.action.RecoveryActions;
+import io.upm.view.DurationText;
+import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.LogFlush;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides the next step of a Recovery. Has no side effects.
+ *
+ * <ol>
+ *   <li>The status records a phase before any of its objects is created.
+ *   <li>The running set's data are touched only after each ready unit has confirmed its disk space.
+ *   <li>Success, failure, timeout and deletion all lead through the cleanup. The outcome is
+ *       recorded before it, and the Recovery ends when nothing temporary is left.
+ *   <li>A UnitSet that the Recovery doesn't own is neither used nor deleted.
+ * </ol>
+ */
+final class DecideRecovery {
+  static final int MAX_ATTEMPTS = 7;
+  static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
+
+  /** Building one large index reports no progress. */
+  static final Duration PROGRESS_TIMEOUT = Duration.ofHours(6);
+
+  private static final int FLUSH_ATTEMPTS = 3;
+
+  /** A Pod's start passes through states that look like problems, and are none. */
+  private static final Duration LASTING_WAIT = Duration.ofSeconds(30);
+
+  private static final String LOAD_STEP = "load";
+
+  private final RecoveryObservation observed;
+  private final Recovery recovery;
+  private final RecoveryStatus status;
+  private final RecoveryObjects objects;
+  private final RecoveryReport report;
+  private final List<Write> writes = new ArrayList<>();
+
+  private DecideRecovery(RecoveryObservation observed) {
+    this.observed = observed;
+    this.recovery = observed.recovery();
+    this.status = RecoveryObservation.statusOf(recovery, observed.now());
+    this.objects = new RecoveryObjects(recovery);
+    this.report = new RecoveryReport(recovery, observed.now());
+  }
+
+  static RecoveryDecision decide(RecoveryObservation observed) {
+    var decide = new DecideRecovery(observed);
+    RecoveryStatus next = decide.nextStatus();
+    return new RecoveryDecision(
+        next, next.phase() == decide.status.phase() ? List.copyOf(decide.writes) : List.of());
+  }
+
+  /** Returns the status after the API server has permanently refused one of the objects. */
+  static RecoveryStatus refused(RecoveryObservation observed, String cause) {
+    return new DecideRecovery(observed).giveUp(cause);
+  }
+
+  private RecoveryStatus giveUp(String cause) {
+    return status.phase() == Phase.CLEANING_UP
+        ? report.ended(status, Optional.of(cause))
+        : report.entering(Phase.CLEANING_UP, status.withFailure(cause));
+  }
+
+  private RecoveryStatus nextStatus() {
+    RecoveryStatus next = status.phase() == Phase.CLEANING_UP ? cleanUp() : proceed();
+    Duration timeout = status.phase() == Phase.CHECKING ? CHECK_TIMEOUT : PROGRESS_TIMEOUT;
+    // A pending Recovery waits for another one, which has its own timeout.
+    boolean isStuck =
+        next.phase() == status.phase()
+            && status.phase() != Phase.PENDING
+            && writes.isEmpty()
+            && lastProgress().plus(timeout).isBefore(observed.now());
+    return isStuck
+        ? giveUp(
+            "There was no progress for %s in this step: %s"
+                .formatted(DurationText.format(timeout), next.message()))
+        : next;
+  }
+
+  private Instant lastProgress() {
+    return Stream.concat(observed.calls().stream(), observed.temporary().restores().stream())
+        .flatMap(call -> LastWrite.of(call).stream())
+        .reduce(Instant.parse(status.since()), BinaryOperator.maxBy(Comparator.naturalOrder()));
+  }
+
+  private RecoveryStatus proceed() {
+    UnitSet set = observed.set().orElse(null);
+    if (recovery.isMarkedForDeletion()) {
+      return giveUp("The recovery was cancelled.");
+    }
+    if (set == null) {
+      return giveUp("UnitSet %s doesn't exist.".formatted(recovery.getSpec().unitSet()));
+    }
+    return switch (status.phase()) {
+      case PENDING -> AccidentSearch.obstacle(set).map(this::giveUp).orElseGet(this::awaitTurn);
+      case CHECKING ->
+          follow(checkSpace("check", set), _ -> report.entering(Phase.ARCHIVING, status));
+      case ARCHIVING -> archiveLogs(set);
+      case RESTORING -> restore(set);
+      case EXPORTING -> export(set);
+      case LOADING -> load(set);
+      case CLEANING_UP, SUCCEEDED, FAILED -> status;
+    };
+  }
+
+  /** Two loads could each pass the check, and fill a volume together. */
+  private RecoveryStatus awaitTurn() {
+    Comparator<Recovery> oldestFirst =
+        Comparator.comparing((Recovery one) -> one.getMetadata().getCreationTimestamp())
+            .thenComparing(one -> one.getMetadata().getName());
+    return observed.others().stream()
+        .filter(other ->
+            oldestFirst.compare(other, recovery) < 0
+                || RecoveryObservation.statusOf(other, observed.now()).phase() != Phase.PENDING)
+        .min(oldestFirst)
+        .map(other ->
+            report.running(
+                status, "Recovery %s runs first".formatted(other.getMetadata().getName())))
+        .orElseGet(() -> report.entering(Phase.CHECKING, status));
+  }
+
+  /**
+   * A primary with a full volume may not be ready, and a lost replica must not block a recovery.
+   */
+  private State checkSpace(String step, UnitSet set) {
+    if (observed.primary().isEmpty()) {
+      return attempts(step).decide(Optional.empty());
+    }
+    State all = new Done(Map.of());
+    for (String unit :
+        Stream.concat(observed.primary().stream(), observed.readyUnits().stream())
+            .distinct()
+            .toList()) {
+      String ordinal = unit.substring(unit.lastIndexOf('-') + 1);
+      switch (attempts(step + ordinal)
+          .decide(Optional.of(objects.step(RecoveryActions.CHECK, set, unit)))) {
+        case GivenUp refusal -> {
+          return refusal;
+        }
+        case Running running -> {
+          writes.addAll(running.writes());
+          all = new Running(running.detail(), List.of());
+        }
+        case Done _ -> {}
+      }
+    }
+    return all;
+  }
+
+  /** The restore also starts after a failure here, because the archive may have the target. */
+  private RecoveryStatus archiveLogs(UnitSet set) {
+    Optional<String> primary = observed.readyPrimary();
+    if (observed.logSchedule().isEmpty() || primary.isEmpty()) {
+      State flush =
+          new StepAttempts(observed, "flush", FLUSH_ATTEMPTS)
+              .decide(primary.map(_ -> LogFlush.flushCall(set).getSpec()));
+      if (flush instanceof Running running) {
+        return keepRunning(running);
+      }
+    } else if (observed.logBackup().isEmpty()) {
+      writes.add(
+          new Write(Verb.CREATE, objects.logBackup(observed.logSchedule().get(), primary.get())));
+      return status;
+    } else if (observed
+        .logBackup()
+        .map(Backup::getStatus)
+        .filter(BackupStatus::finished)
+        .isEmpty()) {
+      return status;
+    }
+    return report.entering(Phase.RESTORING, status.withTemporarySet(objects.setName()));
+  }
+
+  private RecoveryStatus restore(UnitSet set) {
+    TemporarySet temporary = observed.temporary();
+    if (temporary.set().isEmpty() && temporary.hasNoData()) {
+      writes.add(new Write(Verb.CREATE, objects.temporarySet(set)));
+      return status;
+    }
+    Optional<String> failure =
+        lostTemporarySet()
+            .or(() -> temporary.whyInvalid().map("The temporary set is invalid: "::concat))
+            .or(() ->
+                temporary
+                    .endedRestore()
+                    .filter(call -> call.phase() != GrpcCallStatus.Phase.SUCCEEDED)
+                    .map(call -> "The restore has failed: " + call.message()));
+    if (failure.isPresent()) {
+      return giveUp(failure.get());
+    }
+    return temporary.endedRestore().isPresent() && temporary.isReady()
+        ? report.entering(Phase.EXPORTING, status)
+        : report.running(status, restoreProgress(temporary));
+  }
+
+  private String restoreProgress(TemporarySet temporary) {
+    return temporary.restores().stream()
+        .filter(call ->
+            call.getStatus() != null && call.getStatus().phase() == GrpcCallStatus.Phase.RUNNING)
+        .map(StepAttempts::progressOf)
+        .findFirst()
+        .or(() ->
+            temporary
+                .unit()
+                .map(Unit::getStatus)
+                .map(UnitStatus::waitingFor)
+                .filter(
+                    wait -> Instant.parse(wait.since()).plus(LASTING_WAIT).isBefore(observed.now()))
+                .map(wait ->
+                    "waiting until %s; upm status %s says more"
+                        .formatted(wait.predicate(), objects.setName())))
+        .orElse(temporary.endedRestore().isPresent() ? "starting its server" : "");
+  }
+
+  private RecoveryStatus export(UnitSet set) {
+    Optional<String> lost = lostTemporarySet();
+    if (lost.isPresent()) {
+      return giveUp(lost.get());
+    }
+    return follow(
+        attempts("export")
+            .decide(Optional.of(objects.step(RecoveryActions.EXPORT, set, objects.unitName()))),
+        values ->
+            RecoveryCodec.decodeDump(values)
+                .map(dump ->
+                    new RecoveryStatus.DumpStatus(dump.location(), dump.digest(), dump.diskBytes()))
+                .map(dump -> report.entering(Phase.LOADING, status.withDump(dump)))
+                .orElseGet(() -> giveUp("The plugin has not reported its dump.")));
+  }
+
+  private RecoveryStatus load(UnitSet set) {
+    deleteTemporarySet();
+    StepAttempts load = attempts(LOAD_STEP);
+    // A load that has started uses a part of the space already.
+    State space = load.hasStarted() ? new Done(Map.of()) : checkSpace("space", set);
+    return follow(
+        space instanceof Done ? load.decide(onPrimary(RecoveryActions.LOAD, set)) : space,
+        values ->
+            report.entering(
+                Phase.CLEANING_UP, status.withRecovered(RecoveryReport.recovered(values))));
+  }
+
+  private RecoveryStatus cleanUp() {
+    if (status.recovered() == null
+        && attempts(LOAD_STEP).decide(Optional.empty()) instanceof Done late) {
+      return status.withRecovered(RecoveryReport.recovered(late.values()));
+    }
+    observed.calls().stream()
+        .filter(call ->
+            !call.getSpec().action().equals(RecoveryActions.DISCARD) && !call.getSpec().cancelled())
+        .filter(call -> call.getStatus() == null || !call.getStatus().ended())
+        .forEach(call -> writes.add(new Write(Verb.CANCEL, call)));
+    if (status.temporarySet() == null) {
+      return report.ended(status, Optional.empty());
+    }
+    deleteTemporarySet();
+    boolean isSetGone =
+        observed.temporary().set().isPresent()
+            ? ownSet().isEmpty()
+            : observed.temporary().hasNoData();
+    // An unfinished export could upload again after the discard.
+    if (!isSetGone && status.dump() == null) {
+      return status;
+    }
+    State discard =
+        observed
+            .set()
+            .map(set -> attempts("discard").decide(onPrimary(RecoveryActions.DISCARD, set)))
+            .orElseGet(() -> new GivenUp("No unit is left that could delete the dump."));
+    return switch (discard) {
+      case Running running -> keepRunning(running);
+      case GivenUp failed when isSetGone -> giveUp(failed.cause());
+      case Done _ when isSetGone -> report.ended(status, Optional.empty());
+      default -> report.running(status, "deleting UnitSet " + objects.setName());
+    };
+  }
+
+  private RecoveryStatus follow(
+      State state, Function<Map<String, String>, RecoveryStatus> whenDone) {
+    return switch (state) {
+      case Running running -> keepRunning(running);
+      case Done done -> whenDone.apply(done.values());
+      case GivenUp failed -> giveUp(failed.cause());
+    };
+  }
+
+  private RecoveryStatus keepRunning(Running running) {
+    writes.addAll(running.writes());
+    return report.running(status, running.detail());
+  }
+
+  private StepAttempts attempts(String step) {
+    return new StepAttempts(observed, step, MAX_ATTEMPTS);
+  }
+
+  private Optional<GrpcCallSpec> onPrimary(String action, UnitSet set) {
+    return observed.readyPrimary().map(unit -> objects.step(action, set, unit));
+  }
+
+  private Optional<UnitSet> ownSet() {
+    return observed.temporary().set().filter(set -> Owners.controls(recovery, set));
+  }
+
+  private Optional<String> lostTemporarySet() {
+    return ownSet().filter(set -> !set.isMarkedForDeletion()).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "The temporary UnitSet %s was deleted or replaced.".formatted(objects.setName()));
+  }
+
+  private void deleteTemporarySet() {
+    ownSet()
+        .filter(set -> !set.isMarkedForDeletion())
+        .ifPresent(set -> writes.add(new Write(Verb.DELETE, set)));
+  }
+}

@@ -1,0 +1,129 @@
+package io.upm.runtime.recovery;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Recovery;
+import io.upm.api.RecoverySpec;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.UnitSet;
+import io.upm.records.standby.SetHistory;
+import io.upm.runtime.backup.TemporarySet;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.LogFlush;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Builds the objects of a Recovery. Their names follow from its UID, so each is created once and is
+ * found again after any crash. Has no side effects.
+ */
+record RecoveryObjects(Recovery recovery) {
+  private static final int ID_DIGITS = 12;
+
+  String id() {
+    return recovery.getMetadata().getUid().replace("-", "").substring(0, ID_DIGITS);
+  }
+
+  String setName() {
+    return "recovery-" + id();
+  }
+
+  String unitName() {
+    return Names.unit(setName(), 0);
+  }
+
+  /**
+   * With the label of a test restore, the set gets no connection Secret, and Velero can skip it.
+   */
+  Map<String, String> labels() {
+    return Map.of(Names.LABEL_TRIAL, setName());
+  }
+
+  UnitSet temporarySet(UnitSet original) {
+    RecoverySpec spec = recovery.getSpec();
+    ObjectNode parameters = JsonNodeFactory.instance.objectNode().put("until", spec.until());
+    Optional.ofNullable(spec.source())
+        .ifPresent(source -> parameters.put(BackupDescriptor.SOURCE, source));
+    Optional.ofNullable(spec.history())
+        .ifPresent(folder -> parameters.put(SetHistory.PARAMETER, folder));
+    var set = new UnitSet();
+    set.setMetadata(metadata(setName()));
+    set.setSpec(
+        TemporarySet.specLike(original.effectiveSpec()).toBuilder()
+            .version(Objects.requireNonNullElse(spec.version(), original.effectiveSpec().version()))
+            .restoreFrom(
+                new RestoreFromSpec(
+                    spec.backup(),
+                    /* action= */ null,
+                    parameters,
+                    /* secretRef= */ null,
+                    spec.backup() == null ? spec.store() : null))
+            .build());
+    return set;
+  }
+
+  /** Builds the spec of a call of one of the {@link RecoveryActions}. */
+  GrpcCallSpec step(String action, UnitSet original, String unit) {
+    RecoverySpec spec = recovery.getSpec();
+    ObjectNode parameters =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("unitSet", spec.unitSet())
+            .put("id", id())
+            .put("database", spec.database());
+    Optional.ofNullable(spec.table()).ifPresent(table -> parameters.put("table", table));
+    Optional.ofNullable(recovery.getStatus().dump())
+        .ifPresent(dump ->
+            parameters
+                .put(BackupDescriptor.SOURCE, dump.location())
+                .put("digest", dump.digest())
+                .put("diskBytes", dump.diskBytes()));
+    return new GrpcCallSpec(
+            unit,
+            original.getSpec().type(),
+            action,
+            parameters,
+            /* secretRef= */ null,
+            /* ttlSecondsAfterFinished= */ null,
+            /* deadlineSeconds= */ null,
+            /* retries= */ null,
+            /* cancel= */ null)
+        .withStore(spec.store());
+  }
+
+  String callName(String step, int attempt) {
+    return "%s-%s-%d".formatted(setName(), step, attempt);
+  }
+
+  GrpcCall call(String name, GrpcCallSpec spec) {
+    var call = new GrpcCall();
+    call.setMetadata(metadata(name));
+    call.setSpec(spec);
+    return call;
+  }
+
+  /** It is part of the set's archive, so the Recovery doesn't own it. */
+  Backup logBackup(BackupSchedule schedule, String primary) {
+    Backup backup = LogFlush.logBackup(schedule, primary);
+    backup.getMetadata().setName(setName());
+    return backup;
+  }
+
+  private ObjectMeta metadata(String name) {
+    return new ObjectMetaBuilder()
+        .withName(name)
+        .withNamespace(recovery.getMetadata().getNamespace())
+        .withLabels(labels())
+        .withOwnerReferences(Owners.controller(recovery))
+        .build();
+  }
+}

@@ -1,0 +1,185 @@
+package io.upm.runtime.recovery;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Recovery;
+import io.upm.api.RecoveryStatus;
+import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.MetadataPatch;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.SavedOutcome;
+import io.upm.runtime.kube.StatusWriter;
+import io.upm.view.planner.NamespaceReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out what {@link DecideRecovery} decides. A running Recovery polls its objects, so the
+ * runtime watches nothing more for this rare kind. A finalizer holds it until it has cleaned up.
+ */
+@ControllerConfiguration(name = "recovery", fieldManager = RecoveryReconciler.FIELD_MANAGER)
+public final class RecoveryReconciler implements Reconciler<Recovery> {
+  static final String FIELD_MANAGER = "upm-recovery";
+
+  private static final Logger LOG = LoggerFactory.getLogger(RecoveryReconciler.class);
+
+  /** HTTP status codes that a retry will not change. */
+  private static final Set<Integer> PERMANENT_ERRORS = Set.of(400, 403, 422);
+
+  private static final long MIN_POLL_MILLIS = 300;
+  private static final long MAX_POLL_MILLIS = 10_000;
+
+  /** Polling prolongs a phase by at most one part in this many. */
+  private static final int POLLS_PER_PHASE_AGE = 20;
+
+  private final ReconcilerEnvironment environment;
+  private final KubernetesClient client;
+  private final Applier applier;
+  private final StatusWriter<RecoveryStatus, Recovery> statuses;
+
+  public RecoveryReconciler(ReconcilerEnvironment environment) {
+    this.environment = environment;
+    this.client = environment.client();
+    this.applier = new Applier(client, FIELD_MANAGER);
+    this.statuses =
+        new StatusWriter<>(
+                environment.events(),
+                environment.clock(),
+                Recovery::new,
+                RecoveryStatus::conditions,
+                Set.of(RecoveryStatus.FAILED, RecoveryStatus.CLEANED_UP))
+            .withOptimisticLock();
+  }
+
+  @Override
+  public UpdateControl<Recovery> reconcile(Recovery cached, Context<Recovery> context) {
+    if (cached.ended() && !cached.hasFinalizer(Names.FINALIZER_RECOVERY)) {
+      return UpdateControl.noUpdate();
+    }
+    // An outdated phase would recreate what a later one has deleted.
+    Recovery live = client.resource(cached).get();
+    return live == null
+        ? UpdateControl.noUpdate()
+        : environment
+            .metrics()
+            .reconciliation(
+                "Recovery", () -> ErrorBarrier.wrapErrors(live, () -> reconcileOnce(live)));
+  }
+
+  private UpdateControl<Recovery> reconcileOnce(Recovery live) {
+    Instant now = environment.clock().instant();
+    if (live.ended()) {
+      release(live);
+      return UpdateControl.noUpdate();
+    }
+    if (SavedOutcome.ofRestored(live).isPresent()) {
+      RecoveryStatus copied =
+          RecoveryStatus.pending(now)
+              .withFailure(
+                  "This Recovery is a restored copy of an earlier one, so it doesn't run.");
+      return statuses.writeImmediately(
+          live,
+          new RecoveryReport(live, now).ended(copied, Optional.empty()),
+          Optional.of(Duration.ZERO));
+    }
+    Recovery recovery = live.getStatus() == null && !live.isMarkedForDeletion() ? hold(live) : live;
+    var cluster = new NamespaceReader(client, recovery.getMetadata().getNamespace());
+    RecoveryObservation observed = RecoveryObservation.read(cluster, recovery, now);
+    RecoveryStatus next = act(observed, DecideRecovery.decide(observed));
+    return statuses.writeImmediately(
+        recovery, next, Optional.of(pollInterval(recovery, next, now)));
+  }
+
+  private static Duration pollInterval(Recovery recovery, RecoveryStatus next, Instant now) {
+    if (RecoveryObservation.statusOf(recovery, now).phase() != next.phase()) {
+      return Duration.ZERO;
+    }
+    long age = Duration.between(Instant.parse(next.since()), now).toMillis();
+    return Duration.ofMillis(
+        Math.clamp(age / POLLS_PER_PHASE_AGE, MIN_POLL_MILLIS, MAX_POLL_MILLIS));
+  }
+
+  private RecoveryStatus act(RecoveryObservation observed, RecoveryDecision decision) {
+    for (RecoveryDecision.Write write : decision.writes()) {
+      HasMetadata object = write.object();
+      String description = object.getKind() + " " + object.getMetadata().getName();
+      LOG.info(
+          "Recovery {}: {} {}",
+          observed.recovery().getMetadata().getName(),
+          write.verb(),
+          description);
+      try {
+        switch (write.verb()) {
+          case CREATE -> applier.create(object);
+          case CANCEL ->
+              client
+                  .resource(object)
+                  .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
+          case DELETE -> client.resource(object).delete();
+        }
+      } catch (KubernetesClientException e) {
+        if (!PERMANENT_ERRORS.contains(e.getCode())) {
+          throw e;
+        }
+        return DecideRecovery.refused(
+            observed,
+            "%s is refused: %s"
+                .formatted(
+                    description,
+                    e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
+      }
+    }
+    return decision.status();
+  }
+
+  /** Adds the finalizer, and the mark by which a copy that Velero has restored is recognized. */
+  private Recovery hold(Recovery live) {
+    Recovery marked = SavedOutcome.save(client, live, Optional.empty());
+    return withFinalizers(
+        marked,
+        Stream.concat(marked.getFinalizers().stream(), Stream.of(Names.FINALIZER_RECOVERY)));
+  }
+
+  private void release(Recovery ended) {
+    client
+        .resources(GrpcCall.class)
+        .inNamespace(ended.getMetadata().getNamespace())
+        .withLabels(new RecoveryObjects(ended).labels())
+        .list()
+        .getItems()
+        .stream()
+        .filter(call -> Owners.controls(ended, call))
+        .forEach(call -> client.resource(call).delete());
+    withFinalizers(
+        ended,
+        ended.getFinalizers().stream().filter(name -> !name.equals(Names.FINALIZER_RECOVERY)));
+  }
+
+  private Recovery withFinalizers(Recovery recovery, Stream<String> names) {
+    return MetadataPatch.merge(
+        client,
+        recovery,
+        Map.of(
+            "resourceVersion",
+            recovery.getMetadata().getResourceVersion(),
+            "finalizers",
+            names.distinct().toList()));
+  }
+}

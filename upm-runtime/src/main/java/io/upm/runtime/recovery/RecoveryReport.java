@@ -1,0 +1,114 @@
+package io.upm.runtime.recovery;
+
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Recovery;
+import io.upm.api.RecoverySpec;
+import io.upm.api.RecoveryStatus;
+import io.upm.api.RecoveryStatus.Phase;
+import io.upm.api.RecoveryStatus.RecoveredStatus;
+import io.upm.api.RecoveryStatus.TableStatus;
+import io.upm.records.recovery.RecoveredData;
+import io.upm.records.recovery.RecoveryCodec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes the messages and conditions of a Recovery's status. Has no side effects. */
+record RecoveryReport(Recovery recovery, Instant now) {
+  RecoveryStatus entering(Phase phase, RecoveryStatus status) {
+    return running(status.withPhase(phase, now), /* detail= */ "");
+  }
+
+  RecoveryStatus running(RecoveryStatus status, String detail) {
+    String step =
+        switch (status.phase()) {
+          case PENDING -> "The recovery is queued";
+          case CHECKING -> "Step 1 of 6, checking the disk space";
+          case ARCHIVING -> "Step 2 of 6, archiving the newest logs";
+          case RESTORING -> "Step 3 of 6, restoring into a temporary set";
+          case EXPORTING -> "Step 4 of 6, exporting the data";
+          case LOADING -> "Step 5 of 6, loading the data into " + recovery.getSpec().unitSet();
+          case CLEANING_UP, SUCCEEDED, FAILED -> "Step 6 of 6, cleaning up";
+        };
+    return status.withMessage(detail.isEmpty() ? step : step + ": " + detail);
+  }
+
+  /**
+   * Returns the final status.
+   *
+   * @param cleanupFailure why something temporary may remain
+   */
+  RecoveryStatus ended(RecoveryStatus status, Optional<String> cleanupFailure) {
+    RecoveredStatus recovered = status.recovered();
+    String outcome = recovered == null ? describeFailure(status) : describe(recovered);
+    Optional<String> leftovers = cleanupFailure.map(this::describeLeftovers);
+    List<DesiredCondition> conditions =
+        List.of(
+            recovered == null
+                ? DesiredCondition.is(RecoveryStatus.FAILED, "Failed", outcome)
+                : DesiredCondition.is(RecoveryStatus.COMPLETE, "Succeeded", outcome),
+            leftovers
+                .map(text -> DesiredCondition.not(RecoveryStatus.CLEANED_UP, "CleanupFailed", text))
+                .orElseGet(() ->
+                    DesiredCondition.is(
+                        RecoveryStatus.CLEANED_UP, "CleanedUp", "Nothing temporary remains.")));
+    return status
+        .withPhase(recovered == null ? Phase.FAILED : Phase.SUCCEEDED, now)
+        .withMessage(outcome + leftovers.map(" "::concat).orElse(""))
+        .withConditions(
+            Conditions.merge(
+                status.conditions(), conditions, recovery.getMetadata().getGeneration(), now));
+  }
+
+  private static String describeFailure(RecoveryStatus status) {
+    return withPeriod(String.valueOf(status.failure()))
+        + (status.dump() == null ? " No data were changed." : " Nothing was overwritten.");
+  }
+
+  private String describe(RecoveredStatus data) {
+    return recovery.getSpec().table() != null && data.tableCount() == 1
+        ? "The table was recovered as %s in database %s, with %s."
+            .formatted(data.tables().getFirst().name(), data.database(), count(data.rows(), "row"))
+        : "Database %s has got %s back, with %s."
+            .formatted(
+                data.database(), count(data.tableCount(), "table"), count(data.rows(), "row"));
+  }
+
+  private String describeLeftovers(String cause) {
+    RecoverySpec spec = recovery.getSpec();
+    return "The cleanup is incomplete. %s If they exist, delete the folder %s/%s_recovery/%4$s/ of BackupStore %5$s, and drop the staging objects with %4$s in their names."
+        .formatted(
+            withPeriod(cause),
+            recovery.getMetadata().getNamespace(),
+            spec.unitSet(),
+            new RecoveryObjects(recovery).id(),
+            spec.store());
+  }
+
+  private static String withPeriod(String text) {
+    return text.endsWith(".") ? text : text + ".";
+  }
+
+  private static String count(long number, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+  }
+
+  /** Reads the result of a load. */
+  static RecoveredStatus recovered(Map<String, String> values) {
+    RecoveredData data = RecoveryCodec.decodeRecovered(values);
+    return new RecoveredStatus(
+        data.database(),
+        data.tables().size(),
+        data.tables().stream().mapToLong(RecoveredData.Table::rows).sum(),
+        data.tables().stream()
+            .sorted(Comparator.comparingLong(RecoveredData.Table::rows).reversed())
+            .limit(RecoveredStatus.MAX_TABLES)
+            .map(table -> new TableStatus(table.name().toString(), table.rows()))
+            .toList(),
+        data.notes());
+  }
+}

@@ -1,0 +1,130 @@
+package io.upm.runtime.recovery;
+
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.records.recovery.RecoveryCodec;
+import io.upm.runtime.recovery.RecoveryDecision.Verb;
+import io.upm.runtime.recovery.RecoveryDecision.Write;
+import io.upm.view.operation.ActionCall;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Decides about the attempts of one step of a Recovery. Each attempt is a numbered GrpcCall of its
+ * own, because the next one may have to run on a new primary. Has no side effects.
+ */
+record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) {
+  /** The state of the step. */
+  sealed interface State {}
+
+  /**
+   * The step is not finished.
+   *
+   * @param detail its progress or what it waits for; may be empty
+   */
+  record Running(String detail, List<Write> writes) implements State {}
+
+  record Done(Map<String, String> values) implements State {}
+
+  /** The step was refused, or its last attempt has failed. */
+  record GivenUp(String cause) implements State {}
+
+  /**
+   * Returns the state, with the writes that start the next attempt if one is due.
+   *
+   * @param desired the call for the unit that should run the step now; empty while none can
+   */
+  State decide(Optional<GrpcCallSpec> desired) {
+    int attempt =
+        IntStream.rangeClosed(1, maxAttempts)
+            .filter(number -> find(number).isPresent())
+            .max()
+            .orElse(0);
+    GrpcCall last = find(attempt).orElse(null);
+    if (last == null) {
+      return start(1, desired);
+    }
+    GrpcCallStatus status = last.getStatus();
+    if (status != null && status.ended()) {
+      return afterAttempt(attempt, status, desired);
+    }
+    if (last.getSpec().cancelled()) {
+      // Its agent may never answer again, and its server can no longer write.
+      return attempt < maxAttempts
+          ? start(attempt + 1, desired)
+          : new GivenUp("The primary has changed too often.");
+    }
+    boolean hasMoved =
+        desired.filter(next -> !next.targetUnit().equals(last.getSpec().targetUnit())).isPresent();
+    return hasMoved
+        ? new Running("the primary has changed", List.of(new Write(Verb.CANCEL, last)))
+        : new Running(progressOf(last), List.of());
+  }
+
+  private State afterAttempt(int attempt, GrpcCallStatus status, Optional<GrpcCallSpec> desired) {
+    if (status.phase() == GrpcCallStatus.Phase.SUCCEEDED) {
+      return RecoveryCodec.decodeRefusal(status.values())
+          .<State>map(GivenUp::new)
+          .orElseGet(() -> new Done(status.values()));
+    }
+    if (status.conditions().stream()
+        .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
+      return new GivenUp("The set's version of its plugin can't recover a table or a database.");
+    }
+    if (attempt == maxAttempts) {
+      return new GivenUp(
+          "The last of %d attempts has failed: %s".formatted(attempt, status.message()));
+    }
+    // The pauses double, so that the attempts outlast a slow failover.
+    boolean isDue =
+        status.completionTime() == null
+            || !Instant.parse(status.completionTime())
+                .plusSeconds(1L << attempt)
+                .isAfter(observed.now());
+    return isDue
+        ? start(attempt + 1, desired)
+        : new Running(
+            "attempt %d of %d has failed: %s".formatted(attempt, maxAttempts, status.message()),
+            List.of());
+  }
+
+  private State start(int attempt, Optional<GrpcCallSpec> desired) {
+    var objects = new RecoveryObjects(observed.recovery());
+    return desired
+        .map(spec ->
+            new Running(
+                "",
+                List.of(
+                    new Write(Verb.CREATE, objects.call(objects.callName(step, attempt), spec)))))
+        .orElseGet(() ->
+            new Running(
+                "waiting for a ready primary; upm status %s says why there is none"
+                    .formatted(observed.recovery().getSpec().unitSet()),
+                List.of()));
+  }
+
+  boolean hasStarted() {
+    return IntStream.rangeClosed(1, maxAttempts).anyMatch(attempt -> find(attempt).isPresent());
+  }
+
+  private Optional<GrpcCall> find(int attempt) {
+    String name = new RecoveryObjects(observed.recovery()).callName(step, attempt);
+    return observed.calls().stream()
+        .filter(call -> call.getMetadata().getName().equals(name))
+        .findFirst();
+  }
+
+  /** Returns a call's progress or what it waits for, and nothing while it merely starts. */
+  static String progressOf(GrpcCall call) {
+    GrpcCallStatus status = call.getStatus();
+    if (status == null || (status.waitingFor() == null && status.progress() == null)) {
+      return "";
+    }
+    return (status.waitingFor() == null ? "" : "waiting until ")
+        + ActionCall.checkProgress(call).message();
+  }
+}

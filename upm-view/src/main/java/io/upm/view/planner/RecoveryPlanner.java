@@ -1,0 +1,278 @@
+package io.upm.view.planner;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.EngineSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Recovery;
+import io.upm.api.RecoverySpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
+import io.upm.records.recovery.Accident;
+import io.upm.records.recovery.AccidentList;
+import io.upm.records.recovery.TableName;
+import io.upm.view.ViewException;
+import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.RestoreChoice;
+import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.RecoveryWindow;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
+import io.upm.view.plan.Risk;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Plans a Recovery, which brings one table or database back into a running set. */
+public final class RecoveryPlanner {
+  private static final int MAX_PREFIX_LENGTH = 50;
+
+  /**
+   * A planned recovery.
+   *
+   * @param plan it has one write, which creates the Recovery
+   * @param steps complete sentences that say what will happen
+   */
+  public record Planned(OperationPlan plan, List<String> steps) {}
+
+  /** The backups that lead to a time, and whether they were read from the bucket. */
+  private record Backups(StoredSet stored, boolean fromBucket) {}
+
+  private final NamespaceReader cluster;
+  private final UnitSet set;
+  private final String name;
+  private final String store;
+  private final Supplier<StoredSet> bucket;
+  private final Instant now;
+  private final List<Unit> units;
+  private final StoredSet inCluster;
+
+  /**
+   * @param bucket reads the set's backups from its store; it is called only if no Backup object
+   *     leads to the target, as after a switchover between clusters
+   * @throws ViewException if nothing can be recovered into the set
+   */
+  public RecoveryPlanner(
+      NamespaceReader cluster,
+      UnitSet set,
+      Optional<EngineSpec> engine,
+      Supplier<StoredSet> bucket,
+      Instant now) {
+    this.cluster = cluster;
+    this.set = set;
+    this.name = set.getMetadata().getName();
+    this.bucket = bucket;
+    this.now = now;
+    if (engine.filter(one -> !AccidentSearch.isSupportedBy(one)).isPresent()) {
+      throw refusal(
+          "The plugin for %s can't recover a table or a database. To restore all data into a new set, run: upm restore %2$s-then --from %2$s -n %3$s"
+              .formatted(set.getSpec().type(), name, cluster.namespace()));
+    }
+    AccidentSearch.obstacle(set)
+        .ifPresent(message -> {
+          throw refusal(message);
+        });
+    units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, name));
+    store = Objects.requireNonNull(set.getSpec().backup()).store();
+    List<Backup> backups =
+        cluster.list(Backup.class, Map.of()).stream()
+            .filter(
+                backup -> CatalogCodec.setOf(backup).equals(name) && isIn(store, backup.getSpec()))
+            .toList();
+    inCluster =
+        CatalogCodec.fromObjects(cluster.namespace(), name, backups, units).assumingLogsUntilNow();
+  }
+
+  /** The logs are only in the set's own store. */
+  private static boolean isIn(String store, BackupSpec backup) {
+    return store.equals(backup.store())
+        && (backup.parameters() == null || !backup.parameters().has(BackupStoreSpec.DESTINATION));
+  }
+
+  /** Returns the set's recovery window, given that a recovery first archives the newest logs. */
+  public Optional<RecoveryWindow> window() {
+    return RecoveryWindow.of(inCluster);
+  }
+
+  /** Returns the set's Recoveries, with the newest first. */
+  public List<Recovery> recoveries() {
+    return NamespaceReader.ifReadable(() -> cluster.list(Recovery.class, Map.of()))
+        .orElse(List.of())
+        .stream()
+        .filter(one -> one.getSpec().unitSet().equals(name))
+        .sorted(
+            Comparator.comparing((Recovery one) -> one.getMetadata().getCreationTimestamp())
+                .reversed())
+        .toList();
+  }
+
+  /**
+   * Plans the recovery of a search's object, as it was just before the accident that it matches.
+   *
+   * @param search it must name the database
+   */
+  public Planned beforeAccident(AccidentSearch search, AccidentList list) {
+    List<Accident> matches = search.matches(list);
+    Accident accident = matches.getFirst();
+    String typed = search.database().orElseThrow();
+    String database =
+        TableName.findDatabase(typed, List.of(accident.database())).stream()
+            .findFirst()
+            .orElse(typed);
+    Optional<String> table =
+        search
+            .table()
+            .map(text ->
+                TableName.find(text, database, List.of(accident.table())).isEmpty()
+                    ? text
+                    : accident.table().toString());
+    Backups backups = backupsFor(accident.time());
+    RestoreChoice choice = RestoreChoice.before(backups.stored(), accident);
+    Planned planned =
+        plan(
+            spec(database, table, backups, choice),
+            choice,
+            "just before " + AccidentSearch.describe(accident));
+    checkWindow(planned.plan(), backups, choice, accident.time());
+    matches.stream()
+        .filter(other -> !other.transaction().equals(accident.transaction()))
+        .findFirst()
+        .ifPresent(other ->
+            planned
+                .plan()
+                .warn(
+                    "The logs also have %s. To go back to that, add: --before %s"
+                        .formatted(AccidentSearch.describe(other), other.transaction())));
+    planned
+        .plan()
+        .warnIf(
+            table.isPresent() && accident.kind() == Accident.Kind.DROP_DATABASE,
+            "Database %s was dropped. Create it first, or recover the whole database."
+                .formatted(database));
+    return planned;
+  }
+
+  /** Plans the recovery of a table or database, as it was at a time that the user has typed. */
+  public Planned atTime(String database, Optional<String> table, String until) {
+    Instant time =
+        RestoreChoice.parseTime(until.strip())
+            .orElseThrow(() ->
+                new ViewException(
+                    ViewException.Kind.INVALID,
+                    "--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or \"2026-11-22 15:03:59 Europe/Berlin\"."
+                        .formatted(until)));
+    if (time.isAfter(now)) {
+      throw refusal("--until: %s is in the future. Check the time zone.".formatted(time));
+    }
+    Backups backups = backupsFor(time);
+    RestoreChoice choice = RestoreChoice.of(backups.stored(), /* id= */ "", time.toString(), now);
+    Planned planned = plan(spec(database, table, backups, choice), choice, "at " + time);
+    checkWindow(planned.plan(), backups, choice, time);
+    return planned;
+  }
+
+  private Backups backupsFor(Instant time) {
+    boolean fromBucket =
+        inCluster.bases().isEmpty()
+            || RestoreChoice.needsInheritedBackup(inCluster, /* id= */ "", time.toString());
+    return new Backups(fromBucket ? bucket.get().assumingLogsUntilNow() : inCluster, fromBucket);
+  }
+
+  private void checkWindow(
+      OperationPlan plan, Backups backups, RestoreChoice choice, Instant time) {
+    RecoveryWindow.of(backups.stored()).stream()
+        .flatMap(window -> window.gaps().stream())
+        .filter(gap -> gap.from().isBefore(time) && time.isBefore(gap.until()))
+        .findFirst()
+        .ifPresent(gap -> {
+          throw refusal(
+              "%s is in a gap: logs of %s are missing between %s and %s. Choose a time outside the gap."
+                  .formatted(time, name, gap.from(), gap.until()));
+        });
+    new RestoreChoice(choice.base(), time.toString())
+        .warnings(backups.stored())
+        .forEach(plan::warn);
+    if (backups.fromBucket() && !choice.base().authenticated() && storeEncrypts()) {
+      plan.risk(
+          Risk.Kind.WIDENS_ACCESS,
+          "Backup %s is not authenticated, so anyone who can write to the bucket could have written it."
+              .formatted(choice.base().id()));
+    }
+  }
+
+  private boolean storeEncrypts() {
+    return cluster.require(BackupStore.class, store).getSpec().encrypts();
+  }
+
+  private RecoverySpec spec(
+      String database, Optional<String> table, Backups backups, RestoreChoice choice) {
+    StoredBackup base = choice.base();
+    // The temporary set has the original's edition, which a backup's version may end in.
+    String version = base.version().replaceFirst("\\+[a-z][a-z0-9-]*$", "");
+    return new RecoverySpec(
+        name,
+        database,
+        table.orElse(null),
+        choice.until(),
+        store,
+        backups.fromBucket() ? null : base.id(),
+        backups.fromBucket() ? base.location() : null,
+        backups.stored().folderIfInherited(base).orElse(null),
+        version.isEmpty() ? null : version);
+  }
+
+  private Planned plan(RecoverySpec spec, RestoreChoice choice, String moment) {
+    var recovery = new Recovery();
+    recovery.setMetadata(
+        new ObjectMetaBuilder()
+            .withGenerateName(name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH)) + "-")
+            .withNamespace(cluster.namespace())
+            .withOwnerReferences(Owners.reference(set))
+            .build());
+    recovery.setSpec(spec);
+    OperationPlan plan = new OperationPlan().write(ObjectWrite.create(Recovery.class, recovery));
+    recoveries().forEach(other -> checkAgainst(other, spec, plan));
+    for (Unit unit : units) {
+      plan.warnIf(
+          unit.getStatus() == null || unit.getStatus().phase() != UnitStatus.Phase.READY,
+          "%s is not ready, so its disk space may not be checked."
+              .formatted(unit.getMetadata().getName()));
+    }
+    return new Planned(
+        plan,
+        List.of(
+            "UPM recovers %s as it was %s.".formatted(spec.subject(), moment),
+            "It restores backup %s into a temporary set, which needs the memory and disk space of one unit."
+                .formatted(choice.base().id()),
+            "It copies the data from there into %s, whose clients keep working.".formatted(name),
+            "Nothing is overwritten. If the name is taken, the copy gets another one."));
+  }
+
+  private static void checkAgainst(Recovery other, RecoverySpec spec, OperationPlan plan) {
+    String otherName = other.getMetadata().getName();
+    boolean isSame = other.getSpec().equals(spec) && !other.isMarkedForDeletion();
+    if (isSame && !other.ended()) {
+      throw refusal(
+          "Recovery %s is already recovering %s. To see its progress, run: upm recover %s -n %s"
+              .formatted(
+                  otherName, spec.subject(), spec.unitSet(), other.getMetadata().getNamespace()));
+    }
+    plan.warnIf(!other.ended(), "It starts when Recovery %s has ended.".formatted(otherName));
+    plan.warnIf(
+        isSame && other.getStatus().recovered() != null,
+        "Recovery %s has recovered the same data before.".formatted(otherName));
+  }
+
+  private static ViewException refusal(String message) {
+    return new ViewException(ViewException.Kind.REFUSED, message);
+  }
+}
