@@ -31,10 +31,10 @@ public final class ImportHold {
    */
   public static void apply(RedisSession session) throws RedisFailure {
     disableReplicationTls(session);
-    session.call("MULTI");
-    session.call("REPLICAOF", "NO", "ONE");
-    session.call("REPLICAOF", RedisEngine.NO_SOURCE_HOST, PORT);
-    session.call("EXEC");
+    session.transaction(
+        List.of(
+            List.of("REPLICAOF", "NO", "ONE"),
+            List.of("REPLICAOF", RedisEngine.NO_SOURCE_HOST, PORT)));
   }
 
   /** The relay is in the same Pod, and has no certificate. */

@@ -7,6 +7,8 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -17,6 +19,7 @@ final class TargetLink implements AutoCloseable {
   /** The other units get these pings through the local server, and expect one each second. */
   private static final Duration PING_INTERVAL = Duration.ofMillis(500);
 
+  private static final Duration LOAD_TIMEOUT = Duration.ofHours(6);
   private static final int ID_BYTES = 20;
   private static final int MAX_WORD_BYTES = 64;
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -28,6 +31,7 @@ final class TargetLink implements AutoCloseable {
 
   private final RespConnection connection;
   private final ReentrantLock writing = new ReentrantLock(true);
+  private final CountDownLatch loadedOrClosed = new CountDownLatch(1);
   private final OutputStream counted = new CountingStream();
 
   /** It is guarded by {@link #writing}. */
@@ -46,6 +50,7 @@ final class TargetLink implements AutoCloseable {
     RespConnection.write(connection.output(), "+CONTINUE %s\r\n".formatted(replicationId));
     connection.output().flush();
     streaming = true;
+    loadedOrClosed.countDown();
   }
 
   /**
@@ -78,9 +83,14 @@ final class TargetLink implements AutoCloseable {
 
   /** Waits until the server has loaded the snapshot. */
   void awaitLoaded() throws IOException, InterruptedException {
-    while (!streaming) {
+    if (!loadedOrClosed.await(LOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+      close();
+      throw new IOException(
+          "the UnitSet's server has not loaded the snapshot within %d hours"
+              .formatted(LOAD_TIMEOUT.toHours()));
+    }
+    if (!streaming) {
       requireOpen();
-      Thread.sleep(20);
     }
   }
 
@@ -93,6 +103,7 @@ final class TargetLink implements AutoCloseable {
         connection.read(MAX_WORD_BYTES);
         onAcknowledgement.run();
         streaming = true;
+        loadedOrClosed.countDown();
       }
     } finally {
       close();
@@ -176,6 +187,7 @@ final class TargetLink implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    loadedOrClosed.countDown();
     connection.close();
   }
 
