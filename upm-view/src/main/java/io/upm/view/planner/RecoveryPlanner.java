@@ -47,13 +47,29 @@ public final class RecoveryPlanner {
   /** The backups that lead to a time, and whether they were read from the bucket. */
   private record Backups(StoredSet stored, boolean fromBucket) {}
 
-  private final NamespaceReader cluster;
+  /** What the planner reads from the set's namespace. */
+  record Surroundings(
+      List<Unit> units, List<Backup> backups, List<Recovery> recoveries, boolean storeEncrypts) {
+    static Surroundings read(NamespaceReader cluster, UnitSet set) {
+      return new Surroundings(
+          cluster.list(Unit.class, Map.of(Names.LABEL_SET, set.getMetadata().getName())),
+          cluster.list(Backup.class, Map.of()),
+          NamespaceReader.ifReadable(() -> cluster.list(Recovery.class, Map.of()))
+              .orElse(List.of()),
+          Optional.ofNullable(set.getSpec().backup())
+              .flatMap(backup -> cluster.find(BackupStore.class, backup.store()))
+              .filter(store -> store.getSpec().encrypts())
+              .isPresent());
+    }
+  }
+
+  private final Surroundings found;
+  private final String namespace;
   private final UnitSet set;
   private final String name;
   private final String store;
   private final Supplier<StoredSet> bucket;
   private final Instant now;
-  private final List<Unit> units;
   private final StoredSet inCluster;
 
   /**
@@ -67,7 +83,17 @@ public final class RecoveryPlanner {
       Optional<EngineSpec> engine,
       Supplier<StoredSet> bucket,
       Instant now) {
-    this.cluster = cluster;
+    this(Surroundings.read(cluster, set), set, engine, bucket, now);
+  }
+
+  RecoveryPlanner(
+      Surroundings found,
+      UnitSet set,
+      Optional<EngineSpec> engine,
+      Supplier<StoredSet> bucket,
+      Instant now) {
+    this.found = found;
+    this.namespace = set.getMetadata().getNamespace();
     this.set = set;
     this.name = set.getMetadata().getName();
     this.bucket = bucket;
@@ -75,21 +101,20 @@ public final class RecoveryPlanner {
     if (engine.filter(one -> !AccidentSearch.isSupportedBy(one)).isPresent()) {
       throw refusal(
           "The plugin for %s can't recover a table or a database. To restore all data into a new set, run: upm restore %2$s-then --from %2$s -n %3$s"
-              .formatted(set.getSpec().type(), name, cluster.namespace()));
+              .formatted(set.getSpec().type(), name, namespace));
     }
     AccidentSearch.obstacle(set)
         .ifPresent(message -> {
           throw refusal(message);
         });
-    units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, name));
     store = Objects.requireNonNull(set.getSpec().backup()).store();
     List<Backup> backups =
-        cluster.list(Backup.class, Map.of()).stream()
+        found.backups().stream()
             .filter(
                 backup -> CatalogCodec.setOf(backup).equals(name) && isIn(store, backup.getSpec()))
             .toList();
     inCluster =
-        CatalogCodec.fromObjects(cluster.namespace(), name, backups, units).assumingLogsUntilNow();
+        CatalogCodec.fromObjects(namespace, name, backups, found.units()).assumingLogsUntilNow();
   }
 
   /** The logs are only in the set's own store. */
@@ -105,9 +130,7 @@ public final class RecoveryPlanner {
 
   /** Returns the set's Recoveries, with the newest first. */
   public List<Recovery> recoveries() {
-    return NamespaceReader.ifReadable(() -> cluster.list(Recovery.class, Map.of()))
-        .orElse(List.of())
-        .stream()
+    return found.recoveries().stream()
         .filter(one -> one.getSpec().unitSet().equals(name))
         .sorted(
             Comparator.comparing((Recovery one) -> one.getMetadata().getCreationTimestamp())
@@ -201,16 +224,12 @@ public final class RecoveryPlanner {
     new RestoreChoice(choice.base(), time.toString())
         .warnings(backups.stored())
         .forEach(plan::warn);
-    if (backups.fromBucket() && !choice.base().authenticated() && storeEncrypts()) {
+    if (backups.fromBucket() && !choice.base().authenticated() && found.storeEncrypts()) {
       plan.risk(
           Risk.Kind.WIDENS_ACCESS,
           "Backup %s is not authenticated, so anyone who can write to the bucket could have written it."
               .formatted(choice.base().id()));
     }
-  }
-
-  private boolean storeEncrypts() {
-    return cluster.require(BackupStore.class, store).getSpec().encrypts();
   }
 
   private RecoverySpec spec(
@@ -235,13 +254,13 @@ public final class RecoveryPlanner {
     recovery.setMetadata(
         new ObjectMetaBuilder()
             .withGenerateName(name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH)) + "-")
-            .withNamespace(cluster.namespace())
+            .withNamespace(namespace)
             .withOwnerReferences(Owners.reference(set))
             .build());
     recovery.setSpec(spec);
     OperationPlan plan = new OperationPlan().write(ObjectWrite.create(Recovery.class, recovery));
     recoveries().forEach(other -> checkAgainst(other, spec, plan));
-    for (Unit unit : units) {
+    for (Unit unit : found.units()) {
       plan.warnIf(
           unit.getStatus() == null || unit.getStatus().phase() != UnitStatus.Phase.READY,
           "%s is not ready, so its disk space may not be checked."

@@ -29,7 +29,7 @@ class SpecFieldsTest {
     "REPLACEMENT, image backup networkPolicy deletionProtection",
     "MOVE, image backup networkPolicy deletionProtection secret ofALaterRelease",
     "MOVE_TEST, image networkPolicy ofALaterRelease",
-    "TEST_RESTORE, image secret"
+    "TEST_RESTORE, image networkPolicy secret"
   })
   void keepsWhatThePurposeNeeds(SpecFields.Purpose purpose, String kept) {
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
