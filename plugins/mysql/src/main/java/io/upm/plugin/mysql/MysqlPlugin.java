@@ -4,6 +4,7 @@ import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.kit.standby.TakeOverFolder;
@@ -42,6 +43,7 @@ import io.upm.plugin.mysql.provision.ApplyDatabase;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
 import io.upm.plugin.mysql.standby.MysqlDemote;
 import io.upm.plugin.mysql.standby.MysqlStandby;
 import io.upm.spi.EnginePlugin;
@@ -69,6 +71,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The plugin for MySQL 8.0, 8.4 and 9.x. */
 public final class MysqlPlugin implements EnginePlugin {
@@ -196,35 +199,39 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    return ImportActions.addTo(
-        List.of(
-            new MysqlSetVariable(),
-            SessionAction.cancel(MysqlSessionSignals::cancel),
-            SessionAction.terminate(MysqlSessionSignals::terminate),
-            new GtidPurge(),
-            new LoadTimeZones(),
-            new LogicalBackup(context.clock()),
-            new PhysicalBackup(context.clock()),
-            new FullBackup(context.clock()),
-            new BinlogBackup(context.clock()),
-            new FlushBinlogs(() -> archiver.orElseThrow()),
-            new VerifyBackup(MysqlEngine.DESCRIPTOR),
-            new MysqlDemote(() -> archiver.orElseThrow()),
-            new ReseedStandby(() -> standby.orElseThrow()),
-            new TakeOverFolder(() -> standby.orElseThrow()),
-            new CheckData(),
-            new MysqlRestore(context.clock()),
-            new CloneUnit(context.clock()),
-            new CutLog(start, context.clock()),
-            new RestoreDatabase(),
-            new EnableEvents(news),
-            new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
-            new MysqlDiscardBackup(context.clock()),
-            new ApplyDatabase(),
-            new DropDatabase(),
-            new ApplyUser(),
-            new DropUser()),
-        MysqlImporter::new);
+    List<AgentAction<?>> actions =
+        ImportActions.addTo(
+            List.of(
+                new MysqlSetVariable(),
+                SessionAction.cancel(MysqlSessionSignals::cancel),
+                SessionAction.terminate(MysqlSessionSignals::terminate),
+                new GtidPurge(),
+                new LoadTimeZones(),
+                new LogicalBackup(context.clock()),
+                new PhysicalBackup(context.clock()),
+                new FullBackup(context.clock()),
+                new BinlogBackup(context.clock()),
+                new FlushBinlogs(() -> archiver.orElseThrow()),
+                new VerifyBackup(MysqlEngine.DESCRIPTOR),
+                new MysqlDemote(() -> archiver.orElseThrow()),
+                new ReseedStandby(() -> standby.orElseThrow()),
+                new TakeOverFolder(() -> standby.orElseThrow()),
+                new CheckData(),
+                new MysqlRestore(context.clock()),
+                new CloneUnit(context.clock()),
+                new CutLog(start, context.clock()),
+                new RestoreDatabase(),
+                new EnableEvents(news),
+                new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
+                new MysqlDiscardBackup(context.clock()),
+                new ApplyDatabase(),
+                new DropDatabase(),
+                new ApplyUser(),
+                new DropUser()),
+            MysqlImporter::new);
+    var recovery =
+        new RecoverySteps(MysqlEngine.DESCRIPTOR, new MysqlRecoveryEngine(news), context.clock());
+    return Stream.concat(actions.stream(), recovery.actions().stream()).toList();
   }
 
   @Override

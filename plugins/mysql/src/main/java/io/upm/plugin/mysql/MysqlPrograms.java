@@ -8,6 +8,7 @@ import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.ImageRequirement;
 import java.util.List;
 
@@ -39,11 +40,20 @@ public final class MysqlPrograms {
                 CloneUnit.NAME,
                 LogicalBackup.NAME,
                 FullBackup.NAME,
+                RecoveryActions.EXPORT,
+                RecoveryActions.LOAD,
                 IMPORT),
         program("mysqladmin").forActions(MysqlRestore.NAME, CloneUnit.NAME),
         program("mysqldump").forActions(LogicalBackup.NAME, FullBackup.NAME, IMPORT),
-        program("bash").forActions(LogicalBackup.NAME, FullBackup.NAME, IMPORT),
+        program("bash")
+            .forActions(LogicalBackup.NAME, FullBackup.NAME, RecoveryActions.EXPORT, IMPORT),
         program("sed").forActions(MysqlRestore.NAME, RestoreDatabase.NAME, IMPORT),
-        program("cat").forActions(BinlogBackup.NAME, LogicalBackup.NAME, FullBackup.NAME, IMPORT));
+        program("cat")
+            .forActions(
+                BinlogBackup.NAME,
+                LogicalBackup.NAME,
+                FullBackup.NAME,
+                RecoveryActions.EXPORT,
+                IMPORT));
   }
 }

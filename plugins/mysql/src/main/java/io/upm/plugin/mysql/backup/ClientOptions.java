@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
  * Builds the option file with which client programs log in as the administrator. It keeps the
  * password off the command line.
  */
-final class ClientOptions {
+public final class ClientOptions {
   private ClientOptions() {}
 
   /** Returns the file's content. */
-  static byte[] of(ActionContext context) {
+  public static byte[] of(ActionContext context) {
     Instance instance = context.instance();
     MysqlLogin login = MysqlLogin.administrator(instance, context.accounts());
     return """

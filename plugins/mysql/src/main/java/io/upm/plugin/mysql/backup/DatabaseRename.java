@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * functions. Only the authors of routines, triggers and events know what they meant, so those are
  * reported instead.
  */
-final class DatabaseRename {
+public final class DatabaseRename {
   /** The error for a view whose function doesn't exist. */
   private static final String MISSING_ROUTINE = "ERROR 1305 ";
 
@@ -58,7 +58,7 @@ final class DatabaseRename {
    * @param oldName the database's name in the backup
    * @param newName its new name
    */
-  DatabaseRename(String oldName, String newName, MysqlSession server) {
+  public DatabaseRename(String oldName, String newName, MysqlSession server) {
     this.newName = newName;
     this.server = server;
     this.call =
@@ -88,6 +88,11 @@ final class DatabaseRename {
     for (String view : objectsMatching(VIEWS, call)) {
       rewriteView(view, functions);
     }
+    return findReferences();
+  }
+
+  /** Returns the names of the objects that refer to the old database. */
+  public List<String> findReferences() throws SQLException {
     var remaining = new ArrayList<>(objectsMatching(VIEWS, call));
     for (String programs : PROGRAMS) {
       remaining.addAll(objectsMatching(programs, mention));

@@ -86,6 +86,9 @@ public final class MysqlSession extends SqlSession {
     source.setFallbackToSystemTrustStore(false);
     source.setFallbackToSystemKeyStore(false);
     source.setAllowPublicKeyRetrieval(true);
+    // The driver would take braces in a quoted name for JDBC's escape syntax.
+    source.setEnableEscapeProcessing(false);
+    source.setProcessEscapeCodesForPrepStmts(false);
     source.setTcpKeepAlive(true);
     source.setConnectionAttributes("none");
     source.setLogger("com.mysql.cj.log.Slf4JLogger");

@@ -1,5 +1,8 @@
 package io.upm.plugin.mysql.client;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
 /** Validates and quotes the names that are used in statements. */
 public final class Sql {
   /** The pattern of MySQL's system databases. */
@@ -20,6 +23,22 @@ public final class Sql {
   public static final String NOT_A_VIEW = " USE INDEX FOR ORDER BY ()";
 
   private Sql() {}
+
+  /** Quotes the name of an object in a database. */
+  public static String quoted(String database, String name) {
+    return quoted(database) + "." + quoted(name);
+  }
+
+  /** Returns a text's UTF-8 with one character for each byte, as dumped definitions have it. */
+  public static String asBytes(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Returns a string literal that works in any SQL mode and character set. */
+  public static String literal(String text) {
+    return "_utf8mb4 X'%s'"
+        .formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
+  }
 
   /** Quotes an identifier. */
   public static String quoted(String name) {

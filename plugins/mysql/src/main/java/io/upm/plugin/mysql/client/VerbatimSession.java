@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 
 /**
  * Sends statements byte for byte, whatever their character set is. No client parses them, and the
@@ -38,6 +39,11 @@ public final class VerbatimSession implements AutoCloseable {
     source.setSocketFactory(UnixMysqlSockets.class.getName());
     return ScopedValue.where(UnixMysqlSockets.PATH, socket)
         .call(() -> new VerbatimSession(source, ReportedCas.NONE));
+  }
+
+  /** Sets the timeout of each following statement. */
+  public void setTimeout(Duration timeout) throws SQLException {
+    connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
   }
 
   public void run(byte[] text) throws SQLException {

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.dump;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -23,6 +24,19 @@ public final class DumpLimits {
    */
   public static List<String> describe(SqlSession server, BiPredicate<String, String> scope)
       throws SQLException {
+    var clauses = new ArrayList<>(describeColumns(server, scope));
+    clause(
+            "FLOAT, JSON and emoji values may change in these tables, whose names differ only in case from those of views: ",
+            DumpedTable.findShadowed(server, scope).stream()
+                .map(DumpedTable::qualifiedName)
+                .toList())
+        .ifPresent(clauses::add);
+    return clauses;
+  }
+
+  /** Returns only the limits that apply without mysqldump too. */
+  public static List<String> describeColumns(SqlSession server, BiPredicate<String, String> scope)
+      throws SQLException {
     return Stream.of(
             clause(
                 "unsigned integers, BIT, BLOB and TIMESTAMP values may change their JSON_TYPE in ",
@@ -31,12 +45,7 @@ public final class DumpLimits {
                 "if its table is empty, a FLOAT default keeps six digits in ",
                 columns(
                     "data_type = 'float' AND CONVERT(column_default USING utf8mb4) REGEXP '[1-9]([.]?[0-9]){5}'",
-                    server, scope)),
-            clause(
-                "FLOAT, JSON and emoji values may change in these tables, whose names differ only in case from those of views: ",
-                DumpedTable.findShadowed(server, scope).stream()
-                    .map(DumpedTable::qualifiedName)
-                    .toList()))
+                    server, scope)))
         .flatMap(Optional::stream)
         .toList();
   }

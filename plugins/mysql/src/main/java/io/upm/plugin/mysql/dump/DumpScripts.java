@@ -98,7 +98,7 @@ public final class DumpScripts implements AutoCloseable {
       head.write(definition.statement());
       addToHead(";\n");
       print(LOAD_SETTINGS);
-      tail.write(rowsQuery(table, definition.storedColumns()));
+      tail.write(rowsQuery(table, table.name(), definition.storedColumns()));
     }
   }
 
@@ -163,11 +163,21 @@ public final class DumpScripts implements AutoCloseable {
     return List.copyOf(omittedPrograms);
   }
 
-  private static String rowsQuery(DumpedTable table, List<DumpedColumn> columns) {
+  /** Returns the start of a client's script that consists of {@link #rowsScript}s. */
+  public static String startOfRowsScript() {
+    return ExactDump.SNAPSHOT + "SELECT %s;\n".formatted(Sql.literal(LOAD_SETTINGS));
+  }
+
+  /** Returns a client's script that prints a table's rows as INSERTs into another table. */
+  public static String rowsScript(DumpedTable table, TableDefinition definition, String target) {
+    return rowsQuery(table, target, definition.storedColumns());
+  }
+
+  private static String rowsQuery(DumpedTable table, String target, List<DumpedColumn> columns) {
     String insert =
         ";INSERT INTO %s (%s) VALUES"
             .formatted(
-                Sql.quoted(table.name()),
+                Sql.quoted(target),
                 columns.stream()
                     .map(column -> Sql.quoted(column.name()))
                     .collect(Collectors.joining(",")));
@@ -176,7 +186,7 @@ public final class DumpScripts implements AutoCloseable {
                 Stream.of(Integer.toString(3 + 4 * columns.size())),
                 columns.stream().map(DumpedColumn::estimatedLength))
             .collect(Collectors.joining(" + ")),
-        literal(insert),
+        Sql.literal(insert),
         columns.isEmpty()
             ? "''"
             : columns.stream().map(DumpedColumn::literal).collect(Collectors.joining(", ',', ")),
@@ -215,11 +225,6 @@ public final class DumpScripts implements AutoCloseable {
 
   private void print(byte[] bytes) throws IOException {
     tail.write("SELECT _latin1 X'%s';\n".formatted(HexFormat.of().formatHex(bytes)));
-  }
-
-  private static String literal(String text) {
-    return "_utf8mb4 X'%s'"
-        .formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

@@ -64,6 +64,6 @@ public record DumpedTable(String database, String name) {
   }
 
   String qualifiedName() {
-    return Sql.quoted(database) + "." + Sql.quoted(name);
+    return Sql.quoted(database, name);
   }
 }

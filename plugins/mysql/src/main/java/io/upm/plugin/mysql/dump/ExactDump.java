@@ -49,15 +49,13 @@ public final class ExactDump implements AutoCloseable {
       """
           .formatted(String.join(" ", MysqlPrograms.CLIENT_OPTIONS));
 
-  /** The named lock shows that the client has its snapshot. */
-  private static final String SNAPSHOT =
+  static final String SNAPSHOT =
       """
       SET NAMES utf8mb4 COLLATE utf8mb4_bin;
       SET character_set_results = 'binary', sql_mode = '', time_zone = '+00:00', transaction_isolation = 'REPEATABLE-READ', max_execution_time = 0,
         wait_timeout = 1728000, net_write_timeout = 86400, sql_big_selects = 1, sql_select_limit = ~0, group_concat_max_len = 4294967295, cte_max_recursion_depth = 1000;
       START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
       SAVEPOINT unlocked;
-      DO GET_LOCK('%s', 0);
       """;
 
   /** mysqldump logs this for its first database, after it has started its transaction. */
@@ -126,7 +124,9 @@ public final class ExactDump implements AutoCloseable {
    */
   public <T> Future<T> start(List<String> arguments, Function<ProcessSpec, T> runner)
       throws IOException, SQLException {
-    Files.writeString(file("snapshot.sql"), SNAPSHOT.formatted(lockName));
+    // The named lock shows that the client has its snapshot.
+    Files.writeString(
+        file("snapshot.sql"), SNAPSHOT + "DO GET_LOCK('%s', 0);\n".formatted(lockName));
     Files.createFile(file("log"));
     var command =
         new ArrayList<>(

@@ -35,9 +35,43 @@ public record StoredProgram(String kind, String database, String name, String ta
    * @param statements are for a session without the client's parser, in the same encoding. There
    *     are none if the server itself can't parse the text that it has stored.
    */
-  public record Script(String text, boolean isLoadable, List<String> statements) {
+  public record Script(
+      String text, boolean isLoadable, List<String> statements, Definition definition) {
     byte[] bytes() {
       return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  /**
+   * A CREATE statement with its context. A program keeps the settings of the session that creates
+   * it, and its variables keep the database's collation of that time.
+   *
+   * @param text has one character for each byte of {@code charset}
+   * @param settings the SET statement that must precede it
+   */
+  public record Definition(String text, String charset, String settings, String databaseCollation) {
+    /**
+     * @param shown the row of SHOW CREATE
+     */
+    public static Definition of(String text, Map<String, String> shown, String databaseCollation) {
+      String charset = shown.getOrDefault("character_set_client", "utf8mb4");
+      return new Definition(
+          text,
+          charset,
+          "SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s'"
+              .formatted(
+                  shown.getOrDefault("sql_mode", ""),
+                  shown.getOrDefault("time_zone", "+00:00"),
+                  charset,
+                  shown.getOrDefault("collation_connection", "utf8mb4_bin")),
+          shown.getOrDefault("database collation", databaseCollation));
+    }
+
+    private List<String> statements(String currentCollation) {
+      String alter = "ALTER DATABASE COLLATE ";
+      return databaseCollation.equals(currentCollation)
+          ? List.of(settings, text)
+          : List.of(alter + databaseCollation, settings, text, alter + currentCollation);
     }
   }
 
@@ -64,7 +98,7 @@ public record StoredProgram(String kind, String database, String name, String ta
         "SELECT 'TRIGGER' AS kind, trigger_name AS name, event_object_table AS parent FROM information_schema.triggers WHERE event_object_schema = ? ORDER BY action_order");
   }
 
-  static List<StoredProgram> events(SqlSession server, String database) throws SQLException {
+  public static List<StoredProgram> events(SqlSession server, String database) throws SQLException {
     return list(
         server,
         database,
@@ -72,7 +106,8 @@ public record StoredProgram(String kind, String database, String name, String ta
   }
 
   /** Returns the libraries that routines can use from MySQL 9.2 on. */
-  static List<StoredProgram> libraries(SqlSession server, String database) throws SQLException {
+  public static List<StoredProgram> libraries(SqlSession server, String database)
+      throws SQLException {
     return server.rows("SHOW TABLES FROM information_schema LIKE 'LIBRARIES'").isEmpty()
         ? List.of()
         : list(
@@ -111,11 +146,12 @@ public record StoredProgram(String kind, String database, String name, String ta
       String text = new String(bytes, StandardCharsets.ISO_8859_1);
       String hex = HexFormat.of().formatHex(bytes);
       server.run("SET NAMES ?, character_set_results = utf8mb4, sql_mode = ?", charset, mode);
-      List<String> statements = withSettings(text, settings, collation);
+      Definition definition = Definition.of(text, settings, collation);
+      List<String> statements = definition.statements(collation);
       boolean isValid = isOneStatement(server::run, hex, charset);
       return isValid && ClientReading.isFaithful(text, mode, charset)
-          ? new Script(forClient(statements, text), true, statements)
-          : new Script(asComment(statements), false, isValid ? statements : List.of());
+          ? new Script(forClient(statements, text), true, statements, definition)
+          : new Script(asComment(statements), false, isValid ? statements : List.of(), definition);
     } finally {
       server.run("SET NAMES utf8mb4, sql_mode = ''");
     }
@@ -144,26 +180,6 @@ public record StoredProgram(String kind, String database, String name, String ta
       }
       return e.getErrorCode() == UNSUPPORTED_STATEMENT;
     }
-  }
-
-  /**
-   * A program keeps the settings of the session that creates it, and its variables keep the
-   * database's collation of that time.
-   */
-  private static List<String> withSettings(
-      String text, Map<String, String> settings, String databaseCollation) {
-    String set =
-        "SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s'"
-            .formatted(
-                settings.get("sql_mode"),
-                settings.getOrDefault("time_zone", "+00:00"),
-                settings.getOrDefault("character_set_client", "utf8mb4"),
-                settings.getOrDefault("collation_connection", "utf8mb4_bin"));
-    String atCreation = settings.getOrDefault("database collation", databaseCollation);
-    String alter = "ALTER DATABASE COLLATE ";
-    return atCreation.equals(databaseCollation)
-        ? List.of(set, text)
-        : List.of(alter + atCreation, set, text, alter + databaseCollation);
   }
 
   /** No user can guess the delimiter of the program's text. */

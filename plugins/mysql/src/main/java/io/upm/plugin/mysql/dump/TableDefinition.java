@@ -60,7 +60,7 @@ public final class TableDefinition {
   }
 
   /** Returns bytes, because the literals of expressions keep their own character sets. */
-  byte[] statement() {
+  public byte[] statement() {
     return statement.getBytes(StandardCharsets.ISO_8859_1);
   }
 
@@ -149,11 +149,12 @@ public final class TableDefinition {
   private void replace(DumpedColumn column, String before, String part, String replacement) {
     statement =
         statement.replaceFirst(
-            "(\n  " + Pattern.quote(asBytes(Sql.quoted(column.name()))) + " " + before + ")" + part,
-            "$1" + Matcher.quoteReplacement(asBytes(replacement)));
-  }
-
-  private static String asBytes(String text) {
-    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            "(\n  "
+                + Pattern.quote(Sql.asBytes(Sql.quoted(column.name())))
+                + " "
+                + before
+                + ")"
+                + part,
+            "$1" + Matcher.quoteReplacement(Sql.asBytes(replacement)));
   }
 }

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.engine;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.config.UnlistedSettings;
+import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -48,6 +49,11 @@ import java.util.Optional;
 /** Initializes, starts, stops and probes a MySQL server. */
 public final class MysqlLifecycle implements EngineLifecycle {
   private static final Duration REOPEN_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Nothing may change the restored data. Persisted variables would override the command line. */
+  private static final List<String> TEMPORARY_SERVER_OPTIONS =
+      List.of(
+          "--persisted-globals-load=OFF", "--event-scheduler=DISABLED", "--skip-replica-start=ON");
 
   private final Accounts accounts;
   private final Initialization initialization;
@@ -176,6 +182,9 @@ public final class MysqlLifecycle implements EngineLifecycle {
     DirectoryId.of(layout.server()).ifPresent(id -> command.add("--server-id=" + id));
     FileWork.get("the crash marker can't be read", () -> CrashMarker.read(layout))
         .ifPresent(crash -> command.add("--report-user=" + crash.label()));
+    if (RecoverySteps.isTemporaryServer(instance)) {
+      command.addAll(TEMPORARY_SERVER_OPTIONS);
+    }
     return List.copyOf(command);
   }
 
@@ -206,9 +215,11 @@ public final class MysqlLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     Health health = probe.run(instance);
-    // A source passes its archiver's report on to its standbys.
-    health =
-        standby.onProbe(instance, health.alive() ? archiver.onProbe(instance, health) : health);
+    if (!RecoverySteps.isTemporaryServer(instance)) {
+      // A source passes its archiver's report on to its standbys.
+      health =
+          standby.onProbe(instance, health.alive() ? archiver.onProbe(instance, health) : health);
+    }
     if (!health.alive()) {
       return health;
     }

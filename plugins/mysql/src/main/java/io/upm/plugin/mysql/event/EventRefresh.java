@@ -22,7 +22,7 @@ public final class EventRefresh {
   }
 
   /** Waits for two checks, because the next one may have started before the change. */
-  synchronized void awaitRefresh() {
+  public synchronized void awaitRefresh() {
     requiredChecks = completedChecks + 2;
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     try {

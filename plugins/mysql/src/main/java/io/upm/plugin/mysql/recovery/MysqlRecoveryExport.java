@@ -1,0 +1,172 @@
+package io.upm.plugin.mysql.recovery;
+
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.recovery.RecoveryEngine;
+import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpLimits;
+import io.upm.plugin.mysql.dump.DumpScripts;
+import io.upm.plugin.mysql.dump.DumpedTable;
+import io.upm.plugin.mysql.dump.StoredProgram;
+import io.upm.plugin.mysql.dump.TableDefinition;
+import io.upm.spi.PluginException;
+import io.upm.spi.store.StoredObject;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Dumps a table or a database from a temporary server, which has no writers. Rows and definitions
+ * are separate objects, so that the load can adapt the definitions, and no client parses users'
+ * code.
+ */
+final class MysqlRecoveryExport {
+  private static final String STORAGE =
+      "SELECT engine, COALESCE(data_length + index_length, 0) AS bytes FROM information_schema.tables WHERE table_schema = ? AND table_name = ?";
+
+  private final Subject subject;
+  private final String database;
+  private final MysqlSession server;
+  private final SchemaCatalog catalog;
+  private final List<ExportedSchema.Table> tables = new ArrayList<>();
+  private final List<ExportedSchema.Program> programs = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final StringBuilder rowsScript = new StringBuilder(DumpScripts.startOfRowsScript());
+  private long diskBytes;
+
+  MysqlRecoveryExport(Subject subject, MysqlSession server) {
+    this.subject = subject;
+    this.database = subject.database();
+    this.server = server;
+    this.catalog = new SchemaCatalog(server);
+  }
+
+  RecoveryEngine.Export storeIn(NewBackup dump, RecoveryTransfer transfer) throws SQLException {
+    server.run("SET sql_log_bin = 0, information_schema_stats_expiry = 0");
+    String collation = catalog.collation(database).orElseThrow();
+    for (String table : catalog.tables(database)) {
+      if (includes(table)) {
+        addTable(table);
+      }
+    }
+    Set<String> names = tables.stream().map(ExportedSchema.Table::name).collect(Collectors.toSet());
+    addPrograms(
+        StoredProgram.triggers(server, database).stream()
+            .filter(trigger -> names.contains(trigger.table()))
+            .toList());
+    if (subject.table().isEmpty()) {
+      addPrograms(StoredProgram.libraries(server, database));
+      addPrograms(StoredProgram.routines(server, database));
+      addPrograms(StoredProgram.events(server, database));
+      addViews(collation);
+    }
+    noteLimits();
+    transfer.putSchema(
+        new ExportedSchema(
+            collation,
+            tables,
+            MysqlForeignKey.touching(database, names::contains, catalog),
+            programs,
+            catalog.privileges(database, this::includes),
+            notes),
+        dump);
+    transfer.putRows(rowsScript.toString(), diskBytes, dump);
+    // Stale statistics must not hide a large table. Binary values are twice as long in the dump.
+    long dumpBytes = dump.objects().stream().mapToLong(StoredObject::bytes).sum();
+    return new RecoveryEngine.Export(Map.of(), Math.max(diskBytes, dumpBytes / 2));
+  }
+
+  private boolean includes(String table) {
+    return subject.table().map(only -> only.name().equals(table)).orElse(true);
+  }
+
+  private void addTable(String name) throws SQLException {
+    if (!server.isSuperReadOnly()) {
+      // The statistics may predate the replayed logs.
+      server.rows("ANALYZE LOCAL TABLE " + Sql.quoted(database, name));
+    }
+    Map<String, String> storage = server.rows(STORAGE, database, name).getFirst();
+    String engine = storage.getOrDefault("engine", "");
+    if (engine.matches("(?i)MRG_MYISAM|FEDERATED")) {
+      String note =
+          "Table %s is not restored, because its engine %s keeps the rows in other tables. Create it again."
+              .formatted(name, engine);
+      if (subject.table().isPresent()) {
+        throw PluginException.user(note);
+      }
+      notes.add(note);
+      return;
+    }
+    var table = new DumpedTable(database, name);
+    TableDefinition definition = TableDefinition.read(table, server);
+    String stagedName = new StagingDatabase(subject.id()).tablePrefix() + tables.size();
+    tables.add(
+        new ExportedSchema.Table(
+            name,
+            stagedName,
+            new String(definition.statement(), StandardCharsets.ISO_8859_1),
+            catalog.countRows(database, name)));
+    rowsScript.append(DumpScripts.rowsScript(table, definition, stagedName));
+    diskBytes += Long.parseLong(storage.getOrDefault("bytes", "0"));
+  }
+
+  private void addPrograms(List<StoredProgram> found) throws SQLException {
+    for (StoredProgram program : found) {
+      StoredProgram.Script script = program.read(server);
+      if (script.statements().isEmpty()) {
+        notes.add(
+            "The %s is not restored, because the server can't parse its stored text."
+                .formatted(program));
+      } else {
+        programs.add(
+            new ExportedSchema.Program(
+                program.kind(), program.name(), program.table(), script.definition()));
+      }
+    }
+  }
+
+  private void addViews(String collation) throws SQLException {
+    // From another database, the server qualifies all names of tables.
+    server.run("USE mysql");
+    for (String view :
+        catalog.names(
+            "SELECT table_name AS name FROM information_schema.views WHERE table_schema = ? ORDER BY 1",
+            database)) {
+      String show = "SHOW CREATE VIEW " + Sql.quoted(database, view);
+      try {
+        Map<String, String> shown = server.row(show).orElseThrow();
+        server.run("SET sql_quote_show_create = 1, character_set_results = 'binary'");
+        String text = new String(server.bytes(show, 2), StandardCharsets.ISO_8859_1);
+        programs.add(
+            new ExportedSchema.Program(
+                "VIEW",
+                view,
+                /* table= */ "",
+                StoredProgram.Definition.of(text, shown, collation)));
+      } catch (SQLException e) {
+        RecoverySession.throwIfInterrupted(e);
+        notes.add("The view %s is not restored: %s.".formatted(view, RecoverySession.describe(e)));
+      }
+      server.run("SET NAMES utf8mb4");
+    }
+  }
+
+  private void noteLimits() throws SQLException {
+    DumpLimits.describeColumns(
+            server, (schema, table) -> schema.equals(database) && includes(table))
+        .forEach(clause -> notes.add("As in any dump, %s.".formatted(clause)));
+    catalog
+        .names(
+            "SELECT DISTINCT table_name AS name FROM information_schema.column_statistics WHERE schema_name = ?",
+            database)
+        .stream()
+        .filter(this::includes)
+        .forEach(table ->
+            notes.add("The optimizer's histograms of table %s are not restored.".formatted(table)));
+  }
+}

@@ -1,0 +1,164 @@
+package io.upm.plugin.mysql.recovery;
+
+import io.upm.plugin.mysql.dump.DumpedTable;
+import io.upm.plugin.mysql.dump.TableDefinition;
+import io.upm.plugin.mysql.recovery.StagingJournal.EntryKind;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Restores foreign keys in both directions. The server doesn't check the existing rows, so orphans
+ * stay, and are counted afterwards.
+ */
+record RecoveredKeys(
+    ExportedSchema schema, RecoveryDestination destination, RecoverySession session) {
+  private static final Duration ORPHAN_CHECK_TIMEOUT = Duration.ofSeconds(30);
+
+  /** A database's copy keeps the keys between its own tables, and a table's copy gets none. */
+  void addToStagedTables(StagingJournal journal) throws SQLException {
+    var omitted = new ArrayList<String>();
+    for (MysqlForeignKey key : schema.keys()) {
+      Optional<ExportedSchema.Table> child = recovered(key.child());
+      boolean isInternal = child.isPresent() && recovered(key.parent()).isPresent();
+      if (destination.isTableCopy() || (destination.isCopy() && !isInternal)) {
+        omitted.add(key.toString());
+      } else if (child.isPresent()) {
+        Optional<String> note =
+            add(key, staged(key.child()), staged(key.parent()), child.get().definition());
+        if (note.isPresent()) {
+          journal.add(EntryKind.NOTE, note.get());
+        }
+      }
+    }
+    if (!omitted.isEmpty()) {
+      journal.add(
+          EntryKind.NOTE,
+          "These foreign keys are not copied: %s.".formatted(String.join(", ", omitted)));
+    }
+  }
+
+  /** Adds the keys that other tables have lost, and returns the notes. It can be repeated. */
+  List<String> finish() throws SQLException {
+    var notes = new ArrayList<String>();
+    for (MysqlForeignKey key : schema.keys()) {
+      if (!destination.isCopy() && recovered(key.child()).isEmpty()) {
+        addToLiveTable(key).ifPresent(notes::add);
+      }
+    }
+    Set<String> tables =
+        schema.tables().stream().map(destination::nameOf).collect(Collectors.toSet());
+    for (MysqlForeignKey key :
+        MysqlForeignKey.touching(destination.database(), tables::contains, session.catalog())) {
+      describeOrphans(key).ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  /**
+   * A key outlives a parent that is dropped without foreign_key_checks, and then needs no change.
+   */
+  private Optional<String> addToLiveTable(MysqlForeignKey key) throws SQLException {
+    MysqlForeignKey.End child = key.child();
+    if (!exists(child)) {
+      return Optional.of(describeOmission(key, "that table doesn't exist"));
+    }
+    List<MysqlForeignKey> current =
+        MysqlForeignKey.touching(child.database(), child.table()::equals, session.catalog())
+            .stream()
+            .filter(other -> other.child().equals(child))
+            .toList();
+    if (current.stream().anyMatch(other -> other.parent().equals(key.parent()))) {
+      return Optional.empty();
+    }
+    if (!current.isEmpty()) {
+      return Optional.of(
+          describeOmission(
+              key, "its columns now refer to table " + current.getFirst().parent().table()));
+    }
+    byte[] definition =
+        TableDefinition.read(
+                new DumpedTable(child.database(), child.table()), session.catalog().server())
+            .statement();
+    return add(key, child, key.parent(), new String(definition, StandardCharsets.ISO_8859_1));
+  }
+
+  /** Adds a key between tables under their current names. Returns a note unless it is as it was. */
+  private Optional<String> add(
+      MysqlForeignKey key,
+      MysqlForeignKey.End child,
+      MysqlForeignKey.End parent,
+      String childDefinition)
+      throws SQLException {
+    if (!exists(parent)) {
+      // The server would accept the key, and then refuse every new row.
+      return Optional.of(
+          describeOmission(
+              key, "table %s.%s doesn't exist".formatted(parent.database(), parent.table())));
+    }
+    String name =
+        CopyNames.ownOrFirstFree(
+            key.name(),
+            candidate ->
+                session
+                    .catalog()
+                    .has(SchemaCatalog.Namespace.FOREIGN_KEY, child.database(), candidate));
+    Optional<String> objection =
+        session.tryCreate(
+            new MysqlForeignKey(name, child, parent, key.rules()).addStatement()
+                + ShownDefinitions.keepFloatDefaults(childDefinition)
+                + ", ALGORITHM = INPLACE, LOCK = NONE");
+    if (objection.isPresent()) {
+      return Optional.of(describeOmission(key, objection.get()));
+    }
+    return name.equals(key.name())
+        ? Optional.empty()
+        : Optional.of(CopyNames.describeRenaming("foreign key " + key, name));
+  }
+
+  private String describeOmission(MysqlForeignKey key, String reason) {
+    return "The foreign key %s is not restored: %s.".formatted(key, reason)
+        + (destination.isCopy() ? "" : " To add it later, run: " + key.addStatement());
+  }
+
+  private Optional<String> describeOrphans(MysqlForeignKey key) {
+    try {
+      String orphans = session.catalog().server().value(key.orphansQuery(ORPHAN_CHECK_TIMEOUT));
+      return orphans.equals("0")
+          ? Optional.empty()
+          : Optional.of(
+              "The foreign key %s has %s without a parent in %s. No row was deleted."
+                  .formatted(
+                      key,
+                      orphans.equals("1") ? "1 row" : orphans + " rows",
+                      key.parent().table()));
+    } catch (SQLException e) {
+      RecoverySession.throwIfInterrupted(e);
+      return Optional.of(
+          "The foreign key %s was not checked for rows without a parent: %s."
+              .formatted(key, RecoverySession.describe(e)));
+    }
+  }
+
+  private boolean exists(MysqlForeignKey.End end) throws SQLException {
+    return session.catalog().has(SchemaCatalog.Namespace.BASE_TABLE, end.database(), end.table());
+  }
+
+  private Optional<ExportedSchema.Table> recovered(MysqlForeignKey.End end) {
+    return end.database().equals(destination.subject().database())
+        ? schema.table(end.table())
+        : Optional.empty();
+  }
+
+  private MysqlForeignKey.End staged(MysqlForeignKey.End end) {
+    return recovered(end)
+        .map(table ->
+            new MysqlForeignKey.End(destination.database(), table.stagedName(), end.columns()))
+        .orElse(end);
+  }
+}

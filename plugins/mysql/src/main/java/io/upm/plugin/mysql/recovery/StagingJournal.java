@@ -1,0 +1,120 @@
+package io.upm.plugin.mysql.recovery;
+
+import io.upm.plugin.mysql.client.Sql;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Records a load's decisions in the staging database, from where they replicate. Each entry
+ * precedes the change that it describes. The statement that publishes the tables renames the
+ * journal too, so any server knows whether a load must be undone or finished.
+ */
+final class StagingJournal {
+  private static final String PENDING = "pending";
+  private static final String PUBLISHED = "published";
+
+  /** The kinds of entries. The last four name the programs that the load has created. */
+  enum EntryKind {
+    /** The database that gets the tables. */
+    DATABASE,
+    /** The name of the table's or the database's copy, if the original name is taken. */
+    COPY,
+    /** A database that was created for a copy. */
+    CREATED_DATABASE,
+    /** The database's default collation, which changes while older programs are created. */
+    COLLATION,
+    NOTE,
+    EVENT,
+    FUNCTION,
+    PROCEDURE,
+    LIBRARY
+  }
+
+  private final RecoverySession session;
+  private final SchemaCatalog catalog;
+  private final String staging;
+
+  StagingJournal(RecoverySession session) {
+    this.session = session;
+    this.catalog = session.catalog();
+    this.staging = session.staging().name();
+  }
+
+  void create() throws SQLException {
+    session.run("CREATE DATABASE " + Sql.quoted(staging));
+    session.run(
+        "CREATE TABLE %s (id INT AUTO_INCREMENT PRIMARY KEY, kind VARCHAR(20), content LONGTEXT) ENGINE = InnoDB COLLATE utf8mb4_bin"
+            .formatted(Sql.quoted(staging, PENDING)));
+  }
+
+  void add(EntryKind kind, String content) throws SQLException {
+    session.run(
+        "INSERT INTO %s (kind, content) VALUES ('%s', %s)"
+            .formatted(Sql.quoted(staging, PENDING), kind, Sql.literal(content)));
+  }
+
+  void remove(EntryKind kind, String content) throws SQLException {
+    session.run(
+        "DELETE FROM %s WHERE kind = '%s' AND content = %s LIMIT 1"
+            .formatted(Sql.quoted(staging, PENDING), kind, Sql.literal(content)));
+  }
+
+  List<String> read(EntryKind kind) throws SQLException {
+    return catalog.names(
+        "SELECT content AS name FROM %s WHERE kind = ? ORDER BY id"
+            .formatted(Sql.quoted(staging, isPublished() ? PUBLISHED : PENDING) + Sql.NOT_A_VIEW),
+        kind.name());
+  }
+
+  boolean isPublished() throws SQLException {
+    return catalog.has(SchemaCatalog.Namespace.BASE_TABLE, staging, PUBLISHED);
+  }
+
+  /**
+   * @param renames the clauses of RENAME TABLE that give the tables their final names
+   */
+  void publish(List<String> renames) throws SQLException {
+    var all = new ArrayList<>(renames);
+    all.add(Sql.quoted(staging, PENDING) + " TO " + Sql.quoted(staging, PUBLISHED));
+    session.run("RENAME TABLE " + String.join(", ", all));
+  }
+
+  /** Undoes an unpublished load, and drops the staging database. */
+  void discard() throws SQLException {
+    if (catalog.has(SchemaCatalog.Namespace.BASE_TABLE, staging, PENDING)) {
+      for (String database : read(EntryKind.DATABASE)) {
+        undoChangesIn(database);
+      }
+    }
+    if (catalog.collation(staging).isPresent()) {
+      session.run("DROP DATABASE " + Sql.quoted(staging));
+    }
+  }
+
+  /**
+   * A database with the original name stays, because the next recovery would take its drop for the
+   * accident.
+   */
+  private void undoChangesIn(String database) throws SQLException {
+    for (String table :
+        catalog.names(
+            "SELECT table_name AS name FROM information_schema.tables WHERE table_schema = ? AND LOCATE(?, table_name) = 1",
+            database,
+            session.staging().tablePrefix())) {
+      session.run("DROP TABLE IF EXISTS " + Sql.quoted(database, table));
+    }
+    for (EntryKind kind :
+        List.of(EntryKind.EVENT, EntryKind.FUNCTION, EntryKind.PROCEDURE, EntryKind.LIBRARY)) {
+      for (String name : read(kind)) {
+        session.run("DROP %s IF EXISTS %s".formatted(kind, Sql.quoted(database, name)));
+      }
+    }
+    for (String collation : read(EntryKind.COLLATION)) {
+      session.setCollation(database, collation);
+    }
+    if (read(EntryKind.CREATED_DATABASE).contains(database) && catalog.isAbsentOrEmpty(database)) {
+      session.run("DROP DATABASE IF EXISTS " + Sql.quoted(database));
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.upm.plugin.mysql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kit.recovery.RecoveryEngine;
+import io.upm.plugin.kit.recovery.RecoveryParameters;
+import io.upm.plugin.kit.recovery.RecoverySteps;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.MysqlInstances;
+import io.upm.plugin.mysql.event.EventRefresh;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
+import io.upm.records.recovery.ExportedDump;
+import io.upm.records.recovery.RecoveredData;
+import io.upm.records.recovery.RecoveryCodec;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.instance.Instance;
+import io.upm.testkit.engine.S3Server;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the actions of one recovery. A server before its accident stands in for the temporary one.
+ */
+final class MysqlRecoveryCalls {
+  private static final AtomicInteger IDS = new AtomicInteger();
+
+  private final String id = Integer.toHexString(IDS.incrementAndGet());
+  private final S3Server store;
+  private final String database;
+  private final @Nullable String table;
+  private ExportedDump dump = new ExportedDump("", "", 0);
+
+  private MysqlRecoveryCalls(S3Server store, String database, @Nullable String table) {
+    this.store = store;
+    this.database = database;
+    this.table = table;
+  }
+
+  static MysqlRecoveryCalls export(
+      MysqlUnit unit, S3Server store, String database, @Nullable String table) {
+    var calls = new MysqlRecoveryCalls(store, database, table);
+    var context =
+        new BackupContext(unit, BackupContext.KEY) {
+          @Override
+          public Instance instance() {
+            return asTemporary(unit);
+          }
+        };
+    calls.dump =
+        RecoveryCodec.decodeDump(calls.call(RecoveryActions.EXPORT, unit, context)).orElseThrow();
+    return calls;
+  }
+
+  static Instance asTemporary(MysqlUnit unit) {
+    return MysqlInstances.anInstance()
+        .version(unit.instance().version().toString())
+        .mode(unit.instance().mode())
+        .host(unit.box().address())
+        .root(unit.box().root())
+        .port(unit.box().port())
+        .settings(Map.of(RecoveryActions.TEMPORARY_SERVER, "true"))
+        .build();
+  }
+
+  String staging() {
+    return RecoveryEngine.STAGING_PREFIX + id;
+  }
+
+  /** Loads and discards. */
+  RecoveredData recover(MysqlUnit unit) {
+    RecoveredData data = load(unit, () -> false);
+    discard(unit);
+    return data;
+  }
+
+  /**
+   * @param stops is asked before each statement. A load that stops cleans up nothing, as in a
+   *     crash.
+   */
+  RecoveredData load(MysqlUnit unit, BooleanSupplier stops) {
+    return RecoveryCodec.decodeRecovered(
+        call(
+            RecoveryActions.LOAD,
+            unit,
+            new BackupContext(unit, BackupContext.KEY) {
+              @Override
+              public boolean cancelled() {
+                return stops.getAsBoolean();
+              }
+            }));
+  }
+
+  void discard(MysqlUnit unit) {
+    call(RecoveryActions.DISCARD, unit, new BackupContext(unit, BackupContext.KEY));
+    assertThat(
+            unit.rows(
+                """
+                SELECT schema_name FROM information_schema.schemata WHERE schema_name = '%1$s'
+                UNION SELECT table_name FROM information_schema.tables WHERE table_name REGEXP '%1$s_'
+                UNION SELECT table_name FROM information_schema.referential_constraints WHERE referenced_table_name REGEXP '%1$s_'
+                """
+                    .formatted(staging())))
+        .isEmpty();
+  }
+
+  @SuppressWarnings("unchecked")
+  private Map<String, String> call(String name, MysqlUnit unit, ActionContext context) {
+    var action =
+        (AgentAction<RecoveryParameters>)
+            new RecoverySteps(
+                    MysqlEngine.DESCRIPTOR,
+                    new MysqlRecoveryEngine(new EventRefresh()),
+                    InstantSource.system())
+                .actions().stream()
+                    .filter(one -> one.descriptor().name().equals(name))
+                    .findFirst()
+                    .orElseThrow();
+    Map<String, String> values =
+        action
+            .run(
+                new RecoveryParameters(
+                    "s3://backups/",
+                    store.endpoint(unit.box()),
+                    null,
+                    null,
+                    null,
+                    "db",
+                    id,
+                    database,
+                    table,
+                    dump.location(),
+                    dump.digest(),
+                    dump.diskBytes()),
+                context)
+            .values();
+    RecoveryCodec.decodeRefusal(values)
+        .ifPresent(message -> {
+          throw new IllegalStateException("Refused: " + message);
+        });
+    return values;
+  }
+}

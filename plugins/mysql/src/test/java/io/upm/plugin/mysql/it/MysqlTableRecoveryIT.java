@@ -1,0 +1,359 @@
+package io.upm.plugin.mysql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.Sql;
+import io.upm.records.recovery.RecoveredData;
+import io.upm.records.recovery.TableName;
+import io.upm.spi.PluginException;
+import io.upm.testkit.engine.LocalImages;
+import io.upm.testkit.engine.S3Server;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Recovers tables and databases into one server. */
+@Tag("side-by-side")
+@ParameterizedClass
+@MethodSource("units")
+class MysqlTableRecoveryIT {
+  private final MysqlUnit unit;
+  private final MysqlRentalsDatabase rentals;
+  private static S3Server store;
+
+  MysqlTableRecoveryIT(MysqlUnit unit) {
+    this.unit = unit;
+    this.rentals = new MysqlRentalsDatabase(unit);
+  }
+
+  static Stream<MysqlUnit> units() {
+    return new LocalImages("mysql")
+        .newestUnlessLong().stream()
+            .map(image ->
+                MysqlUnit.running(
+                    MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0).withMemory(768)));
+  }
+
+  @BeforeAll
+  static void startStore(@TempDir Path directory) {
+    store = new S3Server(directory);
+  }
+
+  @AfterAll
+  static void stopStore() {
+    store.close();
+  }
+
+  @BeforeEach
+  void createRentals() {
+    rentals.create();
+  }
+
+  @Test
+  void awkwardTablesAndTheirDatabaseReturnWithTheSameFingerprint() throws IOException {
+    MysqlAwkwardDatabase.run("create", unit);
+    MysqlAwkwardDatabase.run("change", unit);
+    List<String> original = MysqlAwkwardDatabase.run("fingerprint", unit);
+    for (String table :
+        List.of("odd `name`. 表?", "keyless", "votes", "history", "expressions", "watched")) {
+      dropAndRecover("awkward", table);
+    }
+    assertThat(MysqlAwkwardDatabase.run("fingerprint", unit)).containsExactlyElementsOf(original);
+
+    MysqlRecoveryCalls whole = export("awkward", null);
+    unit.run("DROP DATABASE awkward");
+    RecoveredData data = whole.recover(unit);
+    assertThat(unit.rows("SHOW EVENTS FROM awkward WHERE status = 'DISABLED'")).hasSize(2);
+    followAdvice(data);
+    assertThat(MysqlAwkwardDatabase.run("fingerprint", unit)).containsExactlyElementsOf(original);
+    assertThat(unit.value("SELECT CAST(DEFAULT(later) AS DOUBLE) FROM awkward.history"))
+        .startsWith("1234567");
+    assertThat(dropAndRecover("awkward", "parts").notes())
+        .singleElement()
+        .asString()
+        .contains("trigger older", "latin1_bin");
+    assertThat(MysqlAwkwardDatabase.foreignCalls(unit)).isZero();
+  }
+
+  @Test
+  void keysWorkInBothDirectionsAndOrphansAreKept() {
+    MysqlRecoveryCalls recovery = export("rentals", "rental");
+    rentals.dropRental();
+    rentals.run(
+        "DELETE FROM rentals.customer WHERE id = 3", "REVOKE SELECT ON rentals.rental FROM clerk");
+
+    RecoveredData data = recovery.recover(unit);
+
+    assertThat(data.tables()).containsExactly(table("rental", 3));
+    assertThat(data.notes())
+        .satisfiesExactly(
+            note ->
+                assertThat(note).contains("rental_ibfk_1", "1 row without a parent in customer"),
+            note -> assertThat(note).contains("revoked", "SELECT on rental for 'clerk'@'%"));
+    assertThatThrownBy(() -> unit.run("INSERT INTO rentals.rental (customer) VALUES (9)"))
+        .rootCause()
+        .hasMessageContaining("rental_ibfk_1");
+    assertThatThrownBy(() -> unit.run("DELETE FROM rentals.rental WHERE id = 1"))
+        .rootCause()
+        .hasMessageContaining("renewal");
+    rentals.run(
+        "DELETE FROM rentals.customer WHERE id = 2", "INSERT INTO rentals.payment VALUES (3, 3)");
+    assertThat(unit.value("SELECT GROUP_CONCAT(id ORDER BY id) FROM rentals.rental"))
+        .isEqualTo("1,3");
+    assertThat(unit.value("SELECT GROUP_CONCAT(rental) FROM rentals.payment")).isEqualTo("3");
+  }
+
+  @Test
+  void tablesThatWereDroppedTogetherGetTheirKeysWhenBothAreBack() {
+    var original = rentals.fingerprint();
+    MysqlRecoveryCalls child = export("rentals", "payment");
+    MysqlRecoveryCalls parent = export("rentals", "rental");
+    unit.run("DROP TABLE rentals.rental, rentals.payment");
+
+    RecoveredData first = child.recover(unit);
+    assertThat(first.notes())
+        .singleElement()
+        .asString()
+        .contains("paid", "rentals.rental doesn't exist");
+    assertThat(parent.recover(unit).notes()).isEmpty();
+    assertThat(rentals.fingerprint()).isEqualTo(original);
+
+    unit.run("ALTER TABLE rentals.payment DROP FOREIGN KEY paid");
+    followAdvice(first);
+    assertThat(rentals.fingerprint()).isEqualTo(original);
+  }
+
+  @Test
+  void aTablesCopyIsInert() {
+    MysqlRecoveryCalls recovery = export("rentals", "rental");
+    unit.run("CREATE VIEW rentals.rental_recovered AS SELECT 1");
+
+    RecoveredData data = recovery.recover(unit);
+
+    assertThat(data.tables()).containsExactly(table("rental_recovered_2", 3));
+    assertThat(String.join("\n", data.notes()))
+        .contains("audited", "paid", "renewal", "rental_ibfk_1", "rental_chk_1_recovered");
+    rentals.run(
+        "DELETE FROM rentals.customer WHERE id = 3",
+        "INSERT INTO rentals.rental_recovered_2 (customer) VALUES (9)");
+    assertThat(unit.rows("TABLE rentals.rental_recovered_2")).hasSize(4);
+    assertThat(unit.rows("TABLE rentals.audit")).hasSize(3);
+  }
+
+  @Test
+  void aDatabasesCopyUsesItsOwnTablesAndRunsNoEvent() {
+    rentals.run(
+        "USE rentals",
+        "CREATE EVENT cleanup ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01' DO DELETE FROM rentals.audit",
+        "CREATE TABLE gone (id INT)",
+        "CREATE VIEW broken AS SELECT id FROM gone",
+        "DROP TABLE gone");
+
+    RecoveredData data = export("rentals", null).recover(unit);
+
+    assertThat(data.database()).isEqualTo("rentals_recovered");
+    assertThat(data.tables())
+        .containsExactly(
+            table("audit", 3), table("customer", 3), table("payment", 2), table("rental", 3));
+    assertThat(String.join("\n", data.notes()))
+        .contains("audited", "view broken is not restored", "refer to database rentals: cleanup");
+    assertThat(unit.rows("SHOW EVENTS FROM rentals_recovered WHERE status = 'DISABLED'"))
+        .hasSize(1);
+    rentals.run("DROP DATABASE rentals", "DELETE FROM rentals_recovered.customer WHERE id = 3");
+    assertThat(unit.value("SELECT GROUP_CONCAT(n) FROM rentals_recovered.listing"))
+        .isEqualTo("2,2");
+    unit.run("DROP DATABASE rentals_recovered");
+  }
+
+  @Test
+  void namesAndTextsStayText() {
+    String database = "-d`b'; {d ü} %s";
+    String name = "t\"?`;\n\\! x $1 {fn y}" + "n".repeat(43) + "\\";
+    String table = Sql.quoted(database, name);
+    String column = Sql.quoted(",\n  CONSTRAINT `a` FOREIGN KEY ' %d\\");
+    rentals.run(
+        "CREATE DATABASE " + Sql.quoted(database),
+        "CREATE TABLE %s (%s INT PRIMARY KEY COMMENT '`', CONSTRAINT `k,\n'` FOREIGN KEY (%2$s) REFERENCES rentals.customer (id), CONSTRAINT `c``é` CHECK (1 > 0))"
+            .formatted(table, column),
+        "INSERT INTO %s VALUES (1)".formatted(table),
+        "CREATE TRIGGER %s BEFORE INSERT ON %s FOR EACH ROW SET @x = ';\nDELIMITER ;'"
+            .formatted(Sql.quoted(database, "é ON `x` FOR EACH ROW"), table));
+    var original = unit.rows("SHOW CREATE TABLE " + table);
+
+    assertThat(dropAndRecover(database, name).notes()).isEmpty();
+
+    assertThat(unit.rows("SHOW CREATE TABLE " + table)).isEqualTo(original);
+    assertThat(unit.value("SHOW TRIGGERS FROM " + Sql.quoted(database)))
+        .isEqualTo("é ON `x` FOR EACH ROW");
+    assertThat(export(database, name).recover(unit).tables())
+        .containsExactly(table(name.substring(0, 54) + "_recovered", 1));
+    unit.run("DROP DATABASE " + Sql.quoted(database));
+  }
+
+  @Test
+  void aRenamedTableKeepsItsTriggerAndKeys() {
+    MysqlRecoveryCalls recovery = export("rentals", "rental");
+    unit.run("RENAME TABLE rentals.rental TO rentals.old");
+
+    assertThat(String.join("\n", recovery.recover(unit).notes()))
+        .contains("audited_recovered", "renewal_recovered", "now refer to table old");
+    assertThat(unit.rows("SHOW TRIGGERS FROM rentals")).hasSize(2);
+  }
+
+  @Test
+  void aMissingDatabaseTablespaceOrDefinerIsNamed() {
+    rentals.run(
+        "CREATE TABLESPACE shared",
+        "ALTER TABLE rentals.audit TABLESPACE shared",
+        "CREATE DEFINER = clerk TRIGGER rentals.signed BEFORE INSERT ON rentals.audit FOR EACH ROW DO 1");
+    MysqlRecoveryCalls recovery = export("rentals", "audit");
+    rentals.run("DROP DATABASE rentals", "DROP TABLESPACE shared", "DROP USER clerk");
+
+    assertThatThrownBy(() -> recovery.recover(unit))
+        .hasMessageStartingWith("Refused: Database rentals no longer exists")
+        .hasMessageEndingWith("CREATE DATABASE `rentals`");
+    unit.run("CREATE DATABASE `rentals`");
+    assertThat(String.join("\n", recovery.recover(unit).notes()))
+        .contains("tablespace shared", "definer clerk@%");
+  }
+
+  @Test
+  void aTableIsAbsentOrCompleteWhereverItsLoadStops() {
+    var original = rentals.fingerprint();
+    MysqlRecoveryCalls recovery = export("rentals", "rental");
+    rentals.dropRental();
+    for (int statements = 1; !rentals.has("rental"); statements++) {
+      var remaining = new AtomicInteger(statements);
+      assertThatThrownBy(() -> recovery.load(unit, () -> remaining.getAndDecrement() <= 0))
+          .hasMessageContaining("cancelled");
+    }
+
+    assertThat(rentals.fingerprint()).isEqualTo(original);
+    assertThat(recovery.recover(unit))
+        .isEqualTo(new RecoveredData("rentals", List.of(table("rental", 3)), List.of()));
+    assertThat(rentals.fingerprint()).isEqualTo(original);
+  }
+
+  @Test
+  void discardEndsLeftoverSessionsAndUndoesAnUnpublishedLoad() throws SQLException {
+    MysqlRecoveryCalls recovery = export("rentals", null);
+    assertThatThrownBy(() ->
+            recovery.load(
+                unit,
+                () -> !unit.rows("SHOW FUNCTION STATUS WHERE db = 'rentals_recovered'").isEmpty()))
+        .hasMessageContaining("cancelled");
+    try (MysqlSession leftover = unit.admin()) {
+      leftover.run("DO GET_LOCK(?, 0)", recovery.staging() + ".rows");
+      leftover.run("LOCK TABLES %s.pending WRITE".formatted(recovery.staging()));
+      recovery.discard(unit);
+    }
+    assertThat(unit.rows("SHOW DATABASES LIKE 'rentals%'")).hasSize(1);
+  }
+
+  @Test
+  void aNameThatIsTakenDuringTheLoadIsNotOverwritten() {
+    MysqlRecoveryCalls recovery = export("rentals", "audit");
+    unit.run("DROP TABLE rentals.audit");
+    assertThatThrownBy(() ->
+            recovery.load(
+                unit,
+                () -> {
+                  if (rentals.has("upm%")) {
+                    unit.run("CREATE TABLE IF NOT EXISTS rentals.audit (id INT)");
+                  }
+                  return false;
+                }))
+        .isInstanceOf(PluginException.class)
+        .hasMessageContaining("must start again");
+
+    assertThat(recovery.recover(unit).tables()).containsExactly(table("audit_recovered", 3));
+    assertThat(unit.rows("TABLE rentals.audit")).isEmpty();
+  }
+
+  @Test
+  void clientsWriteWhileALongTransactionDelaysTheLoad() throws Exception {
+    MysqlRecoveryCalls recovery = export("rentals", "rental");
+    rentals.dropRental();
+    try (MysqlSession report = unit.admin()) {
+      report.within(MysqlUnit.PATIENCE);
+      report.run("BEGIN");
+      report.rows("TABLE rentals.customer");
+      var load = CompletableFuture.supplyAsync(() -> recovery.recover(unit));
+      await().until(() -> unit.rows("SHOW PROCESSLIST").toString().contains("metadata lock"));
+      unit.run("INSERT INTO rentals.customer VALUES (4)");
+      assertThat(rentals.has("rental")).isFalse();
+      report.run("COMMIT");
+      await()
+          .pollInterval(Duration.ofMillis(1))
+          .ignoreExceptions()
+          .untilAsserted(() -> report.run("INSERT INTO rentals.rental (customer) VALUES (4)"));
+      assertThat(load.get(2, TimeUnit.MINUTES).notes()).isEmpty();
+    }
+    assertThat(unit.value("SELECT GROUP_CONCAT(rental ORDER BY id) FROM rentals.audit"))
+        .isEqualTo("1,2,3,50");
+  }
+
+  @Test
+  void aTemporaryServerExportsEventsButNeverRunsThem() {
+    rentals.run(
+        "SET PERSIST event_scheduler = ON",
+        "CREATE EVENT rentals.cleanup ON SCHEDULE EVERY 1 SECOND DO DO 1");
+    unit.stop();
+    unit.box().start(unit.lifecycle().start(MysqlRecoveryCalls.asTemporary(unit)));
+    await().until(() -> unit.probe().alive());
+    assertThat(unit.value("SELECT @@event_scheduler")).isEqualTo("DISABLED");
+    unit.run("SET GLOBAL super_read_only = ON");
+    MysqlRecoveryCalls recovery = export("rentals", null);
+    unit.stop();
+    unit.start();
+    rentals.run("DROP DATABASE rentals", "CREATE DATABASE rentals");
+
+    assertThat(recovery.recover(unit).notes())
+        .singleElement()
+        .asString()
+        .contains("event cleanup is disabled");
+    assertThat(
+            unit.value(
+                "SELECT last_executed FROM information_schema.events WHERE event_schema = 'rentals'"))
+        .isEmpty();
+  }
+
+  private MysqlRecoveryCalls export(String database, @Nullable String table) {
+    return MysqlRecoveryCalls.export(unit, store, database, table);
+  }
+
+  private RecoveredData dropAndRecover(String database, String table) {
+    MysqlRecoveryCalls recovery = export(database, table);
+    rentals.run("SET foreign_key_checks = 0", "DROP TABLE " + Sql.quoted(database, table));
+    return recovery.recover(unit);
+  }
+
+  private void followAdvice(RecoveredData data) {
+    data.notes().stream()
+        .filter(note -> note.contains("run: "))
+        .forEach(note -> unit.run(note.split("run: ", 2)[1]));
+  }
+
+  private static RecoveredData.Table table(String name, long rows) {
+    return new RecoveredData.Table(new TableName("", name), rows);
+  }
+}
