@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Tag;
 
 @Tag("side-by-side")
 @Tag("postgresql")
-class PostgresTableRecoveryIT extends TableRecoveryScenario {
-  PostgresTableRecoveryIT() {
+class PostgresRecoverCommandIT extends TableRecoveryScenario {
+  PostgresRecoverCommandIT() {
     super("postgresql");
   }
 

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Tag;
 
 @Tag("side-by-side")
 @Tag("mysql")
-class MysqlTableRecoveryIT extends TableRecoveryScenario {
-  MysqlTableRecoveryIT() {
+class MysqlRecoverCommandIT extends TableRecoveryScenario {
+  MysqlRecoverCommandIT() {
     super("mysql");
   }
 
