@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.plugin.kit.volume.DiscardReplaced;
@@ -29,6 +30,7 @@ import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
 import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
 import io.upm.plugin.postgresql.provision.DropPostgresDatabase;
 import io.upm.plugin.postgresql.provision.DropPostgresUser;
+import io.upm.plugin.postgresql.recovery.PostgresRecoveryEngine;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
@@ -60,6 +62,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -182,33 +185,37 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    return ImportActions.addTo(
-        List.of(
-            new PostgresSetVariable(),
-            SessionAction.cancel(PostgresSessionSignals::cancel),
-            SessionAction.terminate(PostgresSessionSignals::terminate),
-            new CloneStandby(context.clock()),
-            new RestartAsStandby(),
-            new BaseBackup(context.clock()),
-            new DatabaseDump(context.clock()),
-            new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
-            new DumpRestore(),
-            new VerifyBase(),
-            new FlushWal(),
-            new FinishWalArchive(context),
-            new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
-            new ReseedStandby(() -> lifecycle.orElseThrow().standby()),
-            new TakeOverFolder(() -> lifecycle.orElseThrow().standby()),
-            new CheckRelations(),
-            new DiscardBase(context.clock()),
-            new ApplyPostgresDatabase(),
-            new DropPostgresDatabase(),
-            new ApplyPostgresUser(),
-            new DropPostgresUser(),
-            new PrepareUpgrade(),
-            new RebuildIndexes(),
-            new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX))),
-        PostgresImporter::new);
+    var actions =
+        new ArrayList<AgentAction<?>>(
+            List.of(
+                new PostgresSetVariable(),
+                SessionAction.cancel(PostgresSessionSignals::cancel),
+                SessionAction.terminate(PostgresSessionSignals::terminate),
+                new CloneStandby(context.clock()),
+                new RestartAsStandby(),
+                new BaseBackup(context.clock()),
+                new DatabaseDump(context.clock()),
+                new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
+                new DumpRestore(),
+                new VerifyBase(),
+                new FlushWal(),
+                new FinishWalArchive(context),
+                new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
+                new ReseedStandby(() -> lifecycle.orElseThrow().standby()),
+                new TakeOverFolder(() -> lifecycle.orElseThrow().standby()),
+                new CheckRelations(),
+                new DiscardBase(context.clock()),
+                new ApplyPostgresDatabase(),
+                new DropPostgresDatabase(),
+                new ApplyPostgresUser(),
+                new DropPostgresUser(),
+                new PrepareUpgrade(),
+                new RebuildIndexes(),
+                new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX))));
+    actions.addAll(
+        new RecoverySteps(PostgresEngine.DESCRIPTOR, new PostgresRecoveryEngine(), context.clock())
+            .actions());
+    return ImportActions.addTo(actions, PostgresImporter::new);
   }
 
   private void initialize(Instance instance, AgentContext context) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.spi.instance.Instance;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +47,23 @@ public final class ArchiveSettings {
     return instance.settings().containsKey(DEFAULTS_VERSION) ? "50s" : "60s";
   }
 
+  /** A temporary server archives nothing, whatever variables it has inherited. */
   public static LogArchiveSettings of(Instance instance) {
-    return new LogArchiveSettings(NAMES, instance);
+    return new LogArchiveSettings(
+        NAMES, RecoverySteps.isTemporaryServer(instance) ? withoutArchive(instance) : instance);
+  }
+
+  private static Instance withoutArchive(Instance instance) {
+    var settings = new HashMap<>(instance.settings());
+    settings.keySet().removeAll(NAMES.values());
+    return new Instance(
+        instance.identity(),
+        instance.version(),
+        instance.mode(),
+        instance.limits(),
+        instance.layout(),
+        settings,
+        instance.ports(),
+        instance.peers());
   }
 }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Parameters> {
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
+  static final String NO_PREFIX = "";
 
   /**
    * While pg_dump waits for one table, it blocks DDL on those that it has locked, and switchovers.
@@ -101,27 +102,10 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
       var position = new HashMap<String, String>();
       long omitted = 0;
       for (String name : names) {
-        String prefix = named.isBlank() ? names.indexOf(name) + "." : "";
+        String prefix = named.isBlank() ? names.indexOf(name) + "." : NO_PREFIX;
         describe(name, context).forEach((key, value) -> position.put(prefix + key, value));
         omitted += Long.parseLong(unloggedTablesOnStandby(name, context));
-        Feed dump =
-            Feed.of(
-                PostgresClient.superuser(context)
-                    .spec(
-                        "pg_dump",
-                        name,
-                        List.of(
-                            "--format=custom",
-                            // A name may be a keyword in the version that restores it.
-                            "--quote-all-identifiers",
-                            "--compress=0",
-                            "--lock-wait-timeout=" + LOCK_TIMEOUT.toMillis(),
-                            "--no-subscriptions")));
-        backup.put(
-            prefix + DATA,
-            dump,
-            bytes -> context.progress(new Progress(bytes, 0, "dumping " + name)));
-        DumpedGlobals.storeProperties(backup, prefix, name, context);
+        putObjects(name, prefix, backup, context);
       }
       if (named.isBlank()) {
         DumpedGlobals.storeRoles(backup, context);
@@ -138,6 +122,32 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
               .formatted(result.message(), omitted),
           result.values());
     }
+  }
+
+  /** Puts the objects of a dump's only database, and returns the values for its manifest. */
+  public static Map<String, String> store(String name, NewBackup backup, ActionContext context) {
+    putObjects(name, NO_PREFIX, backup, context);
+    return describe(name, context);
+  }
+
+  private static void putObjects(
+      String name, String prefix, NewBackup backup, ActionContext context) {
+    Feed dump =
+        Feed.of(
+            PostgresClient.superuser(context)
+                .spec(
+                    "pg_dump",
+                    name,
+                    List.of(
+                        "--format=custom",
+                        // A name may be a keyword in the version that restores it.
+                        "--quote-all-identifiers",
+                        "--compress=0",
+                        "--lock-wait-timeout=" + LOCK_TIMEOUT.toMillis(),
+                        "--no-subscriptions")));
+    backup.put(
+        prefix + DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumping " + name)));
+    DumpedGlobals.storeProperties(backup, prefix, name, context);
   }
 
   static boolean isDumpObject(String name) {

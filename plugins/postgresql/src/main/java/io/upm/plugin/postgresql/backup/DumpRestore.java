@@ -5,30 +5,21 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.client.Quoted;
-import io.upm.plugin.postgresql.load.DumpArchive;
-import io.upm.plugin.postgresql.load.DumpLoader;
-import io.upm.plugin.postgresql.load.LoadSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
-import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.FormField;
-import io.upm.spi.store.Feed;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
   private static final String TEMPORARY_DATABASE = "upm_restore_in_progress";
-  private static final String DROP =
-      "DROP DATABASE IF EXISTS " + TEMPORARY_DATABASE + " WITH (FORCE)";
   private static final int MAX_NAME_BYTES = 63;
 
   /** The location of the backup, and the name of the new database. */
@@ -171,78 +160,24 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
       PostgresSession session,
       ActionContext context)
       throws SQLException {
-    session.run(DROP);
-    LoadSettings.acceptAnyIcuLocale(session);
-    session.run(createDatabaseSql(dump.manifest().position(), prefix));
+    var staged = new StagedDatabase(TEMPORARY_DATABASE, session, context);
     try {
-      loadContents(dump, prefix, properties, session, context);
-      String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
-      session.run(
-          "ALTER DATABASE %s CONNECTION LIMIT %s"
-              .formatted(TEMPORARY_DATABASE, limit.matches("\\d+") ? limit : "-1"));
-      session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " RENAME TO " + Quoted.identifier(name));
+      staged.load(
+          dump,
+          prefix,
+          properties,
+          failure -> {
+            throw failure;
+          });
+      staged.reveal(dump, prefix, name);
     } finally {
       // A cancellation has interrupted this thread, which would close the connection.
       boolean interrupted = Thread.interrupted();
       session.within(Duration.ofMinutes(5));
-      session.run(DROP);
-      DumpLoader.dropRoles(session);
+      staged.drop();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
     }
-  }
-
-  private static void loadContents(
-      FoundBackup dump,
-      String prefix,
-      String properties,
-      PostgresSession session,
-      ActionContext context)
-      throws SQLException {
-    String owner = Quoted.identifier(dump.manifest().position().getOrDefault(prefix + "owner", ""));
-    // A missing owner is reported before the load.
-    session.run("SELECT ?::regrole", owner);
-    // Users' functions may depend on the database's settings.
-    DumpedGlobals.restoreProperties(properties, TEMPORARY_DATABASE, context);
-    try (StagingFolder folder = StagingFolder.make(context.instance().layout().data(), ".dump-")) {
-      DumpArchive archive =
-          DumpArchive.ofStream(
-              reader ->
-                  dump.get(
-                      prefix + DatabaseDump.DATA,
-                      Feed.of(reader),
-                      bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading"))),
-              folder.path().resolve(DatabaseDump.DATA));
-      var loader = new DumpLoader(context, TEMPORARY_DATABASE, archive);
-      loader.load();
-      session.run("ALTER DATABASE %s OWNER TO %s".formatted(TEMPORARY_DATABASE, owner));
-      // The load has revoked the database's privileges.
-      DumpedGlobals.restoreProperties(properties, TEMPORARY_DATABASE, context);
-      loader.refreshViews();
-    } catch (IOException e) {
-      throw PluginException.retryable("The restore's files can't be written: " + e.getMessage(), e);
-    }
-  }
-
-  /** The database gets the original's collation. No user can connect to it yet. */
-  private static String createDatabaseSql(Map<String, String> original, String prefix) {
-    var sql =
-        new StringBuilder(
-            "CREATE DATABASE " + TEMPORARY_DATABASE + " TEMPLATE template0 CONNECTION LIMIT 0");
-    String provider =
-        Map.of("i", "icu", "b", "builtin")
-            .getOrDefault(original.getOrDefault(prefix + "provider", ""), "libc");
-    sql.append(" LOCALE_PROVIDER ").append(provider);
-    for (String option : List.of("encoding", "lc_collate", "lc_ctype", "locale", "icu_rules")) {
-      String value = original.getOrDefault(prefix + option, "");
-      if (!value.isEmpty()) {
-        sql.append(' ')
-            .append(option.equals("locale") ? provider + "_locale" : option)
-            .append(' ')
-            .append(Quoted.literal(value));
-      }
-    }
-    return sql.toString();
   }
 }

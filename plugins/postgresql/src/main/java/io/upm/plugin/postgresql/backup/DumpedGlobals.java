@@ -12,7 +12,6 @@ import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.ProcessRunner;
-import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,7 +71,10 @@ final class DumpedGlobals {
       NewBackup backup, String prefix, String database, ActionContext context) {
     backup.put(
         prefix + PROPERTIES,
-        new Feed(psql(database, context), PRINT_PROPERTIES.getBytes(StandardCharsets.UTF_8), 0),
+        new Feed(
+            PostgresClient.superuser(context).psql(database),
+            PRINT_PROPERTIES.getBytes(StandardCharsets.UTF_8),
+            0),
         _ -> {});
   }
 
@@ -105,7 +107,10 @@ final class DumpedGlobals {
     // The script must not depend on the client_encoding that an earlier run has restored.
     byte[] input = ("\\encoding UTF8\n" + script).getBytes(StandardCharsets.UTF_8);
     ProcessRunner.Result result =
-        context.processes().run(psql(database, context), input, PrivateRecovery.UNLIMITED);
+        context
+            .processes()
+            .run(
+                PostgresClient.superuser(context).psql(database), input, PrivateRecovery.UNLIMITED);
     if (!result.succeeded()) {
       throw PluginException.retryable(
           "The database's settings can't be restored: "
@@ -171,19 +176,5 @@ final class DumpedGlobals {
 
   private static boolean has(FoundBackup dump, String object) {
     return dump.manifest().objects().stream().anyMatch(one -> one.key().equals(object));
-  }
-
-  private static ProcessSpec psql(String database, ActionContext context) {
-    return PostgresClient.superuser(context)
-        .spec(
-            "psql",
-            database,
-            List.of(
-                "--no-psqlrc",
-                "--quiet",
-                "--no-align",
-                "--tuples-only",
-                "--set=ON_ERROR_STOP=1",
-                "--set=VERBOSITY=terse"));
   }
 }

@@ -6,6 +6,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
@@ -47,6 +48,23 @@ public final class PostgresClient {
   /** Returns the same login, for which triggers fire. */
   public PostgresClient withTriggers() {
     return of(instance, user, passfile);
+  }
+
+  /**
+   * Returns a psql that prints only values, and stops at the first error without quoting any data.
+   */
+  public ProcessSpec psql(String database, String... furtherArguments) {
+    var arguments =
+        new ArrayList<>(
+            List.of(
+                "--no-psqlrc",
+                "--quiet",
+                "--no-align",
+                "--tuples-only",
+                "--set=ON_ERROR_STOP=1",
+                "--set=VERBOSITY=terse"));
+    arguments.addAll(List.of(furtherArguments));
+    return spec("psql", database, arguments);
   }
 
   /**

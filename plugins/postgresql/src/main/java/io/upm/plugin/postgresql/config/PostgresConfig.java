@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.config;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.metric.CustomMetrics;
+import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
@@ -119,6 +120,11 @@ public final class PostgresConfig implements ConfigRenderer {
     if (PostgresEngine.majorVersion(instance) >= 17) {
       // For incremental backups.
       settings.put("summarize_wal", "on");
+    }
+    if (RecoverySteps.isTemporaryServer(instance)) {
+      // Subscriptions, pg_cron and other schedulers all need a background worker.
+      settings.put("max_worker_processes", "0");
+      settings.put("max_logical_replication_workers", "0");
     }
     return settings;
   }

@@ -124,10 +124,14 @@ public final class DumpLoader {
       for (Map<String, String> trigger : triggers) {
         session.run("ALTER EVENT TRIGGER %s DISABLE".formatted(trigger.get("name")));
       }
-      restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
-      for (Map<String, String> trigger : triggers) {
-        session.run(
-            "ALTER EVENT TRIGGER %s ENABLE %s".formatted(trigger.get("name"), trigger.get("mode")));
+      try {
+        restore(inPhase(Phase.REFRESH, archive.entries()), PostgresClient.superuser(context));
+      } finally {
+        for (Map<String, String> trigger : triggers) {
+          session.run(
+              "ALTER EVENT TRIGGER %s ENABLE %s"
+                  .formatted(trigger.get("name"), trigger.get("mode")));
+        }
       }
     }
   }

@@ -26,7 +26,7 @@ final class GrantRoles {
       wanted AS (SELECT split_part(x, ' ', 1) AS kind, split_part(x, ' ', 2) AS privilege
         FROM unnest(string_to_array(?, ',')) x),
       spaces AS (SELECT tableoid AS class, * FROM pg_namespace
-        WHERE nspname !~ '^pg_' AND nspname <> 'information_schema'),
+        WHERE nspname !~ '^(pg_|upm_recovery_)' AND nspname <> 'information_schema'),
       here AS (SELECT * FROM pg_database WHERE datname = current_database()),
       things(kind, class, id, name, acl) AS (
         SELECT 'DATABASE', 0::oid, oid, quote_ident(datname), datacl FROM here

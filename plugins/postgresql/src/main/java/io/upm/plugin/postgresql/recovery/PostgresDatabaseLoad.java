@@ -1,0 +1,65 @@
+package io.upm.plugin.postgresql.recovery;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.postgresql.backup.StagedDatabase;
+import io.upm.records.recovery.RecoveredData;
+import io.upm.spi.action.ActionContext;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Loads a whole database under the staging name. One transaction renames it, and records its name
+ * in the marker.
+ *
+ * @param staging in the maintenance database
+ */
+record PostgresDatabaseLoad(
+    RecoveryStaging staging, PostgresRecoveryPlan plan, String database, ActionContext context) {
+  private static final String VISIBLE = "database";
+
+  RecoveredData run(FoundBackup dump) throws SQLException {
+    if (visibleName().isEmpty()) {
+      loadAndReveal(dump);
+    }
+    return new RecoveredData(visibleName().orElseThrow(), plan.counts(), staging.notes());
+  }
+
+  private Optional<String> visibleName() throws SQLException {
+    return staging.readMarker(VISIBLE, row -> row.text("name")).stream().findFirst();
+  }
+
+  private void loadAndReveal(FoundBackup dump) throws SQLException {
+    RecoverySession session = staging.session();
+    var staged = new StagedDatabase(staging.schema(), session.sql(), context);
+    var notes = new ArrayList<String>();
+    staged.load(
+        dump,
+        failure -> {
+          if (!PostgresRecoveryEngine.isPermanent(failure)) {
+            throw failure;
+          }
+          notes.add(
+              "Some materialized views have no rows, and pg_matviews shows which: %s."
+                  .formatted(failure.getMessage()));
+        });
+    String name =
+        exists(database) ? CopyNames.firstUnused(database, this::exists, session) : database;
+    if (!name.equals(database)) {
+      notes.addFirst(
+          "The name of database %s is taken, so the copy is database %s."
+              .formatted(database, name));
+    }
+    session.commit(() -> {
+      staged.reveal(dump, name);
+      staging.addNotes(notes);
+      staging.addToMarker(List.of(new SectionRow(VISIBLE, Map.of("name", name))));
+    });
+  }
+
+  private boolean exists(String name) throws SQLException {
+    return staging.session().hasRow("SELECT 1 FROM pg_database WHERE datname = ?::name", name);
+  }
+}

@@ -1,0 +1,118 @@
+package io.upm.plugin.postgresql.recovery;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.recovery.RecoveryEngine;
+import io.upm.plugin.kit.recovery.RecoveryEngine.Export;
+import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
+import io.upm.plugin.postgresql.backup.DatabaseDump;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.action.ActionContext;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Stores the plan and the rows of a recovery. A database is dumped by pg_dump. A table is not,
+ * because pg_dump omits its types and inbound foreign keys, and can neither rename it nor separate
+ * it from its parent.
+ */
+record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext context) {
+  private static final List<String> DATABASE_SCRIPTS = List.of("common", "database");
+  private static final List<String> TABLE_SCRIPTS =
+      List.of(
+          "common", "table-scope", "table-definition", "table-prerequisites", "table-privileges");
+
+  /**
+   * With logical replication, {@link StagedRows} briefly needs one table's rows twice. The space
+   * check doubles this sum.
+   */
+  private static final String TABLE_BYTES =
+      "SELECT sum(pg_total_relation_size(id)) + CASE current_setting('wal_level') WHEN 'logical' THEN max(pg_table_size(id)) / 2 ELSE 0 END FROM member";
+
+  Export run() throws SQLException {
+    try (RecoverySession session = RecoverySession.asSuperuser(subject.database(), context)) {
+      RecoveryStaging staging = RecoveryStaging.of(subject.id(), session);
+      staging.endOtherSessions();
+      rollBackPreparedTransactions(session);
+      session.run("BEGIN");
+      PostgresRecoveryPlan plan = readPlan(staging);
+      long bytes =
+          Long.parseLong(
+              session
+                  .sql()
+                  .value(
+                      subject.table().isPresent()
+                          ? TABLE_BYTES
+                          : "SELECT pg_database_size(current_database())"));
+      session.run("ROLLBACK");
+      plan.storeIn(dump, context);
+      if (subject.table().isEmpty()) {
+        return new Export(DatabaseDump.store(subject.database(), dump, context), bytes);
+      }
+      new StagedRows(staging, plan, subject.database(), context).storeIn(dump);
+      return new Export(Map.of(), bytes);
+    }
+  }
+
+  /** They were not committed at the target, and would hold their locks for ever. */
+  private static void rollBackPreparedTransactions(RecoverySession session) throws SQLException {
+    for (String id :
+        session.column("SELECT gid FROM pg_prepared_xacts WHERE database = current_database()")) {
+      session.run("ROLLBACK PREPARED " + Quoted.literal(id));
+    }
+  }
+
+  private PostgresRecoveryPlan readPlan(RecoveryStaging staging) throws SQLException {
+    RecoverySession session = staging.session();
+    session.run("SET temp_file_limit = -1");
+    session.run(
+        PostgresSession.executeEach(
+            "SELECT format('ALTER EVENT TRIGGER %I DISABLE', evtname) FROM pg_event_trigger"));
+    String relation =
+        subject.table().isEmpty()
+            ? ""
+            : session
+                .column("SELECT ?::regclass::oid", RecoverySession.quote(subject.table().get()))
+                .getFirst();
+    session
+        .sql()
+        .run(
+            "SELECT set_config('upm.relation', ?, true), set_config('upm.prefix', ?, true), set_config('upm.staging', ?, true), set_config('upm.loader', ?, true)",
+            relation,
+            RecoveryEngine.STAGING_PREFIX,
+            staging.schema(),
+            staging.loader().name());
+    for (String script : subject.table().isPresent() ? TABLE_SCRIPTS : DATABASE_SCRIPTS) {
+      session.run(readScript(script));
+    }
+    var rows = new ArrayList<SectionRow>();
+    for (String section :
+        session.column(
+            "SELECT substr(relname, 6) FROM pg_class WHERE relnamespace = pg_my_temp_schema() AND starts_with(relname, 'plan_')")) {
+      // CREATE TABLE AS has stored the rows in the order of its query.
+      session
+          .sql()
+          .rows("TABLE plan_" + section)
+          .forEach(row -> rows.add(new SectionRow(section, row)));
+    }
+    return new PostgresRecoveryPlan(rows);
+  }
+
+  private static String readScript(String name) {
+    return FileWork.get(
+        "The plugin's script %s can't be read".formatted(name),
+        () -> {
+          try (InputStream script =
+              PostgresRecoveryExport.class.getResourceAsStream(name + ".sql")) {
+            return new String(
+                Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8);
+          }
+        });
+  }
+}

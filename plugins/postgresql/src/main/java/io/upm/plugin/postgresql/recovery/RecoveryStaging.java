@@ -1,0 +1,153 @@
+package io.upm.plugin.postgresql.recovery;
+
+import io.upm.plugin.kit.recovery.RecoveryEngine;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.load.RestrictedRole;
+import io.upm.spi.PluginException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * A recovery's staging schema, whose comment is the marker of the load's progress. A comment
+ * changes in the same transaction as the data, and reaches the standbys. Unlike a table, it is not
+ * sent to logical replication, and only the schema's owner can write it.
+ *
+ * @param session the superuser's
+ */
+record RecoveryStaging(RecoverySession session, String schema) {
+  private static final String CREATE =
+      """
+      CREATE SCHEMA %1$s;
+      CREATE FUNCTION %1$s.run(statement text, path text) RETURNS boolean LANGUAGE plpgsql
+        AS $$BEGIN PERFORM set_config('search_path', path, true); EXECUTE statement; RETURN false; END$$;
+      GRANT EXECUTE ON FUNCTION %1$s.run TO PUBLIC
+      """;
+
+  private static final String REVOKE_DEFAULT_PRIVILEGES =
+      """
+      SELECT format('REVOKE ALL ON SCHEMA %%I FROM %%s', nspname, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+      FROM pg_namespace, aclexplode(nspacl) WHERE nspname = '%s' AND grantee <> nspowner
+      """;
+
+  /**
+   * REFRESH runs a view's query as its owner, forbids SET ROLE, and lets no setting, temporary
+   * object or deferred trigger outlast it.
+   */
+  private static final String RUN_AS =
+      """
+      CREATE MATERIALIZED VIEW %1$s.%1$s AS SELECT WHERE %1$s.run(%2$s::text, %3$s::text) WITH NO DATA;
+      ALTER MATERIALIZED VIEW %1$s.%1$s OWNER TO %4$s; REFRESH MATERIALIZED VIEW %1$s.%1$s; DROP MATERIALIZED VIEW %1$s.%1$s
+      """;
+
+  static RecoveryStaging of(String id, RecoverySession session) {
+    return new RecoveryStaging(session, RecoveryEngine.STAGING_PREFIX + id);
+  }
+
+  RestrictedRole loader() {
+    return new RestrictedRole(session.sql(), schema);
+  }
+
+  /** Ends what an earlier attempt still runs, and creates the schema unless that attempt has. */
+  void takeOver() throws SQLException {
+    endOtherSessions();
+    silenceEventTriggers();
+    if (!exists()) {
+      // This fails if a user has created a schema with that name.
+      session.commit(() -> {
+        session.run(CREATE.formatted(schema));
+        session.run(PostgresSession.executeEach(REVOKE_DEFAULT_PRIVILEGES.formatted(schema)));
+      });
+    }
+  }
+
+  void endOtherSessions() throws SQLException {
+    session.run("SET application_name = " + schema);
+    String others =
+        " FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND (usename = ?::name OR usename = session_user AND application_name = ?)";
+    session.sql().run("SELECT pg_terminate_backend(pid, 60000)" + others, loader().name(), schema);
+    if (session.hasRow("SELECT pid" + others, loader().name(), schema)) {
+      throw PluginException.retryable(
+          "A session of the recovery's previous attempt has not ended yet.", null);
+    }
+  }
+
+  /** An event trigger could reject the staging objects, or grant privileges on them. */
+  void silenceEventTriggers() throws SQLException {
+    session.sql().prepareForDdl();
+    if (hasEventTriggers()) {
+      session.run("SET session_replication_role = replica");
+    }
+  }
+
+  boolean hasEventTriggers() throws SQLException {
+    return session.hasRow("SELECT 1 FROM pg_event_trigger WHERE evtenabled = 'O'");
+  }
+
+  private boolean exists() throws SQLException {
+    return session.hasRow(
+        "SELECT 1 FROM pg_namespace JOIN pg_roles r ON r.oid = nspowner WHERE nspname = ?::name AND rolsuper",
+        schema);
+  }
+
+  <T> List<T> readMarker(String section, Function<SectionRow, T> reader) throws SQLException {
+    return SectionRow.select(SectionRow.decode(marker()), section, reader);
+  }
+
+  void addToMarker(List<SectionRow> rows) throws SQLException {
+    session.run(
+        "COMMENT ON SCHEMA %s IS %s"
+            .formatted(schema, Quoted.literal(marker() + SectionRow.encode(rows))));
+  }
+
+  /**
+   * An earlier attempt may have ended before the standbys had its commit. This commit waits for
+   * them.
+   */
+  void confirmMarker() throws SQLException {
+    addToMarker(List.of());
+  }
+
+  List<String> notes() throws SQLException {
+    return readMarker("note", row -> row.text("text"));
+  }
+
+  void addNotes(List<String> notes) throws SQLException {
+    addToMarker(notes.stream().map(note -> new SectionRow("note", Map.of("text", note))).toList());
+  }
+
+  private String marker() throws SQLException {
+    return session
+        .column("SELECT obj_description(?::regnamespace, 'pg_namespace')", schema)
+        .getFirst();
+  }
+
+  /** Runs statements within the superuser's transaction, but with only a role's privileges. */
+  void runAs(String role, String searchPath, String statements) throws SQLException {
+    session.run(
+        RUN_AS.formatted(
+            schema,
+            Quoted.literal(statements),
+            Quoted.literal(searchPath),
+            Quoted.identifier(role)));
+  }
+
+  /** Drops the loading role, and with it all tables that are not visible yet. */
+  void dropLoader() throws SQLException {
+    if (session.hasRow("SELECT 1 FROM pg_roles WHERE rolname = ?::name", loader().name())) {
+      session.run("DROP OWNED BY %s CASCADE".formatted(loader().quotedName()));
+      loader().revokeAccess();
+      RestrictedRole.dropAll(session.sql(), schema);
+    }
+  }
+
+  void drop() throws SQLException {
+    if (exists()) {
+      silenceEventTriggers();
+      dropLoader();
+      session.run("DROP SCHEMA %s CASCADE".formatted(schema));
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.upm.plugin.postgresql.recovery;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.postgresql.client.Passfile;
+import io.upm.plugin.postgresql.client.PostgresClient;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.NamedPart;
+import io.upm.spi.Password;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.store.Feed;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Moves the rows of all tables as one psql script, from the temporary server into the staging
+ * schema.
+ */
+record StagedRows(
+    RecoveryStaging staging, PostgresRecoveryPlan plan, String database, ActionContext context) {
+  private static final String OBJECT = "rows.sql";
+
+  void storeIn(NewBackup dump) throws SQLException {
+    // Names are in UTF-8, but the rows keep their bytes.
+    String encoding = Quoted.literal(staging.session().sql().value("SHOW server_encoding"));
+    var script =
+        new StringBuilder(
+            "\\encoding UTF8\nSET synchronize_seqscans = off; " + RecoverySession.FORMATS + "\n");
+    for (NamedPart table : tablesWithRows()) {
+      script.append(
+          """
+          SELECT %s;
+          COPY %s TO STDOUT (ENCODING %s);
+          SELECT '\\.';
+          """
+              .formatted(
+                  Quoted.literal(
+                      "COPY %s FROM STDIN (ENCODING %s);".formatted(stagedName(table), encoding)),
+                  RecoverySession.quote(table.original()),
+                  encoding));
+    }
+    dump.put(
+        OBJECT,
+        new Feed(
+            PostgresClient.superuser(context).psql(database),
+            script.toString().getBytes(StandardCharsets.UTF_8),
+            0),
+        bytes -> context.progress(new Progress(bytes, 0, "dumping")));
+  }
+
+  /**
+   * Fills the empty tables. A subscriber would stop at the first row of a table that it doesn't
+   * have. So with logical replication, the tables are unlogged meanwhile: SET LOGGED writes them to
+   * the WAL in a form that is not decoded.
+   */
+  void load(FoundBackup dump, RecoverySession loader, Password password) throws SQLException {
+    boolean mayBeDecoded = staging.session().sql().value("SHOW wal_level").equals("logical");
+    var detours = new ArrayList<UncheckedDomains>();
+    for (NamedPart table : tablesWithRows()) {
+      if (mayBeDecoded) {
+        loader.run("ALTER TABLE %s SET UNLOGGED".formatted(stagedName(table)));
+      }
+      UncheckedDomains.divertRows(table.staged(), staging, loader).ifPresent(detours::add);
+    }
+    copy(dump, password);
+    for (UncheckedDomains detour : detours) {
+      detour.convertRows();
+    }
+    if (mayBeDecoded) {
+      for (NamedPart table : tablesWithRows()) {
+        loader.run("ALTER TABLE %s SET LOGGED".formatted(stagedName(table)));
+      }
+    }
+  }
+
+  private void copy(FoundBackup dump, Password password) throws SQLException {
+    String role = staging.loader().name();
+    // Arguments are limited to ASCII in some locales.
+    String path =
+        HexFormat.of()
+            .formatHex(staging.session().usersSearchPath().getBytes(StandardCharsets.UTF_8));
+    String settings =
+        RecoverySession.FORMATS
+            + " SELECT FROM set_config('search_path', convert_from('\\x%s', 'UTF8'), false)"
+                .formatted(path);
+    Path passfile =
+        Passfile.write(
+            context.instance().layout().run().resolve("recovery-pgpass"), Map.of(role, password));
+    try {
+      dump.get(
+          OBJECT,
+          Feed.of(
+              PostgresClient.of(context.instance(), role, passfile)
+                  .psql(database, "--command=" + settings, "--file=-")),
+          bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
+    } finally {
+      FileWork.run("The password file can't be deleted", () -> Files.delete(passfile));
+    }
+  }
+
+  private List<NamedPart> tablesWithRows() {
+    return plan.tables().stream().filter(NamedPart::hasRows).toList();
+  }
+
+  private String stagedName(NamedPart table) {
+    return staging.schema() + "." + table.staged();
+  }
+}

@@ -1,0 +1,40 @@
+-- Prints the owners, privileges and comments of the parts and the prerequisites. These statements evaluate nothing, so the superuser runs them.
+CREATE TEMP TABLE restored AS
+SELECT r.*, identity, CASE type WHEN 'table constraint' THEN 'constraint' WHEN 'statistics object' THEN 'statistics' ELSE type END AS kind
+FROM (SELECT 'HANDOVER' AS phase, class, id, object, is_active FROM part UNION ALL SELECT 'PREREQUISITE', class, id, object, is_active FROM plan_prerequisite) r,
+  pg_identify_object(class, id, 0);
+
+CREATE TEMP TABLE owned AS SELECT * FROM restored, LATERAL (
+  SELECT relowner, relacl FROM pg_class WHERE (tableoid, oid) = (class, id) AND relkind IN ('r', 'p', 'S')
+  UNION ALL SELECT nspowner, nspacl FROM pg_namespace WHERE (tableoid, oid) = (class, id)
+  UNION ALL SELECT typowner, typacl FROM pg_type WHERE (tableoid, oid) = (class, id) AND (phase = 'PREREQUISITE' OR typacl IS NOT NULL)
+  UNION ALL SELECT proowner, proacl FROM pg_proc WHERE (tableoid, oid) = (class, id)
+  UNION ALL SELECT collowner, NULL FROM pg_collation WHERE (tableoid, oid) = (class, id)
+  UNION ALL SELECT stxowner, NULL FROM pg_statistic_ext WHERE (tableoid, oid) = (class, id)) o(owner, acl);
+
+INSERT INTO plan_role SELECT DISTINCT pg_get_userbyid(owner) FROM owned;
+
+-- A table's sequences and row type follow it.
+INSERT INTO next_step SELECT phase, 'FAIL', class, id, format('ALTER %s %s OWNER TO %s', kind, identity, owner::regrole), 'owner'
+FROM owned WHERE phase = 'PREREQUISITE' OR kind IN ('table', 'statistics');
+
+INSERT INTO next_step SELECT phase, 'FAIL', class, id, format('REVOKE ALL ON %s %s FROM PUBLIC, %s', kind, identity, owner::regrole), 'access list'
+FROM owned WHERE acl IS NOT NULL;
+
+-- A privilege keeps its grantor, so that it is still revoked together with the grantor's.
+INSERT INTO next_step SELECT phase, 'NOTE', class, id,
+  format('SET LOCAL ROLE %s; GRANT %s ON %s %s TO %s %s; SET LOCAL ROLE NONE', coalesce(nullif(grantor, owner)::regrole::text, 'NONE'),
+    string_agg(privilege_type || column_name, ', '), kind, identity, pg_temp.grantee(grantee), CASE WHEN is_grantable THEN 'WITH GRANT OPTION' END),
+  format('grant to %s', pg_temp.grantee(grantee))
+FROM owned, LATERAL (SELECT '', acl UNION ALL SELECT format(' (%I)', attname), attacl FROM pg_attribute WHERE kind = 'table' AND attrelid = id AND NOT attisdropped) lists(column_name, list),
+  aclexplode(list) WITH ORDINALITY
+GROUP BY phase, class, id, kind, identity, owner, column_name, grantor, grantee, is_grantable ORDER BY id, column_name, grantor <> owner, min(ordinality);
+
+INSERT INTO next_step SELECT phase, 'NOTE', class, id,
+  format('COMMENT ON %s %s IS %L', CASE objsubid WHEN 0 THEN kind ELSE 'column' END, (pg_identify_object(class, id, objsubid)).identity, description), 'comment'
+FROM restored JOIN pg_description ON (classoid, objoid) = (class, id);
+
+INSERT INTO next_step SELECT phase, 'NOTE', class, id, format('COMMENT ON CONSTRAINT %I ON DOMAIN %s IS %L', conname, identity, description), 'comment on a check'
+FROM restored JOIN pg_constraint k ON kind = 'type' AND contypid = id JOIN pg_description ON (classoid, objoid) = (k.tableoid, k.oid);
+
+CREATE TEMP TABLE plan_step AS SELECT step.phase, on_failure, object, aspect, is_active, statement FROM step JOIN restored USING (class, id) ORDER BY position;
