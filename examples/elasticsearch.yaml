@@ -1,13 +1,6 @@
 # Three Elasticsearch nodes with all roles, of which any one may fail.
 # Clients connect to https://search-readwrite:9200 as the user elastic, and trust ca.crt of the Secret search-ca-cert.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: search-secret
-type: Opaque
-stringData:
-  elastic: change-me-1
----
+# UPM generates the passwords in the Secret search-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -21,7 +14,6 @@ spec:
     limits: {memory: 1280Mi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 10Gi}
-  secret: {name: search-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: cluster
   parameters:

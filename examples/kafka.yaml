@@ -1,15 +1,6 @@
 # Three Kafka nodes, each a broker and a controller, of which any one may fail.
 # Clients connect to events-readwrite:9092 and log in with SCRAM-SHA-512.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: events-secret
-type: Opaque
-stringData:
-  admin: change-me-1
-  # The password that the nodes use to authenticate to each other.
-  replication: change-me-2
----
+# UPM generates the passwords in the Secret events-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -23,6 +14,5 @@ spec:
     limits: {memory: 768Mi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 10Gi}
-  secret: {name: events-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: combined

@@ -1,15 +1,5 @@
 # Two units that replicate asynchronously: a write is acknowledged when the source has it.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: reports-secret
-type: Opaque
-stringData:
-  root: change-me-1
-  replication: change-me-2
-  monitor: change-me-3
-  provision: change-me-4
----
+# UPM generates the passwords in the Secret reports-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -22,7 +12,6 @@ spec:
     limits: {memory: 1Gi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 10Gi}
-  secret: {name: reports-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: rpl_async
     # Every Kubernetes node gets one port for the source, and another for the replicas.

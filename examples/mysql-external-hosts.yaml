@@ -4,15 +4,9 @@
 # The servers need GTIDs (gtid_mode=ON, enforce_gtid_consistency=ON) and different values of server_id. Both users must exist on
 # each of them: "replication" with REPLICATION SLAVE; "admin" with RELOAD, PROCESS, REPLICATION SLAVE, REPLICATION CLIENT,
 # REPLICATION_SLAVE_ADMIN, SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, and SELECT on performance_schema.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: legacy-secret
-type: Opaque
-stringData:
-  admin: change-me-1
-  replication: change-me-2
----
+#
+# Put their passwords into the files admin and replication, without a final newline, and create the Secret:
+#   kubectl create secret generic legacy-secret --from-file=admin --from-file=replication
 apiVersion: upm.syntropycloud.io/v1alpha1
 kind: MysqlReplication
 metadata:

@@ -1,17 +1,6 @@
 # Two MySQL Routers in front of a source and its replica.
 # Clients connect to the Service tickets-router-svc: port 6446 for writes, 6447 for writes with the X protocol, and 6448 for reads.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: tickets-secret
-type: Opaque
-# One key for each database user. Change the passwords, or create the Secret in another way.
-stringData:
-  root: change-me-1
-  replication: change-me-2
-  monitor: change-me-3
-  provision: change-me-4
----
+# UPM generates the passwords in the Secret tickets-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -24,7 +13,6 @@ spec:
     limits: {memory: 1Gi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 20Gi}
-  secret: {name: tickets-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: rpl_semi_sync
 ---

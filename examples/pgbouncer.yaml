@@ -1,14 +1,5 @@
 # PostgreSQL behind two PgBouncer units. Clients connect to billing-proxy-svc: port 6432 for writes, and 6433 for reads from standbys.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: billing-secret
-type: Opaque
-stringData:
-  postgres: change-me-1
-  # The password that standbys use for replication.
-  replication: change-me-2
----
+# UPM generates the passwords in the Secret billing-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -22,7 +13,6 @@ spec:
     limits: {memory: 512Mi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
-  secret: {name: billing-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: rpl_sync
   proxy: {type: pgbouncer}

@@ -1,17 +1,6 @@
 # Redis Cluster with six units: three shards, each with a replica that takes over when its source fails. Clients must support Redis
 # Cluster, and use the Service cart-readwrite as their seed. Every two further units add a shard, and the slots are rebalanced.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cart-secret
-type: Opaque
-stringData:
-  admin: change-me-1
-  # The default user, for clients that send a password without a user name.
-  default: change-me-2
-  replication: change-me-3
-  monitor: change-me-4
----
+# UPM generates the passwords in the Secret cart-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -24,6 +13,5 @@ spec:
     limits: {memory: 512Mi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
-  secret: {name: cart-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: cluster

@@ -1,16 +1,5 @@
 # Three Redis units, each with a Sentinel in its Pod. Clients ask the Sentinels (sessions-headless-svc:26379) for "sessions".
-apiVersion: v1
-kind: Secret
-metadata:
-  name: sessions-secret
-type: Opaque
-stringData:
-  admin: change-me-1
-  # The default user, for clients that send a password without a user name. The Sentinels accept it too.
-  default: change-me-2
-  replication: change-me-3
-  monitor: change-me-4
----
+# UPM generates the passwords in the Secret sessions-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -23,6 +12,5 @@ spec:
     limits: {memory: 512Mi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
-  secret: {name: sessions-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: sentinel

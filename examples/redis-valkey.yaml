@@ -1,16 +1,5 @@
 # Three Valkey units: one source and two replicas. A write that "WAIT 1" has confirmed survives the loss of any one unit.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: carts-secret
-type: Opaque
-stringData:
-  admin: change-me-1
-  # The default user, for clients that send a password without a user name.
-  default: change-me-2
-  replication: change-me-3
-  monitor: change-me-4
----
+# UPM generates the passwords in the Secret carts-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -24,6 +13,5 @@ spec:
     limits: {memory: 512Mi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
-  secret: {name: carts-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: replication

@@ -1,16 +1,5 @@
 # Three members of one ZooKeeper ensemble, of which any one may fail. Clients connect to locks-readwrite:2181.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: locks-secret
-type: Opaque
-stringData:
-  admin: change-me-1
-  # The password that the members use to authenticate to each other.
-  replication: change-me-2
-  # For applications that log in.
-  client: change-me-3
----
+# UPM generates the passwords in the Secret locks-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:
@@ -25,6 +14,5 @@ spec:
     limits: {memory: 3Gi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
-  secret: {name: locks-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: ensemble

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Examples that "./upm up --sample NAME" creates in place of the demo, with passwords of their own.
+# Examples that "./upm up --sample NAME" creates in place of the demo.
 
 SAMPLE=
 
@@ -44,23 +44,9 @@ sample_images() {
 do_sample() {
   local name
   name=$(sample_says name)
-  if ! kube --namespace "$DEMO_NAMESPACE" get secret "$name-secret" >/dev/null 2>&1; then
-    sample_part Secret | with_passwords | marked | kube --namespace "$DEMO_NAMESPACE" create -f -
-  fi
-  has_set "$name" || sample_part UnitSet | marked | kube --namespace "$DEMO_NAMESPACE" apply --server-side --field-manager=upm-up -f -
+  has_set "$name" || marked <"$SAMPLE" | kube --namespace "$DEMO_NAMESPACE" apply --server-side --field-manager=upm-up -f -
   cli status "$name" --namespace "$DEMO_NAMESPACE" --wait "$DEMO_DEADLINE"
 }
 
-# sample_part KIND: the documents of that kind.
-sample_part() { awk -v RS='\n---\n' -v ORS='\n---\n' -v kind="kind: $1\n" 'index($0 "\n", kind)' "$SAMPLE"; }
-
 # So that "down" finds it in a cluster that isn't ours. In YAML, kubectl would put nothing between two objects.
 marked() { kube label --local --filename - app.kubernetes.io/managed-by=upm-up --output json; }
-
-with_passwords() {
-  local line
-  while IFS= read -r line; do
-    if [[ $line == *change-me-* ]]; then line=${line%change-me-*}$(random_password); fi
-    printf '%s\n' "$line"
-  done
-}

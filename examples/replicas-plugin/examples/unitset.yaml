@@ -1,8 +1,4 @@
-apiVersion: v1
-kind: Secret
-metadata: {name: small-secret}
-stringData: {default: change-me}
----
+# UPM generates the passwords in the Secret small-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata: {name: small}
@@ -15,5 +11,4 @@ spec:
     limits: {memory: 256Mi}
   storages:
     - {name: data, mountPath: /data, size: 1Gi}
-  secret: {name: small-secret, mountPath: /SECRET_MOUNT}
   topology: {mode: replicas}

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.upm.cli.UpmCli;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +95,16 @@ class PagesTest {
   @MethodSource("pages")
   void haveNoUsableEncryptionKey(Path page) {
     assertThat(Pages.read(page)).doesNotContainPattern("encryptionKey\\W+[A-Za-z0-9+/]{43}");
+  }
+
+  /** Readers apply examples unchanged, and would then run a database with public passwords. */
+  @Test
+  void examplesContainNoSecret() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("..", "examples"))) {
+      assertThat(files.filter(file -> file.toString().endsWith(".yaml")))
+          .isNotEmpty()
+          .noneMatch(file -> Pages.read(file).contains("kind: Secret"));
+    }
   }
 
   @ParameterizedTest

@@ -3,12 +3,11 @@ package io.upm.acceptance.node.kafka;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.upm.acceptance.node.support.Cluster;
+import io.upm.acceptance.node.support.ExampleManifests;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.clients.RecordWriter;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -102,7 +101,7 @@ final class KafkaSet implements AutoCloseable {
    * @param more additional fields for the UnitSet's spec
    */
   static String example(String more) throws IOException {
-    return Files.readString(Path.of("..", "examples", "kafka.yaml"))
+    return ExampleManifests.withKnownPasswords("kafka.yaml")
         + "  unitService: {type: NodePort}\n"
         + more;
   }

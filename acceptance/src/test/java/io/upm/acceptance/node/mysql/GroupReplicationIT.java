@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.DatabaseClient;
+import io.upm.acceptance.node.support.ExampleManifests;
 import io.upm.acceptance.node.support.NumberedWriter;
 import io.upm.acceptance.node.support.Tool;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GroupReplicationIT {
-  private static final Path EXAMPLE = Path.of("..", "examples", "mysql-group-replication.yaml");
   private static final String SET = "ledger";
   private static final List<String> UNITS = List.of("ledger-0", "ledger-1", "ledger-2");
 
@@ -44,7 +42,7 @@ class GroupReplicationIT {
   @BeforeAll
   void createSetAndWriteToIt() throws IOException, SQLException {
     cluster = Cluster.inNamespace("acceptance-group");
-    cluster.apply(Files.readString(EXAMPLE));
+    cluster.apply(ExampleManifests.withKnownPasswords("mysql-group-replication.yaml"));
     cluster.awaitReady(SET, UNITS.size());
     writer =
         NumberedWriter.start(

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.acceptance.node.support.Cluster;
+import io.upm.acceptance.node.support.ExampleManifests;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -246,7 +245,7 @@ class RedisExamplesIT {
 
   private static Cluster create(String example, String set, int units) throws IOException {
     Cluster cluster = Cluster.inNamespace("acceptance-" + example);
-    cluster.apply(Files.readString(Path.of("..", "examples", example + ".yaml")));
+    cluster.apply(ExampleManifests.withKnownPasswords(example + ".yaml"));
     cluster.awaitReady(set, units);
     return cluster;
   }

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -86,7 +84,7 @@ public final class ProxiedSet implements AutoCloseable {
       throws Exception {
     var set = new ProxiedSet(kind, "acceptance-%s-%s".formatted(kind.engine, purpose));
     try {
-      set.start(change.apply(Files.readString(Path.of("..", "examples", kind.engine + ".yaml"))));
+      set.start(change.apply(ExampleManifests.withKnownPasswords(kind.engine + ".yaml")));
       return set;
     } catch (Exception | AssertionError e) {
       set.close();

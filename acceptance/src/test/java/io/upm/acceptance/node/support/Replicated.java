@@ -3,8 +3,6 @@ package io.upm.acceptance.node.support;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -214,7 +212,7 @@ public enum Replicated {
   /** Returns an example with another name, the given number of units and smaller volumes. */
   private static String example(String example, String its, String name, int units) {
     try {
-      return Files.readString(Path.of("..", "examples", example + ".yaml"))
+      return ExampleManifests.withKnownPasswords(example + ".yaml")
           .replace(its, name)
           .replaceFirst("units: \\d", "units: " + units)
           .replace("size: 5Gi", "size: 2Gi");

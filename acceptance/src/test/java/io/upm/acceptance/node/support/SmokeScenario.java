@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -97,7 +95,7 @@ public abstract class SmokeScenario {
       throws Exception {}
 
   public static String example(String file) throws IOException {
-    return Files.readString(Path.of("..", "examples", file));
+    return ExampleManifests.withKnownPasswords(file);
   }
 
   /** The default tier has one node with two cores, which the examples' requests would exceed. */

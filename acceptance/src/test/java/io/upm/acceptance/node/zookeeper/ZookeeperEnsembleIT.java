@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.acceptance.node.support.Calls;
 import io.upm.acceptance.node.support.Cluster;
+import io.upm.acceptance.node.support.ExampleManifests;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.Lengthy;
@@ -12,7 +13,6 @@ import io.upm.acceptance.node.support.NumberedWriter;
 import io.upm.acceptance.node.support.ZookeeperLedger;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,7 @@ class ZookeeperEnsembleIT {
   static Cluster create(String namespace, int units) throws IOException {
     Cluster cluster = Cluster.inNamespace(namespace);
     cluster.apply(
-        Files.readString(Path.of("..", "examples", "zookeeper.yaml"))
+        ExampleManifests.withKnownPasswords("zookeeper.yaml")
             .replace("units: 3", "units: " + units));
     cluster.awaitReady(SET, units);
     return cluster;

@@ -37,10 +37,7 @@ class ExampleTest {
       })
   void asksForWhatThereIs(String name) throws IOException {
     Path file = Path.of("..", "..", "examples", name);
-    List<JsonNode> objects =
-        YAML.readerFor(JsonNode.class).<JsonNode>readValues(file.toFile()).readAll();
-    JsonNode secret = objects.get(0);
-    JsonNode spec = objects.get(1).path("spec");
+    JsonNode spec = YAML.readTree(file.toFile()).path("spec");
     EngineDescriptor engine = plugin.descriptor();
     Mode mode = engine.mode(spec.at("/topology/mode").asText()).orElseThrow();
 
@@ -48,8 +45,6 @@ class ExampleTest {
             engine.serves(EngineVersion.parse(spec.path("version").asText(RedisVersions.DEFAULT))))
         .isTrue();
     assertThat(spec.path("units").asInt()).isGreaterThanOrEqualTo(mode.minimumUnits());
-    assertThat(spec.at("/secret/name")).isEqualTo(secret.at("/metadata/name"));
-    assertThat(secret.path("stringData").has(RedisEngine.ADMIN.defaultUser())).isTrue();
     assertThat(plugin.topologies(Clock::systemUTC))
         .filteredOn(topology -> topology.descriptor().kind().equals(mode.topologyKind()))
         .singleElement()
