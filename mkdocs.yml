@@ -21,6 +21,11 @@ theme:
     - {media: "(prefers-color-scheme: light)", scheme: default}
     - {media: "(prefers-color-scheme: dark)", scheme: slate}
 
+plugins:
+  - search:
+      # A field's own name finds its whole path, such as spec.backup.keepFor. Versions stay whole.
+      separator: '[\s\-,:=/]+|\.(?!\d)'
+
 markdown_extensions:
   - sane_lists
   - toc:
