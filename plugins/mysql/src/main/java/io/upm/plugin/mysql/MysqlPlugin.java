@@ -4,6 +4,7 @@ import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.StandbyAgent;
@@ -21,6 +22,7 @@ import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.backup.pitr.BinlogAccidents;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.plugin.mysql.backup.pitr.FlushBinlogs;
@@ -211,6 +213,7 @@ public final class MysqlPlugin implements EnginePlugin {
                 new PhysicalBackup(context.clock()),
                 new FullBackup(context.clock()),
                 new BinlogBackup(context.clock()),
+                new ListAccidents(new BinlogAccidents()),
                 new FlushBinlogs(() -> archiver.orElseThrow()),
                 new VerifyBackup(MysqlEngine.DESCRIPTOR),
                 new MysqlDemote(() -> archiver.orElseThrow()),

@@ -80,7 +80,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       @JsonPropertyDescription(
               "Target of a point-in-time recovery from the archived binary logs:"
                   + " latest, a time such as 2026-11-22T10:15:00Z, or the last transaction to"
-                  + " replay, such as 3e11fa47-71ca-11e1-9e33-c80aa9429562:23. If omitted, only"
+                  + " replay, such as 3e11fa47-71ca-11e1-9e33-c80aa9429562:23. With the prefix"
+                  + " before:, that transaction is the first to leave out. If omitted, only"
                   + " the backup is restored.")
           @Nullable String until,
       @JsonPropertyDescription(SetHistories.DESCRIPTION)

@@ -62,6 +62,20 @@ public final class LogEvents {
     return Optional.of(event);
   }
 
+  /** Returns where the next event starts. */
+  public long nextOffset() {
+    return offset;
+  }
+
+  /** Skips all events before an offset at which one starts. */
+  public void skipTo(long next) throws IOException {
+    if (next > offset) {
+      in.skipNBytes(unreadBytes + next - offset);
+      unreadBytes = 0;
+      offset = next;
+    }
+  }
+
   private void skipBody() throws IOException {
     try {
       in.skipNBytes(unreadBytes);

@@ -75,8 +75,8 @@ public record LoggedStatement(String database, String text, boolean inEngine) {
   }
 
   /**
-   * Parses only the database and the text, so it accepts any status variables. The text is read as
-   * UTF-8, or as Latin-1 if it isn't valid.
+   * Parses a statement with any status variables. The text is read as UTF-8, or as Latin-1 if it
+   * isn't valid.
    *
    * @param body the event's body without its checksum, or the start of it
    */
@@ -85,6 +85,7 @@ public record LoggedStatement(String database, String text, boolean inEngine) {
     int databaseBytes = event.get() & 0xff;
     event.position(event.position() + ERROR_CODE_BYTES);
     int databaseAt = Short.toUnsignedInt(event.getShort()) + event.position();
+    boolean inEngine = hasEngineTransaction(event, databaseAt);
     int textAt = databaseAt + databaseBytes + 1;
     String text;
     try {
@@ -93,7 +94,23 @@ public record LoggedStatement(String database, String text, boolean inEngine) {
       text = text(event.position(textAt), body.length - textAt);
     }
     String database = new String(body, databaseAt, databaseBytes, StandardCharsets.UTF_8);
-    return new LoggedStatement(database, text, /* inEngine= */ false);
+    return new LoggedStatement(database, text, inEngine);
+  }
+
+  /** The server writes newer status variables after that one. */
+  private static boolean hasEngineTransaction(ByteBuffer event, int end) {
+    try {
+      while (event.position() < end) {
+        int variable = event.get() & 0xff;
+        if (variable == ENGINE_TRANSACTION) {
+          return true;
+        }
+        skip(event, variable);
+      }
+      return false;
+    } catch (IOException unknownVariable) {
+      return false;
+    }
   }
 
   private static void skip(ByteBuffer event, int variable) throws IOException {

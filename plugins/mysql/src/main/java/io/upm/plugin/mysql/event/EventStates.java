@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.event;
 
 import io.upm.plugin.mysql.binlog.LoggedStatement;
+import io.upm.plugin.mysql.binlog.SqlTokens;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.Locale;

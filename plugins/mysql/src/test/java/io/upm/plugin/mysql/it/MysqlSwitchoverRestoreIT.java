@@ -117,19 +117,7 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
     // The names of archive generations have whole seconds.
     Instant nextSecond = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
     Awaitility.await().until(() -> Instant.now().isAfter(nextSecond));
-    Instance own = unit.instance();
-    Map<String, String> settings =
-        Map.of("BINLOG_ARCHIVE_DESTINATION", side, "BINLOG_ARCHIVE_COMPRESSION", "none");
-    var archiving =
-        new Instance(
-            own.identity(),
-            own.version(),
-            own.mode(),
-            own.limits(),
-            own.layout(),
-            settings,
-            own.ports(),
-            own.peers());
+    Instance archiving = unit.archivingTo(side);
     try (var archiver = new BinlogArchiver(this)) {
       var _ = archiver.flush(archiving);
       return ArchiveReportCodec.textIn(archiver.onProbe(archiving, Health.down(""))).orElseThrow();

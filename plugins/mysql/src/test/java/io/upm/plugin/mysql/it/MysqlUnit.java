@@ -152,6 +152,21 @@ public final class MysqlUnit implements AutoCloseable {
     return instance;
   }
 
+  /** Returns the instance with the settings of continuous archiving. */
+  Instance archivingTo(String destination) {
+    Map<String, String> settings =
+        Map.of("BINLOG_ARCHIVE_DESTINATION", destination, "BINLOG_ARCHIVE_COMPRESSION", "none");
+    return new Instance(
+        instance.identity(),
+        instance.version(),
+        instance.mode(),
+        instance.limits(),
+        instance.layout(),
+        settings,
+        instance.ports(),
+        instance.peers());
+  }
+
   public EngineLifecycle lifecycle() {
     return lifecycle;
   }

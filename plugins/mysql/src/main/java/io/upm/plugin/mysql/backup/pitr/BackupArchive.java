@@ -102,6 +102,14 @@ public final class BackupArchive {
         || keys.contains(place.prefix() + PhysicalBackup.DATA);
   }
 
+  Optional<ArchivedBackup> newestBinlogBackup() {
+    return locations.reversed().stream()
+        .filter(place -> !hasFullData(place))
+        .flatMap(place -> new RefusedManifests().skipping(() -> read(place)).stream())
+        .filter(ArchivedBackup::isBinlogBackup)
+        .findFirst();
+  }
+
   /** Returns the newest full or binary log backup. Names start with the time. */
   Optional<ArchivedBackup> newest() {
     return locations.reversed().stream()
@@ -248,7 +256,7 @@ public final class BackupArchive {
         && switch (until) {
           case BinlogRecoveryTarget.Time(var time) ->
               one.lastCommit().filter(time::isBefore).isPresent();
-          case BinlogRecoveryTarget.Transaction(var gtid) -> one.gtids().contains(gtid);
+          case BinlogRecoveryTarget.Transaction(var gtid, _) -> one.gtids().contains(gtid);
         };
   }
 

@@ -68,7 +68,7 @@ record BackupChain(ArchivedBackup full, List<ArchivedBackup> links) {
             ? Optional.empty()
             : Optional.of(new Route(full, links, Optional.empty()));
       }
-      case BinlogRecoveryTarget.Transaction(var gtid) -> {
+      case BinlogRecoveryTarget.Transaction(var gtid, _) -> {
         if (full.maxGtids().contains(gtid)) {
           yield Optional.empty();
         }

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
+import io.upm.plugin.kit.recovery.AccidentJournal;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -77,6 +78,11 @@ record BinlogArchive(Place set, ObjectStore store) {
 
   static String generationFrom(Instant start) {
     return TIME.format(start);
+  }
+
+  /** Scheduled log backups record their accidents here too. */
+  AccidentJournal accidents() {
+    return new AccidentJournal(root(), store);
   }
 
   Optional<ArchivedBackup> head() {
@@ -358,7 +364,7 @@ record BinlogArchive(Place set, ObjectStore store) {
    */
   void prune(Instance unit, Instant now) {
     List<Day> days = days();
-    if (days.isEmpty()) {
+    if (days.isEmpty() && accidents().isEmpty()) {
       return;
     }
     Optional<ArchivedBackup> oldest = BackupArchive.open(set, store).oldestFull();
@@ -369,6 +375,8 @@ record BinlogArchive(Place set, ObjectStore store) {
       }
       store.remove(set.below(CatalogKeys.LOG_HEAD).prefix());
     }
+    accidents()
+        .removeBefore(oldest.map(BinlogArchive::earliestLink).orElse(now.plus(Duration.ofDays(1))));
     Optional<String> firstKept = oldest.map(full -> dateOf(earliestNeeded(full, now)));
     for (Day day : days) {
       if (firstKept.isEmpty() || day.date().compareTo(firstKept.get()) < 0) {
@@ -424,7 +432,7 @@ record BinlogArchive(Place set, ObjectStore store) {
     return Long.parseLong(link.prefix(), link.prefix().lastIndexOf('-', end - 1) + 1, end, 10);
   }
 
-  private static Instant earliestLink(ArchivedBackup full) {
+  static Instant earliestLink(ArchivedBackup full) {
     return Instant.parse(full.manifest().began()).minus(MAX_REPLICA_LAG);
   }
 

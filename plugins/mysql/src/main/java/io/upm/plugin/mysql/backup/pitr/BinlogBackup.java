@@ -3,6 +3,9 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.recovery.AccidentJournal;
+import io.upm.plugin.kit.recovery.AccidentRecorder;
 import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -16,11 +19,13 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +100,17 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
       if (archive.hasGapBefore(pending.since(), base)) {
         position.put(BackupDescriptor.LOG_GAP, "true");
       }
-      backup.publish(position);
+      var stored = new HashMap<>(position);
+      String keyId =
+          WantedEncoding.of(parameters.compression(), parameters.encryption(), context).keyId();
+      stored.putAll(
+          recordAccidents(
+              pending,
+              archive,
+              new BinlogArchive(set, backup.store()).accidents(),
+              keyId,
+              context.instance()));
+      backup.publish(stored);
       return backup.result(
           "%d transactions are archived in %s; any time from %s to %s can be restored"
               .formatted(
@@ -105,6 +120,22 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
                   position.get(CatalogKeys.UNTIL)),
           position);
     }
+  }
+
+  private Map<String, String> recordAccidents(
+      Pending pending,
+      BackupArchive archive,
+      AccidentJournal journal,
+      String keyId,
+      Instance unit) {
+    var log =
+        new AccidentRecorder.Log(
+            pending.since().count(),
+            pending.reached().count(),
+            BinlogAccidentScan.of(pending.files(), unit),
+            () -> archive.newestBinlogBackup().map(ArchivedBackup::manifest));
+    var author = new AccidentJournal.Author(MysqlEngine.DESCRIPTOR.engine(), unit, NAME, keyId);
+    return new AccidentRecorder().record(log, journal, author, clock().instant());
   }
 
   private Pending findPending(

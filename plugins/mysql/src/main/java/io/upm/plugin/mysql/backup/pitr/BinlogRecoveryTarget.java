@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The target of a point-in-time recovery. */
 public sealed interface BinlogRecoveryTarget {
+  /** Precedes a GTID that the recovery must stop before. */
+  String BEFORE = "before:";
+
   /** Everything that was committed up to this time. */
   record Time(Instant instant) implements BinlogRecoveryTarget {
     @Override
@@ -18,11 +21,15 @@ public sealed interface BinlogRecoveryTarget {
     }
   }
 
-  /** Everything up to and including this transaction. */
-  record Transaction(GtidSet gtid) implements BinlogRecoveryTarget {
+  /** Everything before this transaction, and optionally the transaction itself. */
+  record Transaction(GtidSet gtid, boolean isIncluded) implements BinlogRecoveryTarget {
+    Transaction(GtidSet gtid) {
+      this(gtid, /* isIncluded= */ true);
+    }
+
     @Override
     public String toString() {
-      return gtid.toString();
+      return (isIncluded ? "" : BEFORE) + gtid;
     }
   }
 
@@ -48,8 +55,9 @@ public sealed interface BinlogRecoveryTarget {
 
   private static Optional<BinlogRecoveryTarget> transaction(String text) {
     try {
-      GtidSet gtid = GtidSet.parse(text);
-      return gtid.count() == 1 ? Optional.of(new Transaction(gtid)) : Optional.empty();
+      boolean isIncluded = !text.startsWith(BEFORE);
+      GtidSet gtid = GtidSet.parse(isIncluded ? text : text.substring(BEFORE.length()));
+      return gtid.count() == 1 ? Optional.of(new Transaction(gtid, isIncluded)) : Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -6,6 +6,8 @@ import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.recovery.AccidentJournal;
+import io.upm.plugin.kit.recovery.AccidentRecorder;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
@@ -51,6 +53,7 @@ final class BinlogUploader {
   static final class Attempts {
     private final RecentUploads<Upload> uploads =
         new RecentUploads<>(upload -> upload.place().prefix() + upload.object().key());
+    private final AccidentRecorder accidents = new AccidentRecorder();
     private boolean hasLastSucceeded;
   }
 
@@ -237,6 +240,11 @@ final class BinlogUploader {
                     files.get(index + 1).previous(),
                     upload.times().last().orElse(Instant.EPOCH));
         position.put(BinlogArchive.SEQUENCE, String.valueOf(first + index));
+        position.putAll(
+            recordAccidents(
+                List.of(files.get(index)),
+                head,
+                GtidSet.parse(position.getOrDefault(LogicalBackup.GTID_SET, ""))));
         var ofLink = new HashMap<>(position);
         ofLink.put(ArchivedBackup.GTID_BASE, head.gtids().toString());
         ofLink.put(ArchivedBackup.BASE_UNTIL, head.until().toString());
@@ -250,6 +258,20 @@ final class BinlogUploader {
       }
     }
     return head;
+  }
+
+  private Map<String, String> recordAccidents(
+      List<BinlogFile> files, ArchivedBackup head, GtidSet reached) {
+    return attempts.accidents.record(
+        new AccidentRecorder.Log(
+            head.gtids().count(),
+            reached.count(),
+            BinlogAccidentScan.of(files, instance),
+            () -> Optional.of(head.manifest())),
+        archive.accidents(),
+        new AccidentJournal.Author(
+            MysqlEngine.DESCRIPTOR.engine(), instance, BinlogArchive.METHOD, encoding.keyId()),
+        clock.instant());
   }
 
   private Upload reuseOrUpload(BinlogFile file, ArchivedBackup start, long sequence) {

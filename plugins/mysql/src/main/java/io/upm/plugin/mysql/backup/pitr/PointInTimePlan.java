@@ -205,7 +205,7 @@ public final class PointInTimePlan {
   private boolean isTargetAfter(ArchivedBackup full) {
     return switch (until) {
       case BinlogRecoveryTarget.Time(var time) -> !time.isBefore(full.until());
-      case BinlogRecoveryTarget.Transaction(var gtid) -> !full.maxGtids().contains(gtid);
+      case BinlogRecoveryTarget.Transaction(var gtid, _) -> !full.maxGtids().contains(gtid);
     };
   }
 

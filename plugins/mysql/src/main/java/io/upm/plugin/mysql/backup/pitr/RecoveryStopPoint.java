@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 
 /**
  * Finds where a point-in-time recovery stops, given the transactions in order. It stops before the
- * first commit after the target time, or after the target transaction. Not thread-safe.
+ * first commit after the target time, or at the target transaction. Not thread-safe.
  */
 final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
   private final BinlogRecoveryTarget until;
@@ -33,9 +33,9 @@ final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
     }
     switch (until) {
       case BinlogRecoveryTarget.Time(var time) -> ended = next.time().isAfter(time);
-      case BinlogRecoveryTarget.Transaction(var last) -> ended = last.equals(gtid);
+      case BinlogRecoveryTarget.Transaction(var last, _) -> ended = last.equals(gtid);
     }
-    if (ended && until instanceof BinlogRecoveryTarget.Time) {
+    if (ended && !(until instanceof BinlogRecoveryTarget.Transaction last && last.isIncluded())) {
       return false;
     }
     included.add(next.gtid());

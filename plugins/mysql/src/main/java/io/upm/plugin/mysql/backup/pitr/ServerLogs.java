@@ -161,7 +161,7 @@ final class ServerLogs implements AutoCloseable {
    * Returns {@code gtid_purged} (manual, 19.1.3.3). It covers purged files and transactions that
    * came from a clone or a restore. The files themselves show only the former.
    */
-  private GtidSet purged() throws SQLException {
+  GtidSet purged() throws SQLException {
     return GtidSet.parse(
         session
             .row("SELECT @@GLOBAL.gtid_purged AS gtids")

@@ -1,10 +1,10 @@
-package io.upm.plugin.mysql.event;
+package io.upm.plugin.mysql.binlog;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the tokens of a statement that a server has accepted, without its comments. */
-final class SqlTokens {
+public final class SqlTokens {
   /** The server executes the contents of a version comment, so only its delimiters are skipped. */
   private static final String SKIPPED = "\\s++|/\\*!\\d*+|\\*/|/\\*.*?\\*/|(?:--\\s|#)[^\\n]*+";
 
@@ -19,17 +19,17 @@ final class SqlTokens {
   private final Matcher matcher;
   private boolean hasNext;
 
-  SqlTokens(String statement) {
+  public SqlTokens(String statement) {
     matcher = TOKEN.matcher(statement);
     hasNext = matcher.find();
   }
 
-  boolean hasNext() {
+  public boolean hasNext() {
     return hasNext;
   }
 
   /** Consumes the next token if it is this keyword or symbol. */
-  boolean accept(String keyword) {
+  public boolean accept(String keyword) {
     boolean matches = hasNext && matcher.group(1).equalsIgnoreCase(keyword);
     if (matches) {
       next();
@@ -38,7 +38,7 @@ final class SqlTokens {
   }
 
   /** Consumes the next token, and returns it without an identifier's quotes; empty at the end. */
-  String next() {
+  public String next() {
     if (!hasNext) {
       return "";
     }
@@ -51,7 +51,7 @@ final class SqlTokens {
   }
 
   /** Consumes the rest of a {@code DEFINER} clause. */
-  void skipDefiner() {
+  public void skipDefiner() {
     accept("=");
     next();
     // A quoted host, the parentheses of CURRENT_USER(), or an unquoted host may follow.
