@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.TakeOverFolder;
@@ -12,6 +13,7 @@ import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.DiscardOnceArchived;
 import io.upm.plugin.postgresql.archive.FinishWalArchive;
+import io.upm.plugin.postgresql.archive.WalAccidents;
 import io.upm.plugin.postgresql.backup.BaseBackup;
 import io.upm.plugin.postgresql.backup.CheckRelations;
 import io.upm.plugin.postgresql.backup.DatabaseDump;
@@ -199,6 +201,7 @@ public final class PostgresPlugin implements EnginePlugin {
                 new DumpRestore(),
                 new VerifyBase(),
                 new FlushWal(),
+                new ListAccidents(new WalAccidents(() -> lifecycle.orElseThrow().archiver())),
                 new FinishWalArchive(context),
                 new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
                 new ReseedStandby(() -> lifecycle.orElseThrow().standby()),

@@ -6,7 +6,8 @@ import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Instant;
-import java.util.OptionalLong;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -28,7 +29,7 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
   public boolean afterRemoving(BackupManifest backup) {
     String generation = BasePoint.of(backup.position()).generation();
     if (SetHistories.mayContinueOtherSet(set, store)
-        && oldestBackup(generation).orElse(Long.MAX_VALUE)
+        && oldestBackup(generation).map(BasePoint::lsn).orElse(Long.MAX_VALUE)
             < BasePoint.of(backup.position()).lsn()) {
       return false;
     }
@@ -53,14 +54,15 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
   /** Returns false if the archive has no base backup, but is in use. */
   private boolean prune(String generation) {
     var archive = new WalArchive(set, generation, store);
-    OptionalLong oldest = oldestBackup(generation);
+    Optional<BasePoint> oldest = oldestBackup(generation);
     if (oldest.isPresent()) {
       archive.removeBefore(
           new StandbyRecords(set, store)
               .retainedStandbys(now).stream()
                   .mapToLong(standby ->
                       standby.position().isEmpty() ? 0 : BasePoint.lsn(standby.position()))
-                  .reduce(oldest.getAsLong(), Math::min));
+                  .reduce(oldest.get().lsn(), Math::min));
+      archive.accidents().removeBefore(oldest.get().time().minus(WalAccidents.MAX_STANDBY_LAG));
       return true;
     }
     // A running backup may have been published since the first listing.
@@ -71,8 +73,10 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
     return true;
   }
 
-  private OptionalLong oldestBackup(String generation) {
-    return BaseBackups.of(set, generation, store).mapToLong(base -> base.point().lsn()).min();
+  private Optional<BasePoint> oldestBackup(String generation) {
+    return BaseBackups.of(set, generation, store)
+        .map(BaseBackups.Entry::point)
+        .min(Comparator.comparingLong(BasePoint::lsn));
   }
 
   private Place withoutBackup() {

@@ -26,35 +26,45 @@ public final class BaseBackups {
     public BasePoint point() {
       return BasePoint.of(manifest.position());
     }
+
+    private boolean isOf(String generation) {
+      return generation.equals(manifest.position().get(CatalogKeys.GENERATION));
+    }
   }
 
   /** Returns the backups of an archive generation, newest first. Manifests are read lazily. */
   public static Stream<Entry> of(Place set, String generation, ObjectStore store) {
-    return read(set, generation, store, store::manifest);
+    return read(folders(set, store).reversed(), store::manifest)
+        .filter(entry -> entry.isOf(generation));
   }
 
   /** Skips damaged manifests. Nothing may be deleted because of this result. */
   public static Stream<Entry> readable(Place set, String generation, ObjectStore store) {
+    return readable(folders(set, store).reversed(), store).filter(entry -> entry.isOf(generation));
+  }
+
+  private static Stream<Entry> readable(List<Place> folders, ObjectStore store) {
     return read(
-        set,
-        generation,
-        store,
+        folders,
         prefix ->
             new RefusedManifests().skipping(() -> store.manifest(prefix)).flatMap(found -> found));
   }
 
+  /** Returns the readable backups of all generations. */
+  static Stream<Entry> readableOldestFirst(Place set, ObjectStore store) {
+    return readable(folders(set, store), store);
+  }
+
+  private static List<Place> folders(Place set, ObjectStore store) {
+    return foldersWithManifest(set, store.list(set.prefix())).stream().map(set::below).toList();
+  }
+
   private static Stream<Entry> read(
-      Place set,
-      String generation,
-      ObjectStore store,
-      Function<String, Optional<BackupManifest>> manifests) {
-    return foldersWithManifest(set, store.list(set.prefix())).reversed().stream()
-        .map(set::below)
+      List<Place> folders, Function<String, Optional<BackupManifest>> manifests) {
+    return folders.stream()
         .flatMap(location ->
             manifests.apply(location.prefix()).map(found -> new Entry(location, found)).stream())
-        .filter(entry -> entry.manifest().method().equals(METHOD))
-        .filter(
-            entry -> generation.equals(entry.manifest().position().get(CatalogKeys.GENERATION)));
+        .filter(entry -> entry.manifest().method().equals(METHOD));
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.postgresql.wal.WalRecords;
 import io.upm.records.catalog.CatalogKeys;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -49,6 +49,6 @@ public record BasePoint(
   }
 
   public static String formatLsn(long lsn) {
-    return String.format(Locale.ROOT, "%X/%X", lsn >>> 32, lsn & 0xFFFFFFFFL);
+    return WalRecords.formatPosition(lsn);
   }
 }

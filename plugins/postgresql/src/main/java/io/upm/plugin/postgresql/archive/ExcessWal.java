@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.postgresql.wal.WalRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.postgresql.wal.WalRecords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

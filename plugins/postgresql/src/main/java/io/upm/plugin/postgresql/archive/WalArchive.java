@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.plugin.kit.recovery.AccidentJournal;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
@@ -158,10 +159,18 @@ public final class WalArchive {
 
   /** Returns the time up to which the newest file reaches, if that is recorded. */
   Optional<Instant> endTime() {
+    return newestManifest()
+        .flatMap(file -> ArchiveReportCodec.time(file.position().get(CatalogKeys.UNTIL)));
+  }
+
+  AccidentJournal accidents() {
+    return new AccidentJournal(place, store);
+  }
+
+  Optional<BackupManifest> newestManifest() {
     return newestFolders(/* first= */ "")
         .findFirst()
-        .flatMap(file -> new RefusedManifests().skipping(() -> manifest(group(file).below(file))))
-        .flatMap(file -> ArchiveReportCodec.time(file.position().get(CatalogKeys.UNTIL)));
+        .flatMap(file -> new RefusedManifests().skipping(() -> manifest(group(file).below(file))));
   }
 
   int countVariants(String name) {

@@ -63,6 +63,7 @@ public final class WalArchiver implements AutoCloseable {
   private final ArchivedTimeline archivedTimeline;
   private final RollbackGuard rollback;
   private final ExecutorService auditor = Executors.newVirtualThreadPerTaskExecutor();
+  private final LocalAccidents accidents = new LocalAccidents();
   private final FolderGuard guard = new FolderGuard();
   private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
   private final RecentUploads<StoredObject> recentUploads = new RecentUploads<>(StoredObject::key);
@@ -100,6 +101,10 @@ public final class WalArchiver implements AutoCloseable {
   public void update(Instance current) {
     instance = current;
     archiver.update(ArchiveSettings.of(current));
+  }
+
+  LocalAccidents accidents() {
+    return accidents;
   }
 
   private Duration archiveAndAudit(LogArchiveSettings settings) {
@@ -149,7 +154,7 @@ public final class WalArchiver implements AutoCloseable {
         if (upload.isEmpty() || !rollback.allows(settings, ready, upload.get())) {
           return false;
         }
-        FileWork.run(UNREADABLE, () -> uploader.publishAndRelease(upload.get()));
+        FileWork.run(UNREADABLE, () -> uploader.publishAndRelease(upload.get(), accidents));
         archiver.clearFailure();
         if (name.matches(LocalWal.SEGMENT) && ready.equals(ReadyWal.of(settings.instance()))) {
           knownRelease = name;

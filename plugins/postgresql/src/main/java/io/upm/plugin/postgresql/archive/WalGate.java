@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.standby.ReplayLimit;
+import io.upm.plugin.postgresql.wal.WalRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,12 +97,22 @@ final class WalUploader {
         new Upload(name, isNeeded ? Optional.of(storeFile(name)) : Optional.empty()));
   }
 
-  void publishAndRelease(Upload upload) throws IOException {
+  void publishAndRelease(Upload upload, LocalAccidents accidents) throws IOException {
+    String name = upload.name();
+    boolean isOwnSegment = name.matches(LocalWal.SEGMENT) && ready.equals(ReadyWal.of(instance));
     if (upload.object().isPresent()) {
-      publish(upload.name(), upload.object().get());
+      checkGenerationUnchanged();
+      publish(
+          name,
+          upload.object().get(),
+          isOwnSegment
+              ? accidents.record(name, instance, archive, encoding.keyId(), clock.instant())
+              : Map.of());
+    } else if (isOwnSegment) {
+      accidents.pass(name, instance, archive);
     }
     checkGenerationUnchanged();
-    ready.release(upload.name());
+    ready.release(name);
   }
 
   /**
@@ -147,8 +158,10 @@ final class WalUploader {
     return stored.at(stored.key().substring(folder.length()));
   }
 
-  private void publish(String name, StoredObject stored) throws IOException {
-    Map<String, String> position =
+  private void publish(String name, StoredObject stored, Map<String, String> coverage)
+      throws IOException {
+    var position = new HashMap<>(coverage);
+    position.putAll(
         name.endsWith(TimelineHistory.SUFFIX)
             ? Map.of(
                 WalArchive.HISTORY,
@@ -159,7 +172,7 @@ final class WalUploader {
                 CatalogKeys.BACKLOG,
                 String.valueOf(backlog(name)),
                 CatalogKeys.UNTIL,
-                Files.getLastModifiedTime(ready.file(name)).toInstant().toString());
+                Files.getLastModifiedTime(ready.file(name)).toInstant().toString()));
     boolean fromPrimary = name.endsWith(TimelineHistory.SUFFIX) && isLegitimatePrimary();
     checkGenerationUnchanged();
     BackupManifest manifest = manifest(position, stored);

@@ -327,7 +327,7 @@ class WalUploaderTest implements AgentContext {
   private boolean archiveFile(String name) throws IOException {
     var upload = shipment.upload(name);
     if (upload.isPresent()) {
-      shipment.publishAndRelease(upload.get());
+      shipment.publishAndRelease(upload.get(), new LocalAccidents());
     }
     return upload.isPresent();
   }
