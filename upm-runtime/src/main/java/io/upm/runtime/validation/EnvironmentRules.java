@@ -3,6 +3,7 @@ package io.upm.runtime.validation;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.engine.Account;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,9 @@ final class EnvironmentRules {
                 "spec.env.name",
                 name,
                 "use only letters, digits, \"_\", \"-\" and \".\", and don't start with a digit"));
-      } else if (name.startsWith(RESERVED_PREFIX) && !name.equals(LOG_FORMAT)) {
+      } else if (name.startsWith(RESERVED_PREFIX)
+          && !name.equals(LOG_FORMAT)
+          && !name.equals(RecoveryActions.TEMPORARY_SERVER)) {
         problems.add(
             new Problem(
                 "spec.env.name",
