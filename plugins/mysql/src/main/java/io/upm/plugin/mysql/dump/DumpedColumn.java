@@ -51,8 +51,9 @@ record DumpedColumn(String name, String type, String charset) {
    */
   String literal() {
     String column = reference();
+    // REPLACE is faster on bytes, and no UTF-8 character contains the byte of a line break.
     String quoted =
-        "REPLACE(REPLACE(QUOTE(CONVERT(%s USING utf8mb4)), '\\n', '\\\\n'), '\\r', '\\\\r')"
+        "REPLACE(REPLACE(CAST(QUOTE(CONVERT(%s USING utf8mb4)) AS BINARY), '\\n', '\\\\n'), '\\r', '\\\\r')"
             .formatted(column);
     String value =
         switch (type) {

@@ -210,6 +210,40 @@ class MysqlTableRecoveryIT {
   }
 
   @Test
+  void addingKeysChangesNoDefinitionAndOlderEnginesAndCharacterSetsReturn() {
+    rentals.run(
+        "USE rentals",
+        """
+        CREATE TABLE address (id INT PRIMARY KEY, place POINT NOT NULL SRID 0, mood ENUM('👍', '👎') DEFAULT '👎', since DATE DEFAULT '0000-00-00',
+          sign VARCHAR(9) DEFAULT (CONCAT('é', '🙂')), marked VARCHAR(20) AS (CONCAT(sign, '🎉')), CHECK (sign <> 'ü'), KEY ((id + 1)), SPATIAL KEY (place),
+          FOREIGN KEY (id) REFERENCES customer (id))
+        """,
+        "CREATE TABLE texts (id INT) ENGINE = MyISAM",
+        "INSERT INTO texts VALUES (1)",
+        "CREATE TABLE merged (id INT) ENGINE = MERGE UNION = (texts)",
+        "SET NAMES latin1",
+        "CREATE TRIGGER `é` BEFORE INSERT ON texts FOR EACH ROW SET NEW.id = LENGTH('é')",
+        "CREATE VIEW `ü` AS SELECT 'é' AS `ö` FROM texts LIMIT 1");
+    var original = unit.rows("SHOW CREATE TABLE rentals.address");
+    var view = unit.rows("TABLE rentals.`Ã¼`");
+    MysqlRecoveryCalls recovery = export("rentals", null);
+    unit.run("DROP DATABASE rentals");
+
+    assertThat(recovery.recover(unit).notes())
+        .singleElement()
+        .asString()
+        .contains("Table merged is not restored");
+
+    rentals.run(
+        "INSERT INTO rentals.address (id, place) VALUES (1, POINT(1, 1))",
+        "INSERT INTO rentals.texts VALUES (0)");
+    assertThat(unit.value("SELECT CONCAT(mood, marked) FROM rentals.address")).isEqualTo("👎é🙂🎉");
+    assertThat(unit.value("SELECT GROUP_CONCAT(id) FROM rentals.texts")).isEqualTo("1,2");
+    assertThat(unit.rows("TABLE rentals.`Ã¼`")).isEqualTo(view);
+    assertThat(unit.rows("SHOW CREATE TABLE rentals.address")).isEqualTo(original);
+  }
+
+  @Test
   void aRenamedTableKeepsItsTriggerAndKeys() {
     MysqlRecoveryCalls recovery = export("rentals", "rental");
     unit.run("RENAME TABLE rentals.rental TO rentals.old");
