@@ -2,7 +2,8 @@ import i18next, { type BackendModule, type ResourceKey } from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { readPreference, writePreference } from './shared/preferences';
 
-export const LANGUAGES = { en: 'English', zh: '简体中文' };
+/** The names are in English, because a browser that shows English may have no Chinese font. */
+export const LANGUAGES = { en: 'English', zh: 'Chinese' };
 export type Language = keyof typeof LANGUAGES;
 
 // The default namespace is in src/locales. Any other is in src/NAMESPACE/locales, and loads with its first use.

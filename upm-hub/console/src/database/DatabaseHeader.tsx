@@ -64,7 +64,7 @@ export function DatabaseHeader({ tab }: { tab: string }) {
             <span>
               {engine?.displayName ?? row.engine} {row.version}
             </span>
-            {row.mode && <span>{modeName(row.mode)}</span>}
+            {row.mode && <span>{modeName(row.mode, row.units)}</span>}
             <span>{t('header.readyUnits', { ready: row.readyUnits, units: row.units })}</span>
             {manyClusters && <span>{t('cluster.named', { cluster: path.cluster })}</span>}
             <span>

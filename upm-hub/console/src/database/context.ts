@@ -46,6 +46,9 @@ export function primaryFirst({ status, row }: UnitSetDetail): UnitStatus[] {
   return status.units.toSorted((a, b) => Number(b.name === row.primary) - Number(a.name === row.primary));
 }
 
+/** Such a database has no topology to draw. */
+export const hasOneUnit = ({ status }: UnitSetDetail) => status.units.length === 1 && !status.proxy;
+
 /** Not being ready is only alarming if the database is neither changing nor stopped. */
 export function useReadinessTone(ready: boolean): 'green' | 'grey' | 'red' {
   const { health } = useDatabase().detail.row;

@@ -8,8 +8,11 @@ import { DataTable } from '../shared/DataTable';
 import { EngineName } from '../shared/EngineName';
 import { NONE } from '../shared/format';
 import { HealthLabel } from '../shared/HealthLabel';
+import { useLoad, type Resource } from '../shared/load';
 import { databasePath } from '../shared/paths';
+import { useEngines } from '../shared/queries';
 import { Time } from '../shared/Time';
+import { UsageMeter } from '../shared/UsageMeter';
 
 interface Props {
   rows: UnitSetRow[];
@@ -22,14 +25,8 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
   const modeName = useModeName();
   const manyClusters = useHasManyClusters();
   const by = (key: string) => onSort && key;
-  const lastBackup = (row: UnitSetRow) =>
-    row.lastBackup ? (
-      <Time value={row.lastBackup} />
-    ) : (
-      <span className="upm-subtle">
-        {row.backupScheduled ? t('databases.noBackupYet') : t('databases.notScheduled')}
-      </span>
-    );
+const loadOf = useLoad(rows);
+const meter = (resource: Resource, row: UnitSetRow) => <UsageMeter load={loadOf(row)} resource={resource} />;
   return (
     <DataTable
       label={t('nav.databases')}
@@ -63,31 +60,34 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
           sortKey: by('engine'),
           cell: (row) => (
             <EngineName cluster={row.cluster} type={row.engine}>
-              {modeName(row.mode)}
+              {modeName(row.mode, row.units)}
             </EngineName>
           ),
         },
         { title: t('common.version'), sortKey: by('version'), cell: (row) => row.version },
         {
-          title: t('databases.primary'),
-          cell: (row) => (
-            <span className="upm-nowrap">{row.state === 'Standby' ? t('databases.standby') : row.primary || NONE}</span>
-          ),
-        },
-        {
           title: t('databases.ready'),
           sortKey: by('units'),
-          kind: 'number',
-          cell: (row) => `${row.readyUnits} / ${row.units}`,
-        },
+          cell: (row) => (<>{row.readyUnits} / {row.units}<div className="upm-subtle upm-small" title={t('databases.primary')}>{row.state === 'Standby' ? t('databases.standby') : row.primary}</div></>),
+},
+{ title: t('load.cpu'), cell: (row) => meter('cpu', row) },
+{ title: t('load.connections'), cell: (row) => meter('connections', row) },
         {
           title: t('databases.storage'),
           sortKey: by('storageSize'),
-          kind: 'number',
-          cell: (row) => row.storageSize ?? NONE,
+          cell: (row) => row.storageSize ? (<>{meter('storage', row)}{!loadOf(row)?.storage && <div className="upm-subtle upm-small">{t('load.of', { amount: row.storageSize })}</div>}</>) : NONE,
         },
-        { title: t('databases.lastBackup'), sortKey: by('lastBackup'), cell: lastBackup },
+        { title: t('databases.lastBackup'), sortKey: by('lastBackup'), cell: (row) => <LastBackup row={row} /> },
       ]}
     />
   );
+}
+
+function LastBackup({ row }: { row: UnitSetRow }) {
+  const { t } = useTranslation();
+  const engine = useEngines(row.cluster).data?.items.find(({ type }) => type === row.engine);
+  if (row.lastBackup) return <Time value={row.lastBackup} />;
+  const unsupported = engine?.actions.every(({ purpose }) => purpose !== 'backup');
+  const withoutSchedule = unsupported ? t('databases.noBackups') : t('databases.notScheduled');
+  return <span className="upm-subtle">{row.backupScheduled ? t('databases.noBackupYet') : withoutSchedule}</span>;
 }

@@ -14,7 +14,7 @@ export function Switches() {
   const themeLabel = dark ? t('shell.lightTheme') : t('shell.darkTheme');
   return (
     <>
-      <Button variant="plain" icon={<GlobeIcon />} lang={language} onClick={() => chooseLanguage(language)}>
+      <Button variant="plain" icon={<GlobeIcon />} lang="en" onClick={() => chooseLanguage(language)}>
         <span className="upm-wide-only">{LANGUAGES[language]}</span>
       </Button>
       <Button

@@ -1000,6 +1000,25 @@ paths:
             application/x-ndjson:
               schema: {type: string}
         default: {$ref: '#/components/responses/Problem'}
+  /load:
+    get:
+      operationId: listLoad
+      tags: [Databases]
+      summary: Returns the CPU, memory, connections and used storage of UnitSets.
+      description: It waits at most 2 s for their agents. UnitSets that don't exist, or that the caller may not view, are left out.
+      parameters:
+        - name: unitSets
+          in: query
+          required: true
+          description: Up to 50 names as CLUSTER/PROJECT/NAME, separated by commas.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoadList'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/units/{unit}/metrics:
     get:
       operationId: getMetrics
@@ -3787,6 +3806,37 @@ components:
           items:
             type: [number, 'null']
           description: One for each timestamp.
+    LoadList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Load'}
+    Load:
+      type: object
+      description: The load of a UnitSet's primary. Without one, each figure is the highest of the first 12 units. An unknown figure is absent.
+      required: [cluster, project, name, pending]
+      properties:
+        cluster: {type: string}
+        project: {type: string}
+        name: {type: string}
+        pending: {type: boolean, description: Whether more will be known in a few seconds. The CPU needs two readings.}
+        cpu: {$ref: '#/components/schemas/Usage', description: In cores.}
+        memory: {$ref: '#/components/schemas/Usage', description: In bytes.}
+        connections: {$ref: '#/components/schemas/Usage'}
+        storage: {$ref: '#/components/schemas/Usage', description: 'The fullest volume, in bytes. The limit is the size of its file system.'}
+        message: {type: string, description: Why a unit can't be read.}
+    Usage:
+      type: object
+      description: How much of a resource a unit uses.
+      required: [unit, used]
+      properties:
+        unit: {type: string, description: The name of the Unit.}
+        used: {type: number}
+        limit: {type: number}
+        request: {type: number, description: What the container or the PVC requests.}
     Metrics:
       type: object
       description: The metrics of a unit.

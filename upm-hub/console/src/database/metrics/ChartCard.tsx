@@ -2,6 +2,7 @@ import { Button } from '@patternfly/react-core';
 import ThumbtackIcon from '@patternfly/react-icons/dist/esm/icons/thumbtack-icon';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Usage } from '../../api';
 import { labelOf } from '../../forms/schema';
 import { NONE } from '../../shared/format';
 import { useDatabase } from '../context';
@@ -23,11 +24,13 @@ import { formatSample, quantityOf } from './quantities';
 interface Props {
   metric: Metric;
   samples: UnitSamples[];
-  pinned: boolean;
+  /** Has the request and the limit, if the metric is a resource of the container. */
+usage?: Usage;
+pinned: boolean;
   onTogglePin: () => void;
 }
 
-export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
+export function ChartCard({ metric, samples, usage, pinned, onTogglePin }: Props) {
   const { t, i18n } = useTranslation('database');
   const { engine } = useDatabase().detail.row;
   const classOf = useUnitClass();
@@ -38,8 +41,8 @@ export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
   const data = useMemo(() => chartData(samples, name, variant), [samples, name, variant]);
   const quantity = quantityOf(name);
   const format = useCallback(
-    (value: number, digits?: number) => formatSample(value, quantity, rate ? '/s' : '', digits),
-    [quantity, rate],
+    (value: number, digits?: number) => {const text = formatSample(value, quantity, rate ? '/s' : '', digits);
+return quantity === 'cores' ? t('load.cores', { count: Number(text) }) : text;}, [quantity, rate, t],
   );
   const prefix = [engine.replaceAll('-', '_'), 'upm'].find((one) => name.startsWith(`${one}_`));
   const ownKey = `metrics.name.${name}`;
@@ -64,7 +67,7 @@ export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
           <h2>{title}</h2>
           <p className="upm-subtle upm-small" title={`${name}: ${help}`}>
             {help || name}
-          </p>
+          </p>{usage && <p className="upm-small">{usage.request && `${t('load.request', { amount: format(usage.request) })} · `}{usage.limit ? t('load.limit', { amount: format(usage.limit) }) : t('load.noLimit')}</p>}
         </div>
         {variants.length > 1 && (
           <CompactSelect
@@ -91,7 +94,7 @@ export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
       <Plot
         data={data}
         label={[title, ...description].join(' ')}
-        quantity={quantity}
+        quantity={quantity} limit={usage?.limit}
         format={format}
         onCursor={setCursor}
       />

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getMetrics, type Metrics } from '../../api';
 import { keys } from '../../shared/keys';
+import { useLoad } from '../../shared/load';
 import { Empty, Loading } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { SearchBox } from '../../shared/Toolbar';
@@ -56,7 +57,9 @@ export default function MetricsTab() {
   const [scope, setScope] = useUrlSetting('show', 'pinned');
   const [limit, setLimit] = useState(PAGE);
   const { samples, metrics, errors, isPending } = useMetrics(units, range);
-  const agentOnly = samples.some(({ source }) => source === 'agent');
+  const { row } = useDatabase().detail;
+const load = useLoad([row])(row);
+const agentOnly = samples.some(({ source }) => source === 'agent');
   // A lone comma stands for no charts, since an empty text stands for the default ones.
   const pinned = pinnedText ? pinnedText.split(',').filter(Boolean) : defaultSelection(metrics);
   const togglePin = (name: string) =>
@@ -103,7 +106,7 @@ export default function MetricsTab() {
           <ChartCard
             key={metric.name}
             metric={metric}
-            samples={samples}
+            samples={samples} usage={{ upm_container_cpu_seconds_total: load?.cpu, upm_container_memory_bytes: load?.memory }[metric.name]}
             pinned={pinned.includes(metric.name)}
             onTogglePin={() => togglePin(metric.name)}
           />

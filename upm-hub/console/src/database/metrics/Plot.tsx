@@ -15,6 +15,8 @@ interface Props {
   data: ChartData;
   label: string;
   quantity: Quantity;
+/** The axis reaches at least this value, so that a line's height shows how much of it is used. */
+limit?: number;
   format: (value: number, digits?: number) => string;
   onCursor: (index: number | undefined) => void;
 }
@@ -29,7 +31,7 @@ function timeLabels(_plot: uPlot, times: number[], _axis: number, _space: number
 }
 
 /** Draws lines with uPlot. All charts of the page share their cursor. */
-export function Plot({ data, label, quantity, format, onCursor }: Props) {
+export function Plot({ data, label, quantity, limit = 0, format, onCursor }: Props) {
   const [measured, width] = useWidth();
   const host = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
@@ -60,12 +62,12 @@ export function Plot({ data, label, quantity, format, onCursor }: Props) {
         padding: [10, 16, 0, 0],
         legend: { show: false },
         cursor: { y: false, sync: { key: 'metrics' }, drag: { x: false, y: false } },
-        scales: { y: fromZero ? { range: (_, low, high) => [Math.min(0, low ?? 0), high > 0 ? high * 1.1 : 1] } : {} },
+        scales: { y: fromZero ? { range: (_, low, high) => [Math.min(0, low ?? 0), Math.max(high * 1.1, limit) || 1] } : {} },
         axes: [
           { ...axis, size: 28, space: 64, values: timeLabels },
           {
             ...axis,
-            size: fromZero ? 72 : 116,
+            size: fromZero ? 80 : 116,
             values: (_, ticks) => ticks.map((tick) => format(tick, 4)),
             ...(AXIS_STEPS[quantity] && { incrs: AXIS_STEPS[quantity] }),
           },
@@ -78,7 +80,7 @@ export function Plot({ data, label, quantity, format, onCursor }: Props) {
     );
     plot.current = created;
     return () => created.destroy();
-  }, [dark, lineClasses, quantity, format, onCursor]);
+  }, [dark, lineClasses, quantity, limit, format, onCursor]);
 
   // This runs after each render, since a new plot starts without data.
   const drawn = useRef<{ plot?: uPlot; data?: ChartData }>({});

@@ -37,9 +37,14 @@ it('adds up counts, but not sizes', () => {
   expect(metrics.map(defaultVariant)).toEqual(['kind=used', TOTAL]);
 });
 
+it("prefers the users' transactions to a count that includes UPM's checks", () => {
+const both = ['x_transactions_total', 'x_user_transactions_total'].map((name) => series(name, [1], {}, true));
+expect(defaultSelection(listMetrics([{ unit: 'a', timestamps: [10], series: both }]))[0]).toBe('x_user_transactions_total');
+});
+
 it.each([
   ['mysql', ['mysql_queries_total', 'mysql_threads_connected']],
-  ['postgresql', ['postgresql_transactions_total', 'postgresql_sessions']],
+  ['postgresql', [expect.stringMatching(/^postgresql_.*transactions_total$/), 'postgresql_sessions']],
   ['kafka', ['kafka_records_in_total', 'kafka_connections']],
   ['redis', ['redis_commands_total', 'redis_clients']],
 ])('starts with the load and the connections of %s', (engine, expected) => {
@@ -58,6 +63,7 @@ it.each([
 it.each([
   ['x_sent_bytes_total', 1536, '/s', '1.5 KiB/s'],
   ['x_lag_seconds', 0, '', '0 s'],
+['x_cpu_seconds_total', 0.0246, '/s', '0.0246'],
   ['x_lag_seconds', 0.0042, '', '4.2 ms'],
   ['x_uptime_seconds', 7200, '', '2 h'],
   ['x_queries_total', 12345, '/s', '12.3k/s'],

@@ -1,18 +1,19 @@
 import { withoutTotal } from './charts';
 
-export type Quantity = 'bytes' | 'seconds' | 'timestamp' | 'count';
+export type Quantity = 'bytes' | 'seconds' | 'timestamp' | 'count' | 'cores';
 
 /** Prometheus' naming convention puts the unit at the end of a metric's name. */
 export function quantityOf(name: string): Quantity {
   const base = withoutTotal(name);
-  if (base.endsWith('_timestamp_seconds')) return 'timestamp';
+  if (name.endsWith('_cpu_seconds_total')) return 'cores';
+if (base.endsWith('_timestamp_seconds')) return 'timestamp';
   if (base.endsWith('_seconds')) return 'seconds';
   return base.endsWith('_bytes') ? 'bytes' : 'count';
 }
 
 type Scale = [factor: number, suffix: string][];
 
-const SCALES: Record<Exclude<Quantity, 'timestamp'>, Scale> = {
+const SCALES: Record<Exclude<Quantity, 'timestamp' | 'cores'>, Scale> = {
   bytes: [' B', ' KiB', ' MiB', ' GiB', ' TiB', ' PiB'].map((suffix, power) => [1024 ** power, suffix]),
   count: ['', 'k', 'M', 'G', 'T'].map((suffix, power) => [1000 ** power, suffix]),
   seconds: [
@@ -27,7 +28,8 @@ const SCALES: Record<Exclude<Quantity, 'timestamp'>, Scale> = {
 
 export function formatSample(value: number, quantity: Quantity, per: '' | '/s', digits = 3): string {
   if (quantity === 'timestamp') return new Date(value * 1000).toISOString().slice(0, 16).replace('T', ' ') + 'Z';
-  const scale = SCALES[quantity];
+  if (quantity === 'cores') return String(Number(value.toPrecision(digits)));
+const scale = SCALES[quantity];
   const size = Math.abs(value) || 1;
   const [factor, suffix] = scale.filter(([limit]) => limit <= size).at(-1) ?? scale[0] ?? [1, ''];
   return `${Number((value / factor).toPrecision(digits))}${suffix}${per}`;

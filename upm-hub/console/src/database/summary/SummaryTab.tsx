@@ -9,11 +9,12 @@ import { NONE } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
 import { Facts, Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
-import { useDatabase, useOperations, useOwnEngine } from '../context';
+import { hasOneUnit, useDatabase, useOperations, useOwnEngine } from '../context';
 import { CallProgress } from '../operations/CallProgress';
 import { Concerns } from './Concerns';
 import { ConnectionSection } from './ConnectionSection';
 import { isStarting } from './startup';
+import { LoadSection } from './LoadSection';
 import { OpenTickets } from './OpenTickets';
 import { StandbySection } from './StandbySection';
 import { StartupProgress } from './StartupProgress';
@@ -23,7 +24,8 @@ import './summary.css';
 export default function SummaryTab() {
   const { t } = useTranslation('database');
   const { detail } = useDatabase();
-  const warnings = detail.status.warnings ?? [];
+  const isSingle = hasOneUnit(detail);
+const warnings = detail.status.warnings ?? [];
   return (
     <>
       {isStarting(detail) ? (
@@ -39,12 +41,12 @@ export default function SummaryTab() {
             />
           )}
           <Concerns />
-          <RunningOperations />
+          <RunningOperations /><LoadSection />
         </>
       )}
       <OpenTickets />
       <StandbySection />
-      <TopologySection />
+      {!isSingle && <TopologySection />}
       <div className="upm-db-columns">
         <ConnectionSection />
         <div className="upm-stack">
@@ -52,7 +54,8 @@ export default function SummaryTab() {
           <Volumes />
         </div>
       </div>
-      {warnings.length > 0 && (
+      {isSingle && <TopologySection />}
+{warnings.length > 0 && (
         <Alert variant="info" isInline component="p" title={t('summary.warnings')}>
           {warnings.map((warning) => (
             <p key={warning} className="upm-message">
@@ -110,7 +113,7 @@ function Details() {
     <Section title={t('summary.details')}>
       <Facts
         items={[
-          [t('summary.mode'), engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode],
+          [t('summary.mode'), row.units === 1 ? t('summary.singleUnit') : engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode],
           [t('summary.memory'), row.memory],
           [t('backups.last'), hasBackups && backupsLink],
           ...safeguards,

@@ -5,7 +5,7 @@ import { DataTable } from '../../shared/DataTable';
 import { NONE } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
 import { Section } from '../../shared/Section';
-import { useDatabase } from '../context';
+import { hasOneUnit, useDatabase } from '../context';
 import { Readiness } from '../controls';
 import { useRoleName } from '../roles';
 import { TopologyDiagram } from './TopologyDiagram';
@@ -28,7 +28,7 @@ export function TopologySection() {
         <p className="upm-subtle">{t('unit.none')}</p>
       ) : (
         <>
-          <TopologyDiagram />
+          {!hasOneUnit(detail) && <TopologyDiagram />}
           <DataTable
             label={t('unit.units')}
             rows={rows}

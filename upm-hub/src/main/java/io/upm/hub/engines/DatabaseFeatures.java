@@ -1,5 +1,6 @@
 package io.upm.hub.engines;
 
+import io.upm.hub.engines.telemetry.LoadRoutes;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.engines.backup.BackupStoreRoutes;
@@ -70,6 +71,7 @@ public final class DatabaseFeatures implements AutoCloseable {
     new SwitchoverRoutes(sets).addTo(routes);
     new ActivityRoutes(sets).addTo(routes);
     new LogRoutes(sets).addTo(routes);
+new LoadRoutes(sets.fleet()).addTo(routes);
     new MetricRoutes(sets, agents, prometheus).addTo(routes);
   }
 

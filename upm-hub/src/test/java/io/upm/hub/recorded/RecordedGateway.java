@@ -65,7 +65,7 @@ final class RecordedGateway implements ClusterGateway {
   private GatewayResponse metrics(String pod) {
     double growth =
         1 + Duration.between(started, Instant.now()).toMillis() / (double) UPTIME.toMillis();
-    return RecordedFiles.read(pod + ".metrics")
+    return RecordedFiles.read(pod + ".metrics").map(text -> text + RecordedFiles.read("derived/container.metrics").orElseThrow())
         .map(text ->
             COUNTER
                 .matcher(text)

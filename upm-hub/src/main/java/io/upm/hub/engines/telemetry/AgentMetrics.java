@@ -108,28 +108,36 @@ public final class AgentMetrics implements AutoCloseable {
             .orElseGet(() -> new MetricWindow(RANGE, STEP));
     window.advanceTo(now);
     String failure = null;
-    try (GatewayResponse response = requestMetrics(source)) {
-      if (response.succeeded()) {
-        window.addPage(now, response.text());
-      } else {
-        failure =
-            "The agent of %s can't be read (status %d). Its Pod may not be running."
-                .formatted(source.unit(), response.status());
-      }
+    try {
+      window.addPage(now, scrape(fleet.require(source.cluster()), source));
     } catch (IOException | ApiProblem e) {
-      failure = "The agent of %s can't be read: %s".formatted(source.unit(), e.getMessage());
+      failure = e.getMessage();
     }
     var result = new Samples(window, failure);
     samples.put(source, result);
     return result;
   }
 
-  private GatewayResponse requestMetrics(Source source) throws IOException {
-    FleetCluster cluster = fleet.require(source.cluster());
+  /**
+   * Returns an agent's metrics in Prometheus' text format.
+   *
+   * @throws IOException with a message for users
+   */
+  static String scrape(FleetCluster cluster, Source source) throws IOException {
+    String failure = "The agent of %s can't be read".formatted(source.unit());
     if (!cluster.isReachable()) {
-      throw new IOException("cluster %s is unreachable.".formatted(cluster.name()));
+      throw new IOException("%s: cluster %s is unreachable.".formatted(failure, cluster.name()));
     }
-    return cluster.gateway().send(GatewayRequest.metrics(source.project(), source.unit()));
+    int status;
+    try (GatewayResponse response = cluster.gateway().send(GatewayRequest.metrics(source.project(), source.unit()))) {
+      if (response.succeeded()) {
+        return response.text();
+      }
+      status = response.status();
+    } catch (IOException e) {
+      throw new IOException(failure + ": " + e.getMessage(), e);
+    }
+    throw new IOException("%s (status %d). Its Pod may not be running.".formatted(failure, status));
   }
 
   @Override

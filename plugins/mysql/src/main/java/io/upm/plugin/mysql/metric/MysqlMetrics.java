@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.metric;
 
+import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.mysql.MysqlDataLayout;
@@ -53,25 +54,32 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
       "SELECT member_id, member_state, member_role FROM"
           + " performance_schema.replication_group_members";
 
-  private final PersistentSession session;
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
+
+private final PersistentSession session;
+private final PeriodicAdvice lockWaits;
   private final Accounts accounts;
   private final CustomMetrics custom;
 
   public MysqlMetrics(Accounts accounts, Clock clock) {
     this.accounts = accounts;
+this.lockWaits = new PeriodicAdvice(clock);
     this.custom = new CustomMetrics(clock);
     this.session = new PersistentSession(accounts);
   }
 
-  /** Runs the custom metrics when they are due, and adds their failures. */
+  /** Runs the custom metrics when they are due, and adds their failures and long lock waits. */
   public Health onProbe(Instance instance, Health health) {
-    return custom.onProbe(
-        health,
+    return custom.onProbe(lockWaits.addTo(health, () -> findLockWaits(instance)),
         () -> UpmParameters.customMetrics(instance),
         new MysqlMonitorSessions(instance, accounts));
   }
 
-  @Override
+  private Map<String, String> findLockWaits(Instance instance) {
+try { return session.use(instance, CHECK_TIMEOUT, MysqlLockWaits::find); } catch (SQLException e) { throw MysqlFailure.queryFailed(e); }
+}
+
+@Override
   public List<MetricSample> custom() {
     return custom.samples();
   }
@@ -96,7 +104,8 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
 
   @Override
   public void close() {
-    custom.close();
+    lockWaits.close();
+custom.close();
     session.close();
   }
 

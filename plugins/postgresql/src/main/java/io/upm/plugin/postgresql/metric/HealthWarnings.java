@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.metric;
 
+import io.upm.plugin.kit.metric.LockWaitAdvice;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,7 +50,10 @@ final class HealthWarnings {
                     + " from being removed. End it, or run SELECT pg_terminate_backend(%s)")
                 .formatted(row.get("pid")));
       }
-      if (number(row, "prepared") > HOUR) {
+      if (number(row, "stuck") > 0) {
+warnings.putAll(LockWaitAdvice.FINDING);
+}
+if (number(row, "prepared") > HOUR) {
         warnings.put(
             "prepared",
             "a transaction in pg_prepared_xacts has been prepared for more than an"

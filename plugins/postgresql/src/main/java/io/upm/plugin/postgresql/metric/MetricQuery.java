@@ -22,6 +22,8 @@ enum MetricQuery {
       SELECT count(*) FILTER (WHERE state = 'active') AS active, count(*) FILTER (WHERE state = 'idle') AS idle,
         count(*) FILTER (WHERE state LIKE 'idle in%') AS idle_in_transaction,
         count(*) FILTER (WHERE wait_event_type = 'Lock') AS blocked,
+        count(*) FILTER (WHERE CASE WHEN wait_event_type = 'Lock' AND wait_event <> 'advisory' AND query_start < now() - interval '1 min'
+          THEN pid IN (SELECT pid FROM pg_locks WHERE waitstart < now() - interval '1 min') END) AS stuck,
         coalesce(extract(epoch FROM now() - min(xact_start)), 0) AS longest,
         (array_agg(pid ORDER BY xact_start))[1] AS pid,
         (SELECT coalesce(extract(epoch FROM now() - min(prepared)), 0) FROM pg_prepared_xacts) AS prepared
@@ -31,6 +33,8 @@ enum MetricQuery {
       """
       SELECT d.datname AS label, age(datfrozenxid) AS xids, mxid_age(datminmxid) AS multixacts, xact_commit, xact_rollback,
         tup_fetched, tup_inserted, tup_updated, tup_deleted, blks_hit, blks_read, deadlocks, conflicts, temp_bytes, checksum_failures,
+        CASE WHEN d.datname <> current_database() OR EXISTS (SELECT FROM pg_class WHERE oid >= 16384 AND relkind = 'r')
+          THEN xact_commit + xact_rollback END AS of_users,
         datallowconn AS open, current_setting('autovacuum_freeze_max_age') AS freeze
       FROM pg_database d JOIN pg_stat_database s ON s.datid = d.oid ORDER BY age(datfrozenxid) DESC, d.oid LIMIT 80
       """),

@@ -25,6 +25,8 @@ class HealthWarningsTest {
           SESSIONS | longest=3000 pid=7 |
           SESSIONS | longest=3700.5 pid=7 | transaction
           SESSIONS | prepared=3700 | prepared
+          SESSIONS | blocked=2 stuck=0 |
+          SESSIONS | blocked=2 stuck=1 | lockWait
           SLOTS | active=0 kept=1000 safe=5000 |
           SLOTS | active=1 kept=6000 safe=5000 |
           SLOTS | active=0 kept=6000 safe=5000 | slot
