@@ -54,11 +54,22 @@ spec:
     - name: by-a-hub-user-or-of-a-database
       expression: >-
         request.userInfo.username.startsWith('upm:')
-        || request.resource.group == 'upm.syntropycloud.io'
+        || request.resource.group in ['upm.syntropycloud.io', 'platform.upm.syntropycloud.io']
         || request.resource.group == ''
         && request.resource.resource in ['pods', 'persistentvolumeclaims', 'secrets']
         && request.operation != 'CREATE'
         && request.?subResource.orValue('') != 'portforward'
+    # A search only reads. Other fields could send the store's keys elsewhere, or pass for a call of the runtime.
+    - name: not-a-search-for-accidents
+      expression: >-
+        !(request.operation == 'CREATE'
+        && request.resource.group == 'upm.syntropycloud.io'
+        && request.resource.resource == 'grpccalls'
+        && object.spec.action == 'list-accidents'
+        && object.metadata.name.startsWith(object.spec.targetUnit + '-acc')
+        && !has(object.metadata.labels) && !has(object.metadata.ownerReferences) && !has(object.metadata.finalizers)
+        && !has(object.spec.secretRef) && !has(object.spec.stopEngine)
+        && (!has(object.spec.parameters) || object.spec.parameters.all(key, key in ['database', 'table', 'transaction'])))
     {{- else }}
     - name: was-protected
       expression: "oldObject.metadata.?labels[?'upm.syntropycloud.io/protected'].orValue('') == 'true'"

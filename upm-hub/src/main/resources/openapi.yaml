@@ -1558,6 +1558,113 @@ paths:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/accidents:
+    get:
+      operationId: listAccidents
+      tags: [Backups]
+      summary: Lists the drops and truncations that the latest search with this filter has found, newest first.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - name: database
+          in: query
+          description: Limits the search to this database.
+          schema: {type: string}
+        - name: table
+          in: query
+          description: Limits the search to this table.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccidentList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/accidents/search:
+    post:
+      operationId: searchAccidents
+      tags: [Backups]
+      summary: Starts a search of the logs, unless one is running. It needs the role operator, and no ticket.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - name: database
+          in: query
+          description: Limits the search to this database.
+          schema: {type: string}
+        - name: table
+          in: query
+          description: Limits the search to this table.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccidentList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/recoveries:
+    get:
+      operationId: listRecoveries
+      tags: [Backups]
+      summary: Lists the recoveries of a UnitSet, newest first.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: recover
+      tags: [Backups]
+      summary: Recovers a table or a database into the running UnitSet, and overwrites nothing.
+      description: Its action for approval rules and the audit log is unitset.restore.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewRecovery'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/recoveries/{id}:
+    delete:
+      operationId: deleteRecovery
+      tags: [Backups]
+      summary: Cancels a recovery, or deletes the record of one that has ended. Recovered data stays.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/restores:
     post:
       operationId: restore
@@ -3649,9 +3756,98 @@ components:
         caCertificate: {type: string, description: A private CA in PEM format.}
         encryptionKey: {type: string, format: password, description: Turns encryption on.}
       additionalProperties: false
+    Accident:
+      type: object
+      description: A drop or truncation of one object. A name that the logs don't have is empty.
+      required: [time, kind, database, schema, table, qualifiedTable, transaction, target]
+      properties:
+        time: {type: string, format: date-time}
+        kind:
+          type: string
+          enum: [DROP_TABLE, TRUNCATE, DROP_DATABASE]
+        database: {type: string}
+        schema: {type: string}
+        table: {type: string}
+        qualifiedTable: {type: string, description: The value for a recovery's field table.}
+        transaction: {type: string}
+        target: {type: string, description: The position in the logs at which a restore stops.}
+      additionalProperties: false
+    AccidentList:
+      type: object
+      description: The result of the latest successful search. It is kept for an hour.
+      required: [items, notes, searching]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Accident'}
+        notes:
+          type: array
+          items: {type: string}
+          description: What the list may lack.
+        searched: {type: string, format: date-time, description: 'When that search began. Without it, the accidents are unknown.'}
+        searching: {type: boolean}
+        problem: {type: string, description: Why a later search has failed.}
+    NewRecovery:
+      type: object
+      description: What to recover. It needs either before or until.
+      required: [database]
+      properties:
+        database: {type: string}
+        table: {type: string, description: 'Optionally with its schema. Without it, the whole database is recovered.'}
+        before: {$ref: '#/components/schemas/Accident', description: 'A listed accident, unchanged.'}
+        until: {type: string, description: A time with its zone.}
+      additionalProperties: false
+    RecoveryList:
+      type: object
+      description: A list.
+      required: [items, supported]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Recovery'}
+        supported: {type: boolean, description: Whether the engine's plugin can recover tables.}
+        obstacle: {type: string, description: Why nothing can be recovered now.}
+    Recovery:
+      type: object
+      description: The progress and the result of a recovery.
+      required: [name, database, until, created, phase, deleting, message, warnings]
+      properties:
+        name: {type: string}
+        database: {type: string}
+        table: {type: string}
+        until: {type: string, description: A time or a position in the logs.}
+        created: {type: string, format: date-time}
+        phase:
+          type: string
+          enum: [Pending, Checking, Archiving, Restoring, Exporting, Loading, CleaningUp, Succeeded, Failed]
+        deleting: {type: boolean}
+        message: {type: string}
+        problem: {type: string, description: Why it has failed.}
+        warnings:
+          type: array
+          items: {type: string}
+          description: What could not be restored or cleaned up.
+        recovered: {$ref: '#/components/schemas/RecoveredData'}
+    RecoveredData:
+      type: object
+      description: What a recovery has added, under the names that it has now.
+      required: [database, tableCount, rows, tables]
+      properties:
+        database: {type: string}
+        tableCount: {type: integer}
+        rows: {type: integer}
+        tables:
+          type: array
+          description: The 500 largest.
+          items:
+            type: object
+            required: [name, rows]
+            properties:
+              name: {type: string}
+              rows: {type: integer}
     Restore:
       type: object
-      description: A restore into a new UnitSet. Without backup and until, the latest state is restored.
+      description: A restore into a new UnitSet. Without backup, until and before, the latest state is restored.
       required: [name, from]
       properties:
         name: {type: string}
@@ -3659,6 +3855,7 @@ components:
         store: {type: string, description: 'A BackupStore whose bucket is read instead of the Backup objects. from may then be NAMESPACE/SET.'}
         backup: {type: string}
         until: {type: string, description: 'A time with its zone, or latest.'}
+        before: {$ref: '#/components/schemas/Accident', description: 'Stops just before this listed accident, instead of backup and until.'}
         units: {type: integer}
         storageSize: {type: string}
         continueBackups: {type: boolean}

@@ -2,7 +2,7 @@ import { Button, Label } from '@patternfly/react-core';
 import ArchiveIcon from '@patternfly/react-icons/dist/esm/icons/archive-icon';
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { discardBackup, listBackups, listBackupSchedules, type Backup, type BackupList } from '../../api';
+import { discardBackup, listBackups, listBackupSchedules, type Accident, type Backup, type BackupList } from '../../api';
 import { labelOf } from '../../forms/schema';
 import { ActionButton } from '../../shared/ActionButton';
 import { ChangeDialog } from '../../shared/ChangeDialog';
@@ -13,19 +13,24 @@ import { keys } from '../../shared/keys';
 import { LinkButton } from '../../shared/LinkButton';
 import { databasePath } from '../../shared/paths';
 import { useApi } from '../../shared/queries';
-import { Empty, QueryState } from '../../shared/QueryState';
+import { Empty, ProblemAlert, QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial } from '../context';
 import { Duration, PhaseLabel } from '../controls';
+import { useAccidentSearch } from './accidents';
+import { AccidentSection } from './AccidentSection';
 import { BackupDialog } from './BackupDialog';
 import { firstWholeSecond } from './pointInTime';
+import { RecoverDialog } from './RecoverDialog';
+import { RecoverySection } from './RecoverySection';
+import { useRecoveries } from './useRecoveries';
 import { useRecoveryEnd } from './useRecoveryEnd';
 import { RestoreDialog } from './RestoreDialog';
 import { ScheduleSection } from './ScheduleSection';
 import './backups.css';
 
-type OpenDialog = { kind: 'backup' } | { kind: 'restore'; backup?: Backup } | { kind: 'discard'; backup: Backup };
+type OpenDialog = { kind: 'backup' } | { kind: 'restore' | 'recover'; backup?: Backup; accident?: Accident } | { kind: 'discard'; backup: Backup };
 
 function useBackups(cursor?: string) {
   const { path } = useDatabase();
@@ -39,10 +44,17 @@ export default function BackupsTab() {
   const [dialog, setDialog] = useState<OpenDialog>();
   const notOperator = useDenial('operate');
   const notOwner = useDenial('own');
-  const close = () => setDialog(undefined);
+  const { data: recoveries, error } = useRecoveries();
+const canRecover = recoveries !== undefined && !recoveries.obstacle;
+const search = useAccidentSearch(canRecover);
+const close = () => setDialog(undefined);
   const content = (list: BackupList) => (
     <>
       <Figures list={list} />
+{list.pointInTime && <ProblemAlert error={error} />}
+{recoveries && <RecoverySection recoveries={recoveries.items} accidents={search.accidents} />}
+{canRecover && <AccidentSection list={list} search={search} onOpen={setDialog} />}
+{recoveries?.obstacle && (recoveries.supported || list.pointInTime) && <Section title={t('recovery.title')}><p className="upm-subtle upm-message">{recoveries.obstacle}</p></Section>}
       <ScheduleSection query={schedules} actions={list.actions} />
       <Section
         title={t('tab.backups')}
@@ -68,9 +80,10 @@ export default function BackupsTab() {
         <BackupDialog actions={list.actions} policy={schedules.data?.policy} onClose={close} />
       )}
       {dialog?.kind === 'restore' && (
-        <RestoreDialog list={list} backup={dialog.backup} scheduled={Boolean(schedules.data?.policy)} onClose={close} />
+        <RestoreDialog list={list} backup={dialog.backup} accidents={search.accidents} accident={dialog.accident} scheduled={Boolean(schedules.data?.policy)} onClose={close} />
       )}
-      {dialog?.kind === 'discard' && (
+      {dialog?.kind === 'recover' && <RecoverDialog list={list} accident={dialog.accident} onClose={close} />}
+{dialog?.kind === 'discard' && (
         <ChangeDialog
           title={t('backups.discardTitle', { name: dialog.backup.name })}
           submitLabel={t('common.delete')}

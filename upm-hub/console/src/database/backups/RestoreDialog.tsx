@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
-import { restore, type Backup, type BackupList, type Restore } from '../../api';
+import { restore, type Accident, type Backup, type BackupList, type Restore } from '../../api';
 import { parseNumber } from '../../forms/schema';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { CheckField, SelectField, TextField } from '../../shared/Field';
@@ -10,28 +10,32 @@ import { useFormat } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
 import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
-import { firstWholeSecond, localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
-import { useRecoveryEnd } from './useRecoveryEnd';
+import { useAccidentChoice } from './useAccidentChoice';
+import { usePointInTime } from './usePointInTime';
 
-type Target = 'latest' | 'backup' | 'time';
+type Target = 'latest' | 'backup' | 'time' | 'accident';
 
 interface Props {
   list: BackupList;
   backup?: Backup;
-  scheduled: boolean;
+  accidents: Accident[];
+accident?: Accident;
+scheduled: boolean;
   onClose: () => void;
 }
 
-export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
+export function RestoreDialog({ list, backup, accidents, accident, scheduled, onClose }: Props) {
   const { t } = useTranslation('database');
   const { path, detail } = useDatabase();
   const navigate = useNavigate();
   const format = useFormat();
   const restorable = list.items.filter((one) => one.restorable);
   const backups = !backup || restorable.some(({ name }) => name === backup.name) ? restorable : [...restorable, backup];
-  const [target, setTarget] = useState<Target>(backup ? 'backup' : 'latest');
+  const [target, setTarget] = useState<Target>(backup ? 'backup' : accident ? 'accident' : 'latest');
   const targets: Target[] = list.pointInTime ? ['latest', 'backup', 'time'] : ['latest', 'backup'];
-  const time = usePointInTime(list);
+  const before = useAccidentChoice(accidents, accident);
+if (before.accident) targets.push('accident');
+const time = usePointInTime(list);
   const { values, bind } = useForm({
     name: `${path.name}-restored`,
     backup: (backup ?? backups[0])?.name ?? '',
@@ -48,7 +52,8 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
     from: path.name,
     backup: target === 'backup' ? values.backup : undefined,
     until: target === 'time' ? time.until : undefined,
-    units: typeof units === 'number' ? units : undefined,
+    before: target === 'accident' ? before.accident : undefined,
+units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),
     copyDeclared: values.copyDeclared || undefined,
     continueBackups: values.continueBackups || undefined,
@@ -88,7 +93,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
           }))}
         />
       )}
-      {target === 'time' && time.fields}
+      {target === 'time' && time.fields}{target === 'accident' && before.field}
       <div className="upm-fields">
         <TextField
           {...bind('units')}
@@ -112,55 +117,3 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
   );
 }
 
-function usePointInTime(list: BackupList) {
-  const restorableUntil = list.endUnknown && !list.lastObserved ? undefined : list.restorableUntil;
-  const restorableFrom = list.restorableFrom && firstWholeSecond(list.restorableFrom);
-  const { t } = useTranslation('database');
-  const [opened] = useState(() => new Date());
-  const [zone, setZone] = useState<Zone>('local');
-  const [text, setText] = useState(() => toWallClock(restorableUntil ? new Date(restorableUntil) : opened, 'local'));
-  const instant = parseWallClock(text, zone);
-  const shown = (time: string) => toWallClock(new Date(time), zone);
-  // The end of the range is left to the hub, because a running database archives its newest logs first.
-  const tooEarly =
-    instant &&
-    restorableFrom &&
-    instant < new Date(restorableFrom) &&
-    t('restore.tooEarly', { from: shown(restorableFrom) });
-  const error = instant
-    ? tooEarly || undefined
-    : t('restore.invalidTime', { value: text, example: toWallClock(opened, zone) });
-  const until = instant && toRfc3339(instant);
-  const end = useRecoveryEnd(list, shown);
-  const range =
-    restorableFrom &&
-    t('restore.range', {
-      from: shown(restorableFrom),
-      until: end.text,
-    });
-  const fields = (
-    <div className="upm-fields">
-      <TextField
-        name="until"
-        label={t('restore.timeField')}
-        required
-        help={[range, end.note].join(' ').trim()}
-        error={error}
-        value={text}
-        onChange={setText}
-      />
-      <SelectField<Zone>
-        name={[]}
-        label={t('schedule.timeZone')}
-        help={until && t('restore.inUtc', { time: until })}
-        value={zone}
-        onChange={setZone}
-        options={[
-          { value: 'local', label: t('restore.localZone', { zone: localZoneName(instant ?? opened) }) },
-          { value: 'utc', label: 'UTC' },
-        ]}
-      />
-    </div>
-  );
-  return { until, error, fields };
-}

@@ -184,3 +184,38 @@ metadata: {name: registry-readwrite, namespace: analytics, labels: {kubernetes.i
       kind: Service, name: registry-readwrite, controller: true}]}
 addressType: IPv4
 endpoints: [{addresses: [10.80.131.2], targetRef: {kind: Pod, name: registry-0}}]
+---
+apiVersion: upm.syntropycloud.io/v1alpha1
+kind: GrpcCall
+metadata: {name: orders-1-accidents-b7w2c, namespace: shop, ownerReferences: [{apiVersion: upm.syntropycloud.io/v1alpha2, kind: Unit, name: orders-1}]}
+spec: {type: postgresql, action: list-accidents, targetUnit: orders-1, store: s3}
+status:
+  phase: Succeeded
+  result: Success
+  observedGeneration: 1
+  completionTime: '2026-12-29T02:19:55Z'
+  values:
+    notes: The oldest logs don't have the names of tables.
+    accidents: "2026-12-29T02:19:50.123456Z\tDROP_TABLE\tshop\tpublic\titems\t912\txid:912\n\
+      2026-12-29T02:18:30Z\tTRUNCATE\tshop\tpublic\t<b>${cart}\t870\txid:870\n\
+      2026-12-29T02:18:29Z\tDROP_DATABASE\tblog\t\t\t869\txid:869\n\
+      2026-12-29T02:16:20Z\tDROP_TABLE\tshop\t\t\t801\txid:801"
+---
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Recovery
+metadata: {name: orders-done, namespace: shop}
+spec: {unitSet: orders, store: s3, backup: orders-before-migration, until: '2026-12-29T02:18:00Z', database: shop, table: prices}
+status: {since: '2026-12-29T02:19:00Z', phase: Succeeded, message: The table was recovered., recovered: {database: shop, tableCount: 1, rows: 12500,
+    tables: [{name: public.prices_recovered, rows: 12500}], notes: ['A foreign key was not validated, because the key "tea" is missing.']}}
+---
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Recovery
+metadata: {name: orders-failed, namespace: shop}
+spec: {unitSet: orders, store: s3, backup: orders-before-migration, until: '2026-12-29T02:18:00Z', database: shop, table: itmes}
+status: {since: '2026-12-29T02:19:00Z', phase: Failed, message: The recovery has failed., failure: Database shop had no table itmes.}
+---
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Recovery
+metadata: {name: orders-running, namespace: shop}
+spec: {unitSet: orders, store: s3, backup: orders-before-migration, until: '2026-12-29T02:18:00Z', database: wiki}
+status: {since: '2026-12-29T02:19:00Z', phase: Restoring, message: The backup is being restored.}

@@ -1,5 +1,6 @@
 package io.upm.hub;
 
+import java.time.Instant;
 import io.upm.hub.recorded.RecordedHub;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +130,7 @@ record ApiProbe(
             "/databases",
             "/database-users",
             "/backups",
-            "/backup-schedules",
+            "/backup-schedules", "/recoveries",
             "/units/" + name + "-0/activity",
             "/units/" + name + "-0/metrics")) {
       probes.add(read(Right.VIEW, set + part, get));
@@ -215,6 +216,10 @@ record ApiProbe(
     String topology = "PATCH shop/postgresreplications/orders";
     String reader = ORDERS + "/database-users/orders-reader";
     return List.of(
+read(Right.VIEW, ORDERS + "/accidents", "GET shop/grpccalls"),
+write(Right.OPERATE, "POST " + ORDERS + "/accidents/search", "{}", "POST shop/grpccalls"),
+write(Right.OWN, "POST " + ORDERS + "/recoveries", "{'database':'shop','until':'%s'}".formatted(Instant.now()), "POST shop/recoveries"),
+delete(Right.OWN, ORDERS + "/recoveries/orders-done", "DELETE shop/recoveries/any"),
         write(
             Right.DEVELOP,
             "POST " + reader + "/password",

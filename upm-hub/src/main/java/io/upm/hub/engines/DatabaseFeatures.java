@@ -1,5 +1,7 @@
 package io.upm.hub.engines;
 
+import io.upm.hub.engines.backup.RecoveryRoutes;
+import io.upm.hub.engines.backup.AccidentRoutes;
 import io.upm.hub.engines.telemetry.LoadRoutes;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.engines.backup.BackupRoutes;
@@ -61,6 +63,8 @@ public final class DatabaseFeatures implements AutoCloseable {
     new ConnectionRoutes(sets, statuses, audit).addTo(routes);
     new ProvisionRoutes(sets).addTo(routes);
     new BackupRoutes(sets).addTo(routes);
+new AccidentRoutes(sets).addTo(routes);
+new RecoveryRoutes(sets, buckets).addTo(routes);
     new BackupStoreRoutes(sets.fleet(), buckets).addTo(routes);
     routes.post(
         ClusterRoutes.PROJECT + "/restores",

@@ -156,10 +156,10 @@ public final class ChangePreview {
 
   /** Returns the plan with the changed fields only. */
   public List<ObjectPlan> outline() {
-    return effects.stream().map(ChangePreview::outline).toList();
+    return effects.stream().map(this::outline).toList();
   }
 
-  private static ObjectPlan outline(Effect effect) {
+  private ObjectPlan outline(Effect effect) {
     ClusterWrite write = effect.write();
     List<FieldChange> fields = effect.fields();
     boolean deletes = write.verb() == ClusterWrite.Verb.DELETE;
@@ -174,7 +174,7 @@ public final class ChangePreview {
         verb,
         verb == Verb.CREATE ? List.of() : fields,
         List.of(),
-        deletes ? List.of("It is deleted.") : List.of(),
+        deletes ? List.of("It is deleted.") : change.notes(),
         List.of(),
         List.of());
   }

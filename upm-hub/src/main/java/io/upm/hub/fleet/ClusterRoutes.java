@@ -44,7 +44,7 @@ public final class ClusterRoutes {
     routes.get(path, translating(call -> filter.apply(call, handler.handle(call))));
   }
 
-  /** Registers a POST that changes no cluster. */
+  /** Registers a POST that only reads, and so needs no ticket. */
   public void query(String path, ApiRoutes.Handler handler) {
     routes.post(path, translating(handler));
   }

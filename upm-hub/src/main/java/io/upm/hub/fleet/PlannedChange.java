@@ -21,7 +21,8 @@ public final class PlannedChange {
   private final String object;
   private final List<ClusterWrite> writes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
-  private final List<Risk> risks = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+private final List<Risk> risks = new ArrayList<>();
   private final Map<String, String> requestFields = new HashMap<>();
   private final List<String> varyingFields = new ArrayList<>();
   private String summary = "";
@@ -78,7 +79,13 @@ public final class PlannedChange {
     return this;
   }
 
-  public PlannedChange warn(String warning) {
+  /** Says what the operator will do with the object that this change creates. */
+public PlannedChange explain(List<String> steps) {
+notes.addAll(steps);
+return this;
+}
+
+public PlannedChange warn(String warning) {
     warnings.add(warning);
     return this;
   }
@@ -164,7 +171,9 @@ public final class PlannedChange {
     return List.copyOf(warnings);
   }
 
-  List<Risk> risks() {
+  List<String> notes() { return List.copyOf(notes); }
+
+List<Risk> risks() {
     return List.copyOf(risks);
   }
 

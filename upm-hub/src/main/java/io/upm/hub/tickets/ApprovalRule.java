@@ -70,7 +70,7 @@ record ApprovalRule(
           "project.change",
           "project.create",
           "project.delete",
-          "role.grant",
+          "recovery.delete", "role.grant",
           "role.revoke",
           "unitset.change",
           "unitset.create",

@@ -54,7 +54,8 @@ public final class RecordedCluster implements AutoCloseable {
   private final RecordedObjects objects;
   private final ScheduledExecutorService kubelets =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
-  private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
+  private volatile boolean hasReleasedLink;
+private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
 
   private RecordedCluster(String kubeconfig, @Nullable FileChannel lock)
       throws IOException, InterruptedException {
@@ -130,7 +131,8 @@ public final class RecordedCluster implements AutoCloseable {
   /** Undoes all changes to the recorded objects, and deletes those that were added. */
   public void reset() {
     beforeRequest = _ -> {};
-    objects.load();
+    hasReleasedLink = false;
+objects.load();
   }
 
   /** Lets a test change the cluster just before each request of a hub, until the next reset. */
@@ -138,7 +140,12 @@ public final class RecordedCluster implements AutoCloseable {
     beforeRequest = action;
   }
 
-  void announce(GatewayRequest request) {
+  /** Refuses the paths that the link of 0.3.0 refuses, until the next reset. */
+public void useReleasedLink() { hasReleasedLink = true; }
+
+boolean hasReleasedLink() { return hasReleasedLink; }
+
+void announce(GatewayRequest request) {
     beforeRequest.accept(request);
   }
 

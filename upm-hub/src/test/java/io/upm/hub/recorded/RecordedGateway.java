@@ -1,5 +1,6 @@
 package io.upm.hub.recorded;
 
+import io.upm.api.Names;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.HubJson;
 import io.upm.link.ClusterGateway;
@@ -52,6 +53,9 @@ final class RecordedGateway implements ClusterGateway {
   @Override
   public GatewayResponse send(GatewayRequest request) throws IOException {
     cluster.announce(request);
+if (cluster.hasReleasedLink() && request.path().contains(Names.PLATFORM_GROUP)) {
+return failure(403, "the gateway doesn't pass on %s %s".formatted(request.method(), request.path()));
+}
     Matcher log = LOG.matcher(request.path());
     return switch (request.kind()) {
       case PLAN ->

@@ -274,7 +274,7 @@ object
             apiVersion.contains("/") ? "/apis" : "/api",
             apiVersion,
             namespace.isEmpty() ? "" : "/namespaces/" + namespace,
-            kind.toLowerCase(Locale.ROOT));
+            kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie"));
   }
 
   private static String kind(JsonNode object) {

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.backup;
 
+import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
@@ -19,7 +20,12 @@ import java.util.Map;
 public record StoreBucket(BucketReads reads, UserCluster cluster, String project, String store) {
   static final String USE_THE_TOOL = "Use upm backups and upm restore instead.";
 
-  /** Returns the sets that a {@linkplain BackupCatalog#read selector} matches. */
+  /** Returns the set with this {@code NAMESPACE/NAME}. */
+public Optional<StoredSet> find(String path) {
+return read(path).stream().filter(set -> set.path().equals(path)).findFirst();
+}
+
+/** Returns the sets that a {@linkplain BackupCatalog#read selector} matches. */
   public List<StoredSet> read(String selector) {
     BackupStoreSpec spec = cluster.require(BackupStore.class, project, store).getSpec();
     if (!cluster.may(HubPermission.OWN, project)) {

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.database;
 
+import io.upm.spi.action.RecoveryActions;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -89,7 +90,7 @@ public record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses
         new OperationList(
             operations(set, snapshot).stream().map(operation -> offer(set, operation)).toList(),
             progress(set, snapshot).orElse(null),
-            snapshot.related().calls().stream()
+            snapshot.related().calls().stream().filter(one -> !RecoveryActions.onlyReads(one.getSpec().action()))
                 .sorted(
                     Comparator.comparing((GrpcCall one) -> one.getMetadata().getCreationTimestamp())
                         .reversed())

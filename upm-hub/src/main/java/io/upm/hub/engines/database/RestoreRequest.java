@@ -1,5 +1,9 @@
 package io.upm.hub.engines.database;
 
+import io.upm.hub.engines.backup.AccidentItem;
+import io.upm.hub.engines.backup.RecoveryRoutes;
+import io.upm.view.backup.AccidentSearch;
+import io.upm.records.recovery.Accident;
 import io.upm.api.BackupStore;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
@@ -45,7 +49,8 @@ public final class RestoreRequest {
   private final String from;
   private final String backup;
   private final RestoreTarget target;
-  private String until;
+  private final Optional<Accident> accident;
+private String until;
   private Optional<UnitSet> failed = Optional.empty();
 
   public RestoreRequest(
@@ -60,8 +65,7 @@ public final class RestoreRequest {
             "from",
             "store",
             "backup",
-            "until",
-            "units",
+            "until", AccidentItem.FIELD, "units",
             "storageSize",
             "continueBackups",
             "copyDeclared",
@@ -71,7 +75,9 @@ public final class RestoreRequest {
     this.target = new RestoreTarget(cluster.reader(project), name);
     this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
     this.backup = target("backup");
-    this.until = target("until");
+    this.accident = AccidentItem.read(fields);
+// An accident needs the same backups and logs as its time.
+this.until = accident.map(one -> one.time().toString()).orElse(target("until"));
   }
 
   /** A script's unset variable must not restore the latest state. */
@@ -170,6 +176,9 @@ public final class RestoreRequest {
   }
 
   private RestoreChoice choose(StoredSet stored) {
+if (accident.isPresent()) {
+return KubernetesErrors.forField(AccidentItem.FIELD, () -> RestoreChoice.before(stored, accident.get()));
+}
     return KubernetesErrors.forField(
         until.isEmpty() ? "backup" : "until",
         () -> RestoreChoice.of(stored, backup, until, Instant.now()));
@@ -179,9 +188,7 @@ public final class RestoreRequest {
   private StoredSet readBucket(String store) {
     String path = from.contains("/") ? from : project + "/" + from;
     return new StoreBucket(buckets, cluster, project, store)
-        .read(path).stream()
-            .filter(set -> set.path().equals(path))
-            .findFirst()
+        .find(path)
             .orElseThrow(() ->
                 ApiProblem.invalid(
                     "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
@@ -245,7 +252,7 @@ public final class RestoreRequest {
   private PlannedChange describe(
       RestoreSource source, String store, Optional<Boolean> copyDeclared) {
     RestorePlanner planner = planner(source, store, copyDeclared);
-    var change = new PlannedChange(cluster, "unitset.restore", project, name);
+    var change = new PlannedChange(cluster, RecoveryRoutes.RESTORE_ACTION, project, name);
     if (!planner.knowsPolicies()) {
       // The plans of 0.3.0 lack it, and must keep their approvals.
       change.varies("spec.backup.keepFor");
@@ -260,8 +267,8 @@ public final class RestoreRequest {
         .blame("spec.storage", "storageSize")
         .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
         .describe(
-            "Restore %s into the new database %s, from %s."
-                .formatted(from, name, source.choice().description()),
+            "Restore %s into the new database %s, from %s%s."
+                .formatted(from, name, source.choice().description(), accident.map(one -> ", just before " + AccidentSearch.describe(one)).orElse("")),
             backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
                 ? command()
                 : ShellCommand.applyManifest());
@@ -275,7 +282,7 @@ public final class RestoreRequest {
     return ShellCommand.upm("restore", name, "--from", from)
         .option("--store", fields.text("store"))
         .option("--until", fields.text("until"))
-        .option("--units", fields.text("units"))
+        .option("--before", accident.map(Accident::transaction)).option("--units", fields.text("units"))
         .option("--storage-size", NewSetRequest.size(fields, "storageSize"))
         .flag("--copy-declared", copiesDeclared())
         .flag("--continue-backups", fields.flag("continueBackups").orElse(false))

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.telemetry;
 
+import io.upm.spi.action.RecoveryActions;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Event;
 import io.upm.api.Backup;
@@ -92,7 +93,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                     .map(FailoverRecord::getSpec)
                     .filter(record -> topologies.contains(record.topology()))
                     .map(TimelineRoutes::failover),
-                snapshot.related().calls().stream()
+                snapshot.related().calls().stream().filter(one -> !RecoveryActions.onlyReads(one.getSpec().action()))
                     .filter(one -> !one.getMetadata().getLabels().containsKey(Names.LABEL_BACKUP))
                     .map(one -> action(set, one)),
                 snapshot.related().backups().stream().flatMap(TimelineRoutes::backup),

@@ -22,7 +22,7 @@ public record WrittenObject(
   static final String FIELD = "written";
 
   private static final Set<String> KINDS_WITH_STATUS =
-      Set.of("GrpcCall", "Backup", "Plugin", "Database", "DatabaseUser", "Project");
+      Set.of("GrpcCall", "Backup", "Recovery", "Plugin", "Database", "DatabaseUser", "Project");
 
   /** How far the operator has got. */
   public record Progress(State state, String message) {
@@ -33,7 +33,7 @@ public record WrittenObject(
     WAITING,
     DONE,
     FAILED,
-    /** A backup or an action has ended without success, and a new one may succeed. */
+    /** A backup, a recovery or an action has ended without success, and a new one may succeed. */
     FAILED_REPEATABLY
   }
 
@@ -93,7 +93,8 @@ public record WrittenObject(
     return switch (kind) {
       case "GrpcCall" -> ofCall(live.path("status"));
       case "Backup" -> ofBackup(live);
-      case "Plugin" -> ofPlugin(live);
+      case "Recovery" -> ofRecovery(live.path("status"));
+case "Plugin" -> ofPlugin(live);
       case "UnitSet" -> Progress.DONE;
       default -> ofReadiness(live);
     };
@@ -125,7 +126,16 @@ public record WrittenObject(
     };
   }
 
-  private Progress ofTestRestore(JsonNode trial) {
+  private Progress ofRecovery(JsonNode status) {
+String message = status.path("message").asText();
+return switch (status.path("phase").asText()) {
+case "Succeeded" -> Progress.DONE;
+case "Failed" -> report(State.FAILED_REPEATABLY, "has failed", status.path("failure").asText(message));
+default -> report(State.WAITING, "is running", message);
+};
+}
+
+private Progress ofTestRestore(JsonNode trial) {
     String message = trial.path("message").asText();
     return switch (trial.path("phase").asText()) {
       case "Succeeded" -> Progress.DONE;

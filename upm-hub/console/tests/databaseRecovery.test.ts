@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { RecoveryList } from '../src/api';
+import { api, button, checkPage, field, openAs, row, see } from './browser';
+
+const BACKUPS = '/databases/local/shop/orders/backups';
+
+test('a dropped table is recovered from the timeline, and that recovery is stopped', async () => {
+  const page = await openAs('olivia', BACKUPS);
+  const dialog = page.getByRole('dialog');
+  await see(page.getByText('Searching the logs…'));
+  await see(page.getByText("The oldest logs don't have the names of tables."));
+  await page.getByRole('group', { name: 'Timeline' }).getByRole('button', { name: 'DROP TABLE public.items' }).click();
+  await checkPage(page, 'recovery-form');
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText('into a temporary set'));
+  await checkPage(page, 'recovery-review');
+  await button(dialog, 'Recover').click();
+
+  const started = page.getByRole('article', { name: 'Table public.items of shop' });
+  await see(started.getByText('Before DROP TABLE public.items'));
+  const { items } = await api<RecoveryList>('vera', 'GET', '/clusters/local/projects/shop/unitsets/orders/recoveries');
+  expect(items[0]).toMatchObject({ table: 'public.items', until: 'xid:912' });
+  await button(started, 'Stop recovery').click();
+  await button(dialog, 'Stop recovery').click();
+  await started.waitFor({ state: 'detached' });
+});
+
+test('an accident without a name asks for it, and a time or a new database can be chosen instead', async () => {
+  const page = await openAs('olivia', BACKUPS);
+  const dialog = page.getByRole('dialog');
+  await button(page, 'Recover: DROP TABLE (name unknown)').click();
+  await see(dialog.getByRole('button', { name: 'Review', disabled: true }));
+  await button(dialog, 'Cancel').click();
+
+  await button(page, 'Recover to a time…').click();
+  await dialog.getByRole('radio', { name: 'A whole database' }).check();
+  await field(dialog, 'Database').fill('shop');
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText(/database shop as it was at/));
+  await button(dialog, 'Cancel').click();
+
+  await button(page, 'Restore into a new database: DROP DATABASE blog').click();
+  await checkPage(page, 'recovery-restore');
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText(/up to xid:869, just before DROP DATABASE blog/));
+});
+
+test('a viewer sees progress, results and accidents, and can start nothing', async () => {
+  const page = await openAs('vera', BACKUPS);
+  await see(page.getByText('Step 3 of 6'));
+  await page.getByRole('button', { name: /^Show.*more/ }).click();
+  await see(row(page, 'public.prices_recovered').getByText('12,500'));
+  await see(page.getByText('Database shop had no table itmes.'));
+  await see(row(page, '<b>${cart}').getByRole('button', { name: /^Recover/, disabled: true }));
+  await checkPage(page, 'recovery-results');
+  await page.getByRole('button', { name: '2 drops and truncations' }).click();
+  await expect.poll(() => page.getByRole('table', { name: 'Drops and truncations' }).locator('tbody tr').count()).toBe(2);
+});
