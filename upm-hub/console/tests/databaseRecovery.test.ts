@@ -54,5 +54,7 @@ test('a viewer sees progress, results and accidents, and can start nothing', asy
   await see(row(page, '<b>${cart}').getByRole('button', { name: /^Recover/, disabled: true }));
   await checkPage(page, 'recovery-results');
   await page.getByRole('button', { name: '2 drops and truncations' }).click();
-  await expect.poll(() => page.getByRole('table', { name: 'Drops and truncations' }).locator('tbody tr').count()).toBe(2);
+  await expect
+    .poll(() => page.getByRole('table', { name: 'Drops and truncations' }).locator('tbody tr').count())
+    .toBe(2);
 });

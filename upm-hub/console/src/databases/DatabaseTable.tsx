@@ -25,8 +25,8 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
   const modeName = useModeName();
   const manyClusters = useHasManyClusters();
   const by = (key: string) => onSort && key;
-const loadOf = useLoad(rows);
-const meter = (resource: Resource, row: UnitSetRow) => <UsageMeter load={loadOf(row)} resource={resource} />;
+  const loadOf = useLoad(rows);
+  const meter = (resource: Resource, row: UnitSetRow) => <UsageMeter load={loadOf(row)} resource={resource} />;
   return (
     <DataTable
       label={t('nav.databases')}
@@ -68,14 +68,31 @@ const meter = (resource: Resource, row: UnitSetRow) => <UsageMeter load={loadOf(
         {
           title: t('databases.ready'),
           sortKey: by('units'),
-          cell: (row) => (<>{row.readyUnits} / {row.units}<div className="upm-subtle upm-small" title={t('databases.primary')}>{row.state === 'Standby' ? t('databases.standby') : row.primary}</div></>),
-},
-{ title: t('load.cpu'), cell: (row) => meter('cpu', row) },
-{ title: t('load.connections'), cell: (row) => meter('connections', row) },
+          cell: (row) => (
+            <>
+              {row.readyUnits} / {row.units}
+              <div className="upm-subtle upm-small" title={t('databases.primary')}>
+                {row.state === 'Standby' ? t('databases.standby') : row.primary}
+              </div>
+            </>
+          ),
+        },
+        { title: t('load.cpu'), cell: (row) => meter('cpu', row) },
+        { title: t('load.connections'), cell: (row) => meter('connections', row) },
         {
           title: t('databases.storage'),
           sortKey: by('storageSize'),
-          cell: (row) => row.storageSize ? (<>{meter('storage', row)}{!loadOf(row)?.storage && <div className="upm-subtle upm-small">{t('load.of', { amount: row.storageSize })}</div>}</>) : NONE,
+          cell: (row) =>
+            row.storageSize ? (
+              <>
+                {meter('storage', row)}
+                {!loadOf(row)?.storage && (
+                  <div className="upm-subtle upm-small">{t('load.of', { amount: row.storageSize })}</div>
+                )}
+              </>
+            ) : (
+              NONE
+            ),
         },
         { title: t('databases.lastBackup'), sortKey: by('lastBackup'), cell: (row) => <LastBackup row={row} /> },
       ]}

@@ -33,7 +33,9 @@ export function UsageMeter({ load, resource, detailed }: Props) {
     percent !== undefined && `${percent}%`,
     request && t('load.request', { amount: show(request) }),
     unit,
-  ].filter(Boolean).join(' · ');
+  ]
+    .filter(Boolean)
+    .join(' · ');
   return (
     <div className="upm-usage" title={[details, load.message].join('\n').trim()}>
       <div className="upm-usage-value">{show(used)}</div>
@@ -43,7 +45,9 @@ export function UsageMeter({ load, resource, detailed }: Props) {
         </div>
       )}
       <div className="upm-subtle upm-small upm-nowrap">
-        {limit ? t(shared ? 'load.ofShared' : 'load.of', { amount: show(limit) }) : resource !== 'connections' && t('load.noLimit')}
+        {limit
+          ? t(shared ? 'load.ofShared' : 'load.of', { amount: show(limit) })
+          : resource !== 'connections' && t('load.noLimit')}
       </div>
       {detailed && <div className="upm-subtle upm-small">{details}</div>}
       {detailed && shared && <div className="upm-subtle upm-small">{t('load.sharedHelp')}</div>}

@@ -14,7 +14,10 @@ const nameOf = ({ cluster, project, name }: UnitSetRef) => `${cluster}/${project
 
 /** Reads the load of these databases while the tab is visible. Returns undefined for one that is stopped. */
 export function useLoad(rows: UnitSetRow[]): (row: UnitSetRow) => KnownLoad | undefined {
-  const names = rows.filter((row) => !row.stale && row.health !== 'stopped').map(nameOf).sort();
+  const names = rows
+    .filter((row) => !row.stale && row.health !== 'stopped')
+    .map(nameOf)
+    .sort();
   const results = useQueries({
     queries: Array.from({ length: Math.ceil(names.length / SETS_PER_REQUEST) }, (_, index) => {
       const unitSets = names.slice(index * SETS_PER_REQUEST, (index + 1) * SETS_PER_REQUEST).join();

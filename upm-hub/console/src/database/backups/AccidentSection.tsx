@@ -32,36 +32,83 @@ export function AccidentSection({ list, search, onOpen }: Props) {
   const selected = accidents.filter((one) => selection.includes(keyOf(one)));
   const rows = selected.length > 0 ? selected : accidents;
   const select = (marked: Accident[]) =>
-    marked.length === 1 && !notOwner ? onOpen({ kind: 'recover', accident: marked[0] }) : setSelection(marked.map(keyOf));
+    marked.length === 1 && !notOwner
+      ? onOpen({ kind: 'recover', accident: marked[0] })
+      : setSelection(marked.map(keyOf));
   const actions = (accident: Accident) =>
     (['recover', 'restore'] as const).map((kind) => (
-      <ActionButton key={kind} variant={kind === 'recover' ? 'secondary' : 'link'} size="sm" aria-label={`${t(`recovery.${kind}`)}: ${describe(accident)}`}
-        disabledReason={notOwner} onClick={() => onOpen({ kind, accident })}>
+      <ActionButton
+        key={kind}
+        variant={kind === 'recover' ? 'secondary' : 'link'}
+        size="sm"
+        aria-label={`${t(`recovery.${kind}`)}: ${describe(accident)}`}
+        disabledReason={notOwner}
+        onClick={() => onOpen({ kind, accident })}
+      >
         {t(`recovery.${kind}`)}
       </ActionButton>
     ));
   return (
-    <Section title={t('recovery.title')} description={t('recovery.help')}
-      actions={<ActionButton variant="secondary" disabledReason={notOwner} onClick={() => onOpen({ kind: 'recover' })}>{t('recovery.toTime')}</ActionButton>}>
-      {list.restorableFrom && <WindowTimeline list={list} start={list.restorableFrom} accidents={accidents} onSelect={select} />}
+    <Section
+      title={t('recovery.title')}
+      description={t('recovery.help')}
+      actions={
+        <ActionButton variant="secondary" disabledReason={notOwner} onClick={() => onOpen({ kind: 'recover' })}>
+          {t('recovery.toTime')}
+        </ActionButton>
+      }
+    >
+      {list.restorableFrom && (
+        <WindowTimeline list={list} start={list.restorableFrom} accidents={accidents} onSelect={select} />
+      )}
       <SearchForm search={search} onSearch={() => setSelection([])} />
       <ProblemAlert error={search.error} />
-      {result?.problem && <Alert variant="warning" isInline component="p" title={t('recovery.searchFailed')}><p className="upm-message">{result.problem}</p></Alert>}
+      {result?.problem && (
+        <Alert variant="warning" isInline component="p" title={t('recovery.searchFailed')}>
+          <p className="upm-message">{result.problem}</p>
+        </Alert>
+      )}
       {rows.length > 0 ? (
-        <DataTable label={t('recovery.accidents')} rows={rows.slice(0, limit)} rowKey={keyOf}
+        <DataTable
+          label={t('recovery.accidents')}
+          rows={rows.slice(0, limit)}
+          rowKey={keyOf}
           columns={[
-            { title: t('column.time'), cell: ({ time }) => (<><Time value={time} /><div className="upm-subtle upm-small"><Time value={time} absolute /></div></>) },
+            {
+              title: t('column.time'),
+              cell: ({ time }) => (
+                <>
+                  <Time value={time} />
+                  <div className="upm-subtle upm-small">
+                    <Time value={time} absolute />
+                  </div>
+                </>
+              ),
+            },
             { title: t('recovery.statement'), cell: (one) => <code>{describe(one)}</code> },
             { title: t('recovery.database'), cell: (one) => one.database || t('recovery.unknownName') },
             { title: t('recovery.transaction'), cell: (one) => <span className="upm-break">{one.transaction}</span> },
             { title: t('common.actions'), kind: 'actions', cell: actions },
-          ]} />
+          ]}
+        />
       ) : (
-        result && !search.searching && !result.problem && <p>{result.searched ? t('recovery.none') : t('recovery.notSearched')}</p>
+        result &&
+        !search.searching &&
+        !result.problem && <p>{result.searched ? t('recovery.none') : t('recovery.notSearched')}</p>
       )}
-      {rows.length > limit && <Button variant="link" onClick={() => setLimit(limit + MORE_ROWS)}>{t('showMore', { remaining: rows.length - limit })}</Button>}
-      {selected.length > 0 && <Button variant="link" onClick={() => setSelection([])}>{t('recovery.showAll')}</Button>}
-      {result?.notes.map((note) => <Alert key={note} variant="info" isInline isPlain component="p" title={note} />)}
+      {rows.length > limit && (
+        <Button variant="link" onClick={() => setLimit(limit + MORE_ROWS)}>
+          {t('showMore', { remaining: rows.length - limit })}
+        </Button>
+      )}
+      {selected.length > 0 && (
+        <Button variant="link" onClick={() => setSelection([])}>
+          {t('recovery.showAll')}
+        </Button>
+      )}
+      {result?.notes.map((note) => (
+        <Alert key={note} variant="info" isInline isPlain component="p" title={note} />
+      ))}
     </Section>
   );
 }
@@ -72,17 +119,40 @@ function SearchForm({ search, onSearch }: { search: AccidentSearch; onSearch: ()
   const { values, update } = useForm({ database: '', table: '' });
   const searched = search.result?.searched;
   return (
-    <form className="upm-row upm-db-accident-filter" onSubmit={(event) => {
+    <form
+      className="upm-row upm-db-accident-filter"
+      onSubmit={(event) => {
         event.preventDefault();
         onSearch();
         search.run({ database: optional(values.database), table: optional(values.table) });
-      }}>
-      {!search.denial && (['database', 'table'] as const).map((name) => (
-        <TextInput key={name} aria-label={t(`recovery.filter.${name}`)} placeholder={t(`recovery.filter.${name}`)} value={values[name]} onChange={(_, text) => update({ [name]: text })} />
-      ))}
-      <ActionButton type="submit" variant="tertiary" isLoading={search.searching || undefined} spinnerAriaValueText={t('recovery.searching')} disabledReason={search.denial}>{t('recovery.search')}</ActionButton>
+      }}
+    >
+      {!search.denial &&
+        (['database', 'table'] as const).map((name) => (
+          <TextInput
+            key={name}
+            aria-label={t(`recovery.filter.${name}`)}
+            placeholder={t(`recovery.filter.${name}`)}
+            value={values[name]}
+            onChange={(_, text) => update({ [name]: text })}
+          />
+        ))}
+      <ActionButton
+        type="submit"
+        variant="tertiary"
+        isLoading={search.searching || undefined}
+        spinnerAriaValueText={t('recovery.searching')}
+        disabledReason={search.denial}
+      >
+        {t('recovery.search')}
+      </ActionButton>
       <span role="status" className="upm-subtle upm-small">
-        {search.searching && t('recovery.searching')} {searched && <>{t('recovery.searched')} <Time value={searched} absolute /></>}
+        {search.searching && t('recovery.searching')}{' '}
+        {searched && (
+          <>
+            {t('recovery.searched')} <Time value={searched} absolute />
+          </>
+        )}
       </span>
     </form>
   );

@@ -2,7 +2,14 @@ import { Button, Label } from '@patternfly/react-core';
 import ArchiveIcon from '@patternfly/react-icons/dist/esm/icons/archive-icon';
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { discardBackup, listBackups, listBackupSchedules, type Accident, type Backup, type BackupList } from '../../api';
+import {
+  discardBackup,
+  listBackups,
+  listBackupSchedules,
+  type Accident,
+  type Backup,
+  type BackupList,
+} from '../../api';
 import { labelOf } from '../../forms/schema';
 import { ActionButton } from '../../shared/ActionButton';
 import { ChangeDialog } from '../../shared/ChangeDialog';
@@ -30,7 +37,10 @@ import { RestoreDialog } from './RestoreDialog';
 import { ScheduleSection } from './ScheduleSection';
 import './backups.css';
 
-type OpenDialog = { kind: 'backup' } | { kind: 'restore' | 'recover'; backup?: Backup; accident?: Accident } | { kind: 'discard'; backup: Backup };
+type OpenDialog =
+  | { kind: 'backup' }
+  | { kind: 'restore' | 'recover'; backup?: Backup; accident?: Accident }
+  | { kind: 'discard'; backup: Backup };
 
 function useBackups(cursor?: string) {
   const { path } = useDatabase();
@@ -45,16 +55,20 @@ export default function BackupsTab() {
   const notOperator = useDenial('operate');
   const notOwner = useDenial('own');
   const { data: recoveries, error } = useRecoveries();
-const canRecover = recoveries !== undefined && !recoveries.obstacle;
-const search = useAccidentSearch(canRecover);
-const close = () => setDialog(undefined);
+  const canRecover = recoveries !== undefined && !recoveries.obstacle;
+  const search = useAccidentSearch(canRecover);
+  const close = () => setDialog(undefined);
   const content = (list: BackupList) => (
     <>
       <Figures list={list} />
-{list.pointInTime && <ProblemAlert error={error} />}
-{recoveries && <RecoverySection recoveries={recoveries.items} accidents={search.accidents} />}
-{canRecover && <AccidentSection list={list} search={search} onOpen={setDialog} />}
-{recoveries?.obstacle && (recoveries.supported || list.pointInTime) && <Section title={t('recovery.title')}><p className="upm-subtle upm-message">{recoveries.obstacle}</p></Section>}
+      {list.pointInTime && <ProblemAlert error={error} />}
+      {recoveries && <RecoverySection recoveries={recoveries.items} accidents={search.accidents} />}
+      {canRecover && <AccidentSection list={list} search={search} onOpen={setDialog} />}
+      {recoveries?.obstacle && (recoveries.supported || list.pointInTime) && (
+        <Section title={t('recovery.title')}>
+          <p className="upm-subtle upm-message">{recoveries.obstacle}</p>
+        </Section>
+      )}
       <ScheduleSection query={schedules} actions={list.actions} />
       <Section
         title={t('tab.backups')}
@@ -80,10 +94,17 @@ const close = () => setDialog(undefined);
         <BackupDialog actions={list.actions} policy={schedules.data?.policy} onClose={close} />
       )}
       {dialog?.kind === 'restore' && (
-        <RestoreDialog list={list} backup={dialog.backup} accidents={search.accidents} accident={dialog.accident} scheduled={Boolean(schedules.data?.policy)} onClose={close} />
+        <RestoreDialog
+          list={list}
+          backup={dialog.backup}
+          accidents={search.accidents}
+          accident={dialog.accident}
+          scheduled={Boolean(schedules.data?.policy)}
+          onClose={close}
+        />
       )}
       {dialog?.kind === 'recover' && <RecoverDialog list={list} accident={dialog.accident} onClose={close} />}
-{dialog?.kind === 'discard' && (
+      {dialog?.kind === 'discard' && (
         <ChangeDialog
           title={t('backups.discardTitle', { name: dialog.backup.name })}
           submitLabel={t('common.delete')}

@@ -34,15 +34,43 @@ export function RecoverDialog({ list, accident, onClose }: Props) {
     ...(accident ? { before: accident } : { until: time.until }),
   };
   return (
-    <ChangeDialog title={t('recovery.dialog', { name: path.name })} description={t('recovery.dialogHelp')} submitLabel={t('recovery.recover')}
-      incomplete={(!body.database && t('recovery.needsDatabase')) || (body.table === '' && t('recovery.needsTable')) || (!accident && time.error)}
-      request={(options) => recover({ path, body, ...options })} onClose={onClose}>
-      {accident && <p className="upm-break">{t('recovery.asBefore', { statement: describe(accident), time: format.time(accident.time) })}</p>}
-      <ChoiceField {...bind('scope')} label={t('recovery.what')} tiles
-        choices={['table', 'database'].map((value) => ({ value, label: t(`recovery.scope.${value}`), description: t(`recovery.scope.${value}Help`) }))} />
+    <ChangeDialog
+      title={t('recovery.dialog', { name: path.name })}
+      description={t('recovery.dialogHelp')}
+      submitLabel={t('recovery.recover')}
+      incomplete={
+        (!body.database && t('recovery.needsDatabase')) ||
+        (body.table === '' && t('recovery.needsTable')) ||
+        (!accident && time.error)
+      }
+      request={(options) => recover({ path, body, ...options })}
+      onClose={onClose}
+    >
+      {accident && (
+        <p className="upm-break">
+          {t('recovery.asBefore', { statement: describe(accident), time: format.time(accident.time) })}
+        </p>
+      )}
+      <ChoiceField
+        {...bind('scope')}
+        label={t('recovery.what')}
+        tiles
+        choices={['table', 'database'].map((value) => ({
+          value,
+          label: t(`recovery.scope.${value}`),
+          description: t(`recovery.scope.${value}Help`),
+        }))}
+      />
       <div className="upm-fields">
-        <TextField {...bind('database')} label={t('recovery.database')} help={t('recovery.databaseHelp', { name: path.name })} required />
-        {values.scope === 'table' && <TextField {...bind('table')} label={t('recovery.table')} help={t('recovery.tableHelp')} required />}
+        <TextField
+          {...bind('database')}
+          label={t('recovery.database')}
+          help={t('recovery.databaseHelp', { name: path.name })}
+          required
+        />
+        {values.scope === 'table' && (
+          <TextField {...bind('table')} label={t('recovery.table')} help={t('recovery.tableHelp')} required />
+        )}
       </div>
       {!accident && time.fields}
     </ChangeDialog>

@@ -23,7 +23,12 @@ export function RecoverySection({ recoveries, accidents }: { recoveries: Recover
   const [showsAll, setShowsAll] = useState(false);
   const [deleted, setDeleted] = useState<Recovery>();
   // One that ends while the user watches stays, so that its result can be read.
-  const [older] = useState(() => recoveries.slice(1).filter(hasEnded).map(({ name }) => name));
+  const [older] = useState(() =>
+    recoveries
+      .slice(1)
+      .filter(hasEnded)
+      .map(({ name }) => name),
+  );
   const shown = recoveries.filter(({ name }, index) => showsAll || index === 0 || !older.includes(name));
   return (
     <>
@@ -32,12 +37,21 @@ export function RecoverySection({ recoveries, accidents }: { recoveries: Recover
           {shown.map((one) => (
             <RecoveryView key={one.name} recovery={one} accidents={accidents} onDelete={() => setDeleted(one)} />
           ))}
-          {shown.length < recoveries.length && <Button variant="link" onClick={() => setShowsAll(true)}>{t('showMore', { remaining: recoveries.length - shown.length })}</Button>}
+          {shown.length < recoveries.length && (
+            <Button variant="link" onClick={() => setShowsAll(true)}>
+              {t('showMore', { remaining: recoveries.length - shown.length })}
+            </Button>
+          )}
         </Section>
       )}
       {deleted && (
-        <ChangeDialog title={t(deletionKey(deleted))} description={t(`${deletionKey(deleted)}Help`)} submitLabel={t(deletionKey(deleted))}
-          request={(options) => deleteRecovery({ path: { ...path, id: deleted.name }, ...options })} onClose={() => setDeleted(undefined)} />
+        <ChangeDialog
+          title={t(deletionKey(deleted))}
+          description={t(`${deletionKey(deleted)}Help`)}
+          submitLabel={t(deletionKey(deleted))}
+          request={(options) => deleteRecovery({ path: { ...path, id: deleted.name }, ...options })}
+          onClose={() => setDeleted(undefined)}
+        />
       )}
     </>
   );
@@ -45,7 +59,15 @@ export function RecoverySection({ recoveries, accidents }: { recoveries: Recover
 
 const deletionKey = (recovery: Recovery) => (hasEnded(recovery) ? 'recovery.remove' : 'recovery.cancel');
 
-function RecoveryView({ recovery, accidents, onDelete }: { recovery: Recovery; accidents: Accident[]; onDelete: () => void }) {
+function RecoveryView({
+  recovery,
+  accidents,
+  onDelete,
+}: {
+  recovery: Recovery;
+  accidents: Accident[];
+  onDelete: () => void;
+}) {
   const { t } = useTranslation('database');
   const describe = useAccidentText();
   const notOwner = useDenial('own');
@@ -67,18 +89,45 @@ function RecoveryView({ recovery, accidents, onDelete }: { recovery: Recovery; a
           <strong className="upm-break">{title}</strong>
           <PhaseLabel phase={deleting ? 'Discarding' : step > 0 ? 'Running' : phase} />
           <span className="upm-subtle upm-small upm-break">
-            {accident ? t('recovery.before', { statement: describe(accident) }) : t('recovery.asOf', { until })} · {name} · <Time value={created} />
+            {accident ? t('recovery.before', { statement: describe(accident) }) : t('recovery.asOf', { until })} ·{' '}
+            {name} · <Time value={created} />
           </span>
         </div>
-        <ActionButton variant="link" size="sm" disabledReason={notOwner || (deleting && t('phase.Discarding'))} onClick={onDelete}>{t(deletionKey(recovery))}</ActionButton>
+        <ActionButton
+          variant="link"
+          size="sm"
+          disabledReason={notOwner || (deleting && t('phase.Discarding'))}
+          onClick={onDelete}
+        >
+          {t(deletionKey(recovery))}
+        </ActionButton>
       </div>
-      {step > 0 && <Progress size="sm" measureLocation="none" value={(100 * (step - 0.5)) / STEPS.length} title={t('recovery.stepOf', { step, steps: STEPS.length, title: t(`recovery.step.${phase}`) })} />}
-      {running && <p role="status" className="upm-message upm-subtle">{message}</p>}
-      {problem && <Alert variant="danger" isInline component="p" title={t('recovery.failed')}><p className="upm-message">{problem}</p></Alert>}
+      {step > 0 && (
+        <Progress
+          size="sm"
+          measureLocation="none"
+          value={(100 * (step - 0.5)) / STEPS.length}
+          title={t('recovery.stepOf', { step, steps: STEPS.length, title: t(`recovery.step.${phase}`) })}
+        />
+      )}
+      {running && (
+        <p role="status" className="upm-message upm-subtle">
+          {message}
+        </p>
+      )}
+      {problem && (
+        <Alert variant="danger" isInline component="p" title={t('recovery.failed')}>
+          <p className="upm-message">{problem}</p>
+        </Alert>
+      )}
       {recovered && <RecoveredTables data={recovered} />}
       {warnings.length > 0 && (
         <Alert variant="warning" isInline component="p" title={t('recovery.notes')}>
-          {warnings.map((note) => <p key={note} className="upm-message">{note}</p>)}
+          {warnings.map((note) => (
+            <p key={note} className="upm-message">
+              {note}
+            </p>
+          ))}
         </Alert>
       )}
     </article>
@@ -91,13 +140,20 @@ function RecoveredTables({ data: { database, tableCount, rows, tables } }: { dat
   return (
     <>
       <p role="status" className="upm-break">
-        {t('recovery.result', { database })} {tableCount !== 1 && t('recovery.totals', { tables: format.number(tableCount), rows: format.number(rows) })}
+        {t('recovery.result', { database })}{' '}
+        {tableCount !== 1 && t('recovery.totals', { tables: format.number(tableCount), rows: format.number(rows) })}
       </p>
-      {tables.length > 0 && <DataTable label={t('recovery.tables')} rows={tables} rowKey={({ name }) => name}
-        columns={[
-          { title: t('recovery.recoveredAs'), cell: ({ name }) => <code>{name}</code> },
-          { title: t('recovery.rows'), kind: 'number', cell: (table) => format.number(table.rows) },
-        ]} />}
+      {tables.length > 0 && (
+        <DataTable
+          label={t('recovery.tables')}
+          rows={tables}
+          rowKey={({ name }) => name}
+          columns={[
+            { title: t('recovery.recoveredAs'), cell: ({ name }) => <code>{name}</code> },
+            { title: t('recovery.rows'), kind: 'number', cell: (table) => format.number(table.rows) },
+          ]}
+        />
+      )}
     </>
   );
 }

@@ -19,8 +19,8 @@ interface Props {
   list: BackupList;
   backup?: Backup;
   accidents: Accident[];
-accident?: Accident;
-scheduled: boolean;
+  accident?: Accident;
+  scheduled: boolean;
   onClose: () => void;
 }
 
@@ -34,8 +34,8 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
   const [target, setTarget] = useState<Target>(backup ? 'backup' : accident ? 'accident' : 'latest');
   const targets: Target[] = list.pointInTime ? ['latest', 'backup', 'time'] : ['latest', 'backup'];
   const before = useAccidentChoice(accidents, accident);
-if (before.accident) targets.push('accident');
-const time = usePointInTime(list);
+  if (before.accident) targets.push('accident');
+  const time = usePointInTime(list);
   const { values, bind } = useForm({
     name: `${path.name}-restored`,
     backup: (backup ?? backups[0])?.name ?? '',
@@ -53,7 +53,7 @@ const time = usePointInTime(list);
     backup: target === 'backup' ? values.backup : undefined,
     until: target === 'time' ? time.until : undefined,
     before: target === 'accident' ? before.accident : undefined,
-units: typeof units === 'number' ? units : undefined,
+    units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),
     copyDeclared: values.copyDeclared || undefined,
     continueBackups: values.continueBackups || undefined,
@@ -93,7 +93,8 @@ units: typeof units === 'number' ? units : undefined,
           }))}
         />
       )}
-      {target === 'time' && time.fields}{target === 'accident' && before.field}
+      {target === 'time' && time.fields}
+      {target === 'accident' && before.field}
       <div className="upm-fields">
         <TextField
           {...bind('units')}
@@ -116,4 +117,3 @@ units: typeof units === 'number' ? units : undefined,
     </ChangeDialog>
   );
 }
-

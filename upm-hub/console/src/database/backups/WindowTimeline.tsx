@@ -24,22 +24,47 @@ export function WindowTimeline({ list, start, accidents, onSelect }: Props) {
   const now = useNow();
   const at = (time: string) => percentAt(time, Date.parse(start), now);
   const uncertainFrom = list.restorableUntil ?? (list.endUnknown ? start : undefined);
-  const gaps = [...(list.gaps ?? []), ...(uncertainFrom ? [{ from: uncertainFrom, until: new Date(now).toISOString() }] : [])];
+  const gaps = [
+    ...(list.gaps ?? []),
+    ...(uncertainFrom ? [{ from: uncertainFrom, until: new Date(now).toISOString() }] : []),
+  ];
   const markers = toMarkers(accidents, ({ time }) => at(time), (100 * MARKER_PIXELS) / width);
   return (
     <div role="group" aria-label={t('recovery.timeline')}>
       <div ref={measured} className="upm-db-window">
         {gaps.map(({ from, until }) => (
-          <span key={from} className="upm-db-window-gap" style={{ left: `${at(from)}%`, right: `${100 - at(until)}%` }} title={`${format.time(from)} – ${format.time(until)}`} />
+          <span
+            key={from}
+            className="upm-db-window-gap"
+            style={{ left: `${at(from)}%`, right: `${100 - at(until)}%` }}
+            title={`${format.time(from)} – ${format.time(until)}`}
+          />
         ))}
-        {list.items.map(({ name, ended, restorable }) => restorable && ended && (
-          <span key={name} className="upm-db-window-backup" style={{ left: `${at(ended)}%` }} title={`${name} · ${format.time(ended)}`} />
-        ))}
+        {list.items.map(
+          ({ name, ended, restorable }) =>
+            restorable &&
+            ended && (
+              <span
+                key={name}
+                className="upm-db-window-backup"
+                style={{ left: `${at(ended)}%` }}
+                title={`${name} · ${format.time(ended)}`}
+              />
+            ),
+        )}
         {markers.toReversed().map(({ percent, items }) => {
           const what = items.length > 1 ? t('recovery.several', { number: items.length }) : describe(items[0]);
           const label = `${what} · ${format.time(items[0].time)}`;
           return (
-            <button key={keyOf(items[0])} type="button" className="upm-db-window-accident" style={{ left: `${percent}%` }} title={label} aria-label={label} onClick={() => onSelect(items)}>
+            <button
+              key={keyOf(items[0])}
+              type="button"
+              className="upm-db-window-accident"
+              style={{ left: `${percent}%` }}
+              title={label}
+              aria-label={label}
+              onClick={() => onSelect(items)}
+            >
               {items.length > 1 ? items.length : '!'}
             </button>
           );
@@ -49,7 +74,9 @@ export function WindowTimeline({ list, start, accidents, onSelect }: Props) {
         <span>{format.time(start)}</span>
         <span className="upm-row upm-db-window-legend">
           {['backup', 'accident', ...(gaps.length > 0 ? ['gap'] : [])].map((kind) => (
-            <span key={kind}><span className={`upm-db-window-${kind}`} /> {t(`recovery.legend.${kind}`)}</span>
+            <span key={kind}>
+              <span className={`upm-db-window-${kind}`} /> {t(`recovery.legend.${kind}`)}
+            </span>
           ))}
         </span>
         <span>{t('recovery.now')}</span>

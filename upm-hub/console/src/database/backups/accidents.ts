@@ -6,9 +6,13 @@ import { keys } from '../../shared/keys';
 import { queryClient, useApi } from '../../shared/queries';
 import { useDatabase, useDenial } from '../context';
 
-interface Filter { database?: string; table?: string }
+interface Filter {
+  database?: string;
+  table?: string;
+}
 
-export const keyOf = ({ target, kind, database, qualifiedTable }: Accident) => JSON.stringify([target, kind, database, qualifiedTable]);
+export const keyOf = ({ target, kind, database, qualifiedTable }: Accident) =>
+  JSON.stringify([target, kind, database, qualifiedTable]);
 
 /** Returns an accident in the words of its statement, such as "DROP TABLE public.items". */
 export function useAccidentText() {
@@ -22,8 +26,11 @@ export function useAccidentSearch(enabled: boolean) {
   const { path } = useDatabase();
   const denial = useDenial('operate');
   const [filter, setFilter] = useState<Filter>({});
-  const { data, error } = useApi(keys.unitSet(path, 'accidents', filter), (signal) => listAccidents({ path, query: filter, signal }),
-    { enabled, refetchInterval: ({ state }) => (state.data?.searching ? 2000 : false) });
+  const { data, error } = useApi(
+    keys.unitSet(path, 'accidents', filter),
+    (signal) => listAccidents({ path, query: filter, signal }),
+    { enabled, refetchInterval: ({ state }) => (state.data?.searching ? 2000 : false) },
+  );
   const start = useMutation({
     mutationFn: (query: Filter) => searchAccidents({ path, query }),
     onSuccess: ({ data }, query) => queryClient.setQueryData(keys.unitSet(path, 'accidents', query), data),

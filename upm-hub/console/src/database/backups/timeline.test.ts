@@ -3,7 +3,12 @@ import { percentAt, toMarkers } from './timeline';
 
 it('keeps each time on the timeline, also in a window without length', () => {
   const time = new Date(2000).toISOString();
-  expect([percentAt(time, 1000, 5000), percentAt(time, 3000, 5000), percentAt(time, 0, 1000), percentAt(time, 2000, 2000)]).toEqual([25, 0, 100, 0]);
+  expect([
+    percentAt(time, 1000, 5000),
+    percentAt(time, 3000, 5000),
+    percentAt(time, 0, 1000),
+    percentAt(time, 2000, 2000),
+  ]).toEqual([25, 0, 100, 0]);
 });
 
 it('merges markers that would overlap, but no endless chain of them', () => {

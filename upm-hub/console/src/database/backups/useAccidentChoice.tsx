@@ -15,9 +15,13 @@ export function useAccidentChoice(current: Accident[], initial?: Accident) {
   if (accidents.length === 0 && current.length > 0) setAccidents(current);
   const accident = chosen ?? accidents[0];
   const field = accident && (
-    <SelectField name="before" label={t('recovery.accident')} value={keyOf(accident)}
+    <SelectField
+      name="before"
+      label={t('recovery.accident')}
+      value={keyOf(accident)}
       onChange={(key) => setChosen(accidents.find((one) => keyOf(one) === key))}
-      options={accidents.map((one) => ({ value: keyOf(one), label: `${format.time(one.time)} · ${describe(one)}` }))} />
+      options={accidents.map((one) => ({ value: keyOf(one), label: `${format.time(one.time)} · ${describe(one)}` }))}
+    />
   );
   return { accident, field };
 }

@@ -25,8 +25,8 @@ interface Props {
   metric: Metric;
   samples: UnitSamples[];
   /** Has the request and the limit, if the metric is a resource of the container. */
-usage?: Usage;
-pinned: boolean;
+  usage?: Usage;
+  pinned: boolean;
   onTogglePin: () => void;
 }
 
@@ -41,8 +41,11 @@ export function ChartCard({ metric, samples, usage, pinned, onTogglePin }: Props
   const data = useMemo(() => chartData(samples, name, variant), [samples, name, variant]);
   const quantity = quantityOf(name);
   const format = useCallback(
-    (value: number, digits?: number) => {const text = formatSample(value, quantity, rate ? '/s' : '', digits);
-return quantity === 'cores' ? t('load.cores', { count: Number(text) }) : text;}, [quantity, rate, t],
+    (value: number, digits?: number) => {
+      const text = formatSample(value, quantity, rate ? '/s' : '', digits);
+      return quantity === 'cores' ? t('load.cores', { count: Number(text) }) : text;
+    },
+    [quantity, rate, t],
   );
   const prefix = [engine.replaceAll('-', '_'), 'upm'].find((one) => name.startsWith(`${one}_`));
   const ownKey = `metrics.name.${name}`;
@@ -67,7 +70,13 @@ return quantity === 'cores' ? t('load.cores', { count: Number(text) }) : text;},
           <h2>{title}</h2>
           <p className="upm-subtle upm-small" title={`${name}: ${help}`}>
             {help || name}
-          </p>{usage && <p className="upm-small">{usage.request && `${t('load.request', { amount: format(usage.request) })} · `}{usage.limit ? t('load.limit', { amount: format(usage.limit) }) : t('load.noLimit')}</p>}
+          </p>
+          {usage && (
+            <p className="upm-small">
+              {usage.request && `${t('load.request', { amount: format(usage.request) })} · `}
+              {usage.limit ? t('load.limit', { amount: format(usage.limit) }) : t('load.noLimit')}
+            </p>
+          )}
         </div>
         {variants.length > 1 && (
           <CompactSelect
@@ -94,7 +103,8 @@ return quantity === 'cores' ? t('load.cores', { count: Number(text) }) : text;},
       <Plot
         data={data}
         label={[title, ...description].join(' ')}
-        quantity={quantity} limit={usage?.limit}
+        quantity={quantity}
+        limit={usage?.limit}
         format={format}
         onCursor={setCursor}
       />

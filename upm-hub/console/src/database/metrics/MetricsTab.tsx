@@ -58,8 +58,8 @@ export default function MetricsTab() {
   const [limit, setLimit] = useState(PAGE);
   const { samples, metrics, errors, isPending } = useMetrics(units, range);
   const { row } = useDatabase().detail;
-const load = useLoad([row])(row);
-const agentOnly = samples.some(({ source }) => source === 'agent');
+  const load = useLoad([row])(row);
+  const agentOnly = samples.some(({ source }) => source === 'agent');
   // A lone comma stands for no charts, since an empty text stands for the default ones.
   const pinned = pinnedText ? pinnedText.split(',').filter(Boolean) : defaultSelection(metrics);
   const togglePin = (name: string) =>
@@ -106,7 +106,10 @@ const agentOnly = samples.some(({ source }) => source === 'agent');
           <ChartCard
             key={metric.name}
             metric={metric}
-            samples={samples} usage={{ upm_container_cpu_seconds_total: load?.cpu, upm_container_memory_bytes: load?.memory }[metric.name]}
+            samples={samples}
+            usage={
+              { upm_container_cpu_seconds_total: load?.cpu, upm_container_memory_bytes: load?.memory }[metric.name]
+            }
             pinned={pinned.includes(metric.name)}
             onTogglePin={() => togglePin(metric.name)}
           />

@@ -15,8 +15,8 @@ interface Props {
   data: ChartData;
   label: string;
   quantity: Quantity;
-/** The axis reaches at least this value, so that a line's height shows how much of it is used. */
-limit?: number;
+  /** The axis reaches at least this value, so that a line's height shows how much of it is used. */
+  limit?: number;
   format: (value: number, digits?: number) => string;
   onCursor: (index: number | undefined) => void;
 }
@@ -62,7 +62,9 @@ export function Plot({ data, label, quantity, limit = 0, format, onCursor }: Pro
         padding: [10, 16, 0, 0],
         legend: { show: false },
         cursor: { y: false, sync: { key: 'metrics' }, drag: { x: false, y: false } },
-        scales: { y: fromZero ? { range: (_, low, high) => [Math.min(0, low ?? 0), Math.max(high * 1.1, limit) || 1] } : {} },
+        scales: {
+          y: fromZero ? { range: (_, low, high) => [Math.min(0, low ?? 0), Math.max(high * 1.1, limit) || 1] } : {},
+        },
         axes: [
           { ...axis, size: 28, space: 64, values: timeLabels },
           {

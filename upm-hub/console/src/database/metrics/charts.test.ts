@@ -38,8 +38,10 @@ it('adds up counts, but not sizes', () => {
 });
 
 it("prefers the users' transactions to a count that includes UPM's checks", () => {
-const both = ['x_transactions_total', 'x_user_transactions_total'].map((name) => series(name, [1], {}, true));
-expect(defaultSelection(listMetrics([{ unit: 'a', timestamps: [10], series: both }]))[0]).toBe('x_user_transactions_total');
+  const both = ['x_transactions_total', 'x_user_transactions_total'].map((name) => series(name, [1], {}, true));
+  expect(defaultSelection(listMetrics([{ unit: 'a', timestamps: [10], series: both }]))[0]).toBe(
+    'x_user_transactions_total',
+  );
 });
 
 it.each([
@@ -63,7 +65,7 @@ it.each([
 it.each([
   ['x_sent_bytes_total', 1536, '/s', '1.5 KiB/s'],
   ['x_lag_seconds', 0, '', '0 s'],
-['x_cpu_seconds_total', 0.0246, '/s', '0.0246'],
+  ['x_cpu_seconds_total', 0.0246, '/s', '0.0246'],
   ['x_lag_seconds', 0.0042, '', '4.2 ms'],
   ['x_uptime_seconds', 7200, '', '2 h'],
   ['x_queries_total', 12345, '/s', '12.3k/s'],

@@ -96,7 +96,14 @@ export function summarize(values: Sample[]): { latest: number; minimum: number; 
 const TOPICS: { rate: boolean; patterns: RegExp[] }[] = [
   {
     rate: true,
-    patterns: [/_user_transactions$/, /_queries$/, /_transactions$/, /_commands$/, /_records_in$/, /_(requests|operations|proposals)/],
+    patterns: [
+      /_user_transactions$/,
+      /_queries$/,
+      /_transactions$/,
+      /_commands$/,
+      /_records_in$/,
+      /_(requests|operations|proposals)/,
+    ],
   },
   { rate: false, patterns: [/_connected$/, /_connections$/, /_sessions$/, /_clients$/] },
   { rate: true, patterns: [/^upm_container_cpu_seconds$/] },

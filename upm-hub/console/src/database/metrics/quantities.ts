@@ -6,7 +6,7 @@ export type Quantity = 'bytes' | 'seconds' | 'timestamp' | 'count' | 'cores';
 export function quantityOf(name: string): Quantity {
   const base = withoutTotal(name);
   if (name.endsWith('_cpu_seconds_total')) return 'cores';
-if (base.endsWith('_timestamp_seconds')) return 'timestamp';
+  if (base.endsWith('_timestamp_seconds')) return 'timestamp';
   if (base.endsWith('_seconds')) return 'seconds';
   return base.endsWith('_bytes') ? 'bytes' : 'count';
 }
@@ -29,7 +29,7 @@ const SCALES: Record<Exclude<Quantity, 'timestamp' | 'cores'>, Scale> = {
 export function formatSample(value: number, quantity: Quantity, per: '' | '/s', digits = 3): string {
   if (quantity === 'timestamp') return new Date(value * 1000).toISOString().slice(0, 16).replace('T', ' ') + 'Z';
   if (quantity === 'cores') return String(Number(value.toPrecision(digits)));
-const scale = SCALES[quantity];
+  const scale = SCALES[quantity];
   const size = Math.abs(value) || 1;
   const [factor, suffix] = scale.filter(([limit]) => limit <= size).at(-1) ?? scale[0] ?? [1, ''];
   return `${Number((value / factor).toPrecision(digits))}${suffix}${per}`;

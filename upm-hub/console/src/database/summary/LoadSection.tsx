@@ -12,14 +12,16 @@ export function LoadSection() {
   return (
     <Section title={t('load.title')} description={load.message}>
       <dl className="upm-db-load">
-        {(['cpu', 'memory', 'connections', 'storage'] as const).filter((resource) => resource !== 'storage' || row.storageSize).map((resource) => (
-          <div key={resource}>
-            <dt className="upm-subtle">{t(`load.${resource}`)}</dt>
-            <dd>
-              <UsageMeter {...{ load, resource }} detailed />
-            </dd>
-          </div>
-        ))}
+        {(['cpu', 'memory', 'connections', 'storage'] as const)
+          .filter((resource) => resource !== 'storage' || row.storageSize)
+          .map((resource) => (
+            <div key={resource}>
+              <dt className="upm-subtle">{t(`load.${resource}`)}</dt>
+              <dd>
+                <UsageMeter {...{ load, resource }} detailed />
+              </dd>
+            </div>
+          ))}
       </dl>
     </Section>
   );

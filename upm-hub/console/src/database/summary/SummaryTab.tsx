@@ -25,7 +25,7 @@ export default function SummaryTab() {
   const { t } = useTranslation('database');
   const { detail } = useDatabase();
   const isSingle = hasOneUnit(detail);
-const warnings = detail.status.warnings ?? [];
+  const warnings = detail.status.warnings ?? [];
   return (
     <>
       {isStarting(detail) ? (
@@ -41,7 +41,8 @@ const warnings = detail.status.warnings ?? [];
             />
           )}
           <Concerns />
-          <RunningOperations /><LoadSection />
+          <RunningOperations />
+          <LoadSection />
         </>
       )}
       <OpenTickets />
@@ -55,7 +56,7 @@ const warnings = detail.status.warnings ?? [];
         </div>
       </div>
       {isSingle && <TopologySection />}
-{warnings.length > 0 && (
+      {warnings.length > 0 && (
         <Alert variant="info" isInline component="p" title={t('summary.warnings')}>
           {warnings.map((warning) => (
             <p key={warning} className="upm-message">
@@ -113,7 +114,12 @@ function Details() {
     <Section title={t('summary.details')}>
       <Facts
         items={[
-          [t('summary.mode'), row.units === 1 ? t('summary.singleUnit') : engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode],
+          [
+            t('summary.mode'),
+            row.units === 1
+              ? t('summary.singleUnit')
+              : engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode,
+          ],
           [t('summary.memory'), row.memory],
           [t('backups.last'), hasBackups && backupsLink],
           ...safeguards,

@@ -1,7 +1,7 @@
 package io.upm.hub;
 
-import java.time.Instant;
 import io.upm.hub.recorded.RecordedHub;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -130,7 +130,8 @@ record ApiProbe(
             "/databases",
             "/database-users",
             "/backups",
-            "/backup-schedules", "/recoveries",
+            "/backup-schedules",
+            "/recoveries",
             "/units/" + name + "-0/activity",
             "/units/" + name + "-0/metrics")) {
       probes.add(read(Right.VIEW, set + part, get));
@@ -216,10 +217,14 @@ record ApiProbe(
     String topology = "PATCH shop/postgresreplications/orders";
     String reader = ORDERS + "/database-users/orders-reader";
     return List.of(
-read(Right.VIEW, ORDERS + "/accidents", "GET shop/grpccalls"),
-write(Right.OPERATE, "POST " + ORDERS + "/accidents/search", "{}", "POST shop/grpccalls"),
-write(Right.OWN, "POST " + ORDERS + "/recoveries", "{'database':'shop','until':'%s'}".formatted(Instant.now()), "POST shop/recoveries"),
-delete(Right.OWN, ORDERS + "/recoveries/orders-done", "DELETE shop/recoveries/any"),
+        read(Right.VIEW, ORDERS + "/accidents", "GET shop/grpccalls"),
+        write(Right.OPERATE, "POST " + ORDERS + "/accidents/search", "{}", "POST shop/grpccalls"),
+        write(
+            Right.OWN,
+            "POST " + ORDERS + "/recoveries",
+            "{'database':'shop','until':'%s'}".formatted(Instant.now()),
+            "POST shop/recoveries"),
+        delete(Right.OWN, ORDERS + "/recoveries/orders-done", "DELETE shop/recoveries/any"),
         write(
             Right.DEVELOP,
             "POST " + reader + "/password",

@@ -233,12 +233,18 @@ abstract class FleetApiCases extends OnRecordedHub {
 
   @Test
   void showsTheLoadOfTheSetsThatTheUserMayView() {
-    String path = "/load?unitSets=local/shop/orders,local/shop/billing,local/analytics/warehouse,local/shop/none,none/a/b";
+    String path =
+        "/load?unitSets=local/shop/orders,local/shop/billing,local/analytics/warehouse,local/shop/none,none/a/b";
 
     assertThat(viewer.get(path).each("name")).containsExactly("orders", "billing");
-    eventually(() -> assertHas(named(viewer.get(path), "orders"),
-        "{'connections':{'unit':'orders-1','used':2.0,'limit':200.0},'memory':{'limit':1073741824.0},'storage':{'request':21474836480.0}}"));
-    eventually(() -> assertHas(named(viewer.get(path), "billing"), "{'pending':false,'cpu':null,'connections':null,'storage':null}"));
+    eventually(() ->
+        assertHas(
+            named(viewer.get(path), "orders"),
+            "{'connections':{'unit':'orders-1','used':2.0,'limit':200.0},'memory':{'limit':1073741824.0},'storage':{'request':21474836480.0}}"));
+    eventually(() ->
+        assertHas(
+            named(viewer.get(path), "billing"),
+            "{'pending':false,'cpu':null,'connections':null,'storage':null}"));
     assertThat(viewer.get("/load?unitSets=orders").invalidField()).isEqualTo("unitSets");
   }
 }

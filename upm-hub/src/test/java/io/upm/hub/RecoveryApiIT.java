@@ -1,18 +1,22 @@
 package io.upm.hub;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.Nested;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.hub.api.ApiProblem.Reason;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the search for accidents and their recovery, on the recorded cluster. The tests play the runtime. */
+/**
+ * Tests the search for accidents and their recovery, on the recorded cluster. The tests play the
+ * runtime.
+ */
 class RecoveryApiIT extends WithFreshRecording {
   RecoveryApiIT(@TempDir Path folder) throws IOException, InterruptedException {
     super(folder);
@@ -33,7 +37,8 @@ class RecoveryApiIT extends WithFreshRecording {
       protectShop();
       saveRule("restores", "{'approvals':1,'actions':['unitset.restore']}");
       JsonNode accident = accident("870");
-      var request = Map.of("database", "shop", "table", accident.path("qualifiedTable"), "before", accident);
+      var request =
+          Map.of("database", "shop", "table", accident.path("qualifiedTable"), "before", accident);
       operator.post(RECOVERIES, request).problem(Reason.FORBIDDEN);
       long number = ticketOf(owner.post(RECOVERIES, request));
       awaitState(number, "awaitingApproval");
@@ -47,9 +52,12 @@ class RecoveryApiIT extends WithFreshRecording {
       eventually(() -> assertThat(viewer.get(RECOVERIES).items()).hasSize(4));
       JsonNode started = one(viewer.get(RECOVERIES).ok().path("items"), "until", "xid:870");
       assertThat(started.path("table").asText()).isEqualTo("public.\"<b>${cart}\"");
-      eventually(() -> assertHas(admin.get("/audit?filter=action:unitset.restore").items().getFirst(),
-          "{'user':'olivia','object':'orders','via':'ticket:%d'}".formatted(number)));
-      patch("shop/recoveries/%s/status".formatted(started.path("name").asText()),
+      eventually(() ->
+          assertHas(
+              admin.get("/audit?filter=action:unitset.restore").items().getFirst(),
+              "{'user':'olivia','object':'orders','via':'ticket:%d'}".formatted(number)));
+      patch(
+          "shop/recoveries/%s/status".formatted(started.path("name").asText()),
           "{'status':{'phase':'Failed','since':'2027-01-01T00:00:00Z','message':'Failed.','failure':'The volume is full.'}}");
       awaitState(number, "failed");
       assertThat(ticket(number).toString()).contains("The volume is full.");
@@ -60,51 +68,75 @@ class RecoveryApiIT extends WithFreshRecording {
       protectShop();
       assertHas(operator.post(ACCIDENTS + "/search", "{}").ok(), "{'searching':true}");
       assertUnchanged(() -> operator.post(ACCIDENTS + "/search", "{}").ok());
-      assertHas(operator.post(ACCIDENTS + "/search?table=items", "{}").ok(), "{'searching':true,'items':[],'searched':null}");
+      assertHas(
+          operator.post(ACCIDENTS + "/search?table=items", "{}").ok(),
+          "{'searching':true,'items':[],'searched':null}");
       assertThat(viewer.get(ACCIDENTS).items()).hasSize(4);
 
-      for (String spec : List.of("'recovery-load'", "'list-accidents','parameters':{'endpoint':'other'}", "'list-accidents','secretRef':{'name':'other'}")) {
-        assertNeedsTicket("upm:olivia", "grpccalls", json(
-            "{'apiVersion':'upm.syntropycloud.io/v1alpha1','kind':'GrpcCall','metadata':{'generateName':'orders-1-accidents-'},'spec':{'type':'postgresql','targetUnit':'orders-1','action':%s}}".formatted(spec)));
+      for (String spec :
+          List.of(
+              "'recovery-load'",
+              "'list-accidents','parameters':{'endpoint':'other'}",
+              "'list-accidents','secretRef':{'name':'other'}")) {
+        assertNeedsTicket(
+            "upm:olivia",
+            "grpccalls",
+            json(
+                "{'apiVersion':'upm.syntropycloud.io/v1alpha1','kind':'GrpcCall','metadata':{'generateName':'orders-1-accidents-'},'spec':{'type':'postgresql','targetUnit':'orders-1','action':%s}}"
+                    .formatted(spec)));
       }
       ObjectNode recovery = stored("shop/recoveries/orders-done").deepCopy();
       recovery.putObject("metadata").put("name", "raw");
       assertNeedsTicket("upm:olivia", "recoveries", recovery.toString());
       assertNeedsTicket("carol", "recoveries", recovery.toString());
-      assertThat(owner.post(ORDERS_SET + "/operations", Map.of("operation", "action:recovery-load")).invalidField()).isEqualTo("operation");
+      assertThat(
+              owner
+                  .post(ORDERS_SET + "/operations", Map.of("operation", "action:recovery-load"))
+                  .invalidField())
+          .isEqualTo("operation");
     }
 
     @Test
     void aFailedSearchIsNotAnEmptyResult() {
-      patch(SEARCH + "/status", "{'status':{'phase':'Failed','result':'Failed','message':'the bucket is unreachable'}}");
+      patch(
+          SEARCH + "/status",
+          "{'status':{'phase':'Failed','result':'Failed','message':'the bucket is unreachable'}}");
 
       assertHas(operator.get(ACCIDENTS).ok(), "{'searched':null,'searching':false}");
-      assertThat(operator.get(ACCIDENTS).ok().path("problem").asText()).contains("the bucket is unreachable");
+      assertThat(operator.get(ACCIDENTS).ok().path("problem").asText())
+          .contains("the bucket is unreachable");
     }
 
     @Test
     void recoversADatabaseToATimeAndCancelsThat() {
       String time = accident("912").path("time").asText();
-      JsonNode recovery = created("recoveries", owner.post(RECOVERIES, Map.of("database", "shop", "until", time)));
-      assertHas(recovery, "{'spec':{'table':null,'until':'%s','backup':'orders-before-migration'}}".formatted(time));
+      JsonNode recovery =
+          created("recoveries", owner.post(RECOVERIES, Map.of("database", "shop", "until", time)));
+      assertHas(
+          recovery,
+          "{'spec':{'table':null,'until':'%s','backup':'orders-before-migration'}}"
+              .formatted(time));
 
       String name = recovery.at("/metadata/name").asText();
       owner.delete(SHOP_PROJECT + "/unitsets/reports/recoveries/" + name).problem(Reason.NOT_FOUND);
-      assertThat(owner.delete(RECOVERIES + "/" + name).text()).contains("Cancel the recovery of database shop");
+      assertThat(owner.delete(RECOVERIES + "/" + name).text())
+          .contains("Cancel the recovery of database shop");
       assertThat(exists("shop/recoveries/" + name)).isFalse();
     }
 
     @Test
     void refusesAnUnclearRequest() {
       JsonNode accident = accident("912");
-      assertUnchanged(() -> Map.<Object, String>of(
-              Map.of("database", "shop"), "until",
-              Map.of("database", "shop", "until", "latest"), "until",
-              Map.of("database", "shop", "until", "2001-01-01T00:00:00Z"), "until",
-              Map.of("database", "shop", "table", " ", "before", accident), "table",
-              Map.of("database", "shop", "until", "latest", "before", accident), "before",
-              Map.of("database", "shop", "before", Map.of("transaction", "912")), "before.time")
-          .forEach((request, field) -> assertThat(owner.post(RECOVERIES, request).invalidField()).isEqualTo(field)));
+      assertUnchanged(() ->
+          Map.<Object, String>of(
+                  Map.of("database", "shop"), "until",
+                  Map.of("database", "shop", "until", "latest"), "until",
+                  Map.of("database", "shop", "until", "2001-01-01T00:00:00Z"), "until",
+                  Map.of("database", "shop", "table", " ", "before", accident), "table",
+                  Map.of("database", "shop", "until", "latest", "before", accident), "before",
+                  Map.of("database", "shop", "before", Map.of("transaction", "912")), "before.time")
+              .forEach((request, field) ->
+                  assertThat(owner.post(RECOVERIES, request).invalidField()).isEqualTo(field)));
     }
 
     @Test
@@ -118,10 +150,20 @@ class RecoveryApiIT extends WithFreshRecording {
       cluster.useReleasedLink();
       JsonNode accident = accident("801");
 
-      assertThat(viewer.get(RECOVERIES).ok().path("obstacle").asText()).contains("older than the hub");
-      assertProblem(owner.post(RECOVERIES, Map.of("database", "shop", "before", accident)), Reason.CONFLICT, "older than the hub");
-      JsonNode preview = owner.post(SHOP_PROJECT + "/restores?dryRun=true", Map.of("name", "copy", "from", "orders", "before", accident)).ok();
-      assertThat(preview.path("manifest").asText()).contains("xid:801", "orders-backup-202612290215");
+      assertThat(viewer.get(RECOVERIES).ok().path("obstacle").asText())
+          .contains("older than the hub");
+      assertProblem(
+          owner.post(RECOVERIES, Map.of("database", "shop", "before", accident)),
+          Reason.CONFLICT,
+          "older than the hub");
+      JsonNode preview =
+          owner
+              .post(
+                  SHOP_PROJECT + "/restores?dryRun=true",
+                  Map.of("name", "copy", "from", "orders", "before", accident))
+              .ok();
+      assertThat(preview.path("manifest").asText())
+          .contains("xid:801", "orders-backup-202612290215");
       assertThat(preview.path("command").asText()).contains("--before 801");
     }
 
@@ -130,8 +172,16 @@ class RecoveryApiIT extends WithFreshRecording {
     }
 
     private void assertNeedsTicket(String user, String plural, String manifest) {
-      var headers = List.of("Content-Type", "application/json", "Impersonate-User", user, "Impersonate-Group", "upm:administrators");
-      assertThat(server.send("POST", pathOf("shop/" + plural), manifest, headers).body().toString()).contains("needs an approved ticket");
+      var headers =
+          List.of(
+              "Content-Type",
+              "application/json",
+              "Impersonate-User",
+              user,
+              "Impersonate-Group",
+              "upm:administrators");
+      assertThat(server.send("POST", pathOf("shop/" + plural), manifest, headers).body().toString())
+          .contains("needs an approved ticket");
     }
   }
 }

@@ -1,12 +1,11 @@
 package io.upm.hub.engines;
 
-import io.upm.hub.engines.backup.RecoveryRoutes;
-import io.upm.hub.engines.backup.AccidentRoutes;
-import io.upm.hub.engines.telemetry.LoadRoutes;
 import io.upm.hub.api.AuditTrail;
+import io.upm.hub.engines.backup.AccidentRoutes;
 import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.engines.backup.BackupStoreRoutes;
 import io.upm.hub.engines.backup.BucketReads;
+import io.upm.hub.engines.backup.RecoveryRoutes;
 import io.upm.hub.engines.database.ConnectionRoutes;
 import io.upm.hub.engines.database.FleetListRoutes;
 import io.upm.hub.engines.database.OperationRoutes;
@@ -22,6 +21,7 @@ import io.upm.hub.engines.standby.StandbyTopologyRoutes;
 import io.upm.hub.engines.standby.SwitchoverRoutes;
 import io.upm.hub.engines.telemetry.ActivityRoutes;
 import io.upm.hub.engines.telemetry.AgentMetrics;
+import io.upm.hub.engines.telemetry.LoadRoutes;
 import io.upm.hub.engines.telemetry.LogRoutes;
 import io.upm.hub.engines.telemetry.MetricRoutes;
 import io.upm.hub.engines.telemetry.PrometheusMetrics;
@@ -63,8 +63,8 @@ public final class DatabaseFeatures implements AutoCloseable {
     new ConnectionRoutes(sets, statuses, audit).addTo(routes);
     new ProvisionRoutes(sets).addTo(routes);
     new BackupRoutes(sets).addTo(routes);
-new AccidentRoutes(sets).addTo(routes);
-new RecoveryRoutes(sets, buckets).addTo(routes);
+    new AccidentRoutes(sets).addTo(routes);
+    new RecoveryRoutes(sets, buckets).addTo(routes);
     new BackupStoreRoutes(sets.fleet(), buckets).addTo(routes);
     routes.post(
         ClusterRoutes.PROJECT + "/restores",
@@ -75,7 +75,7 @@ new RecoveryRoutes(sets, buckets).addTo(routes);
     new SwitchoverRoutes(sets).addTo(routes);
     new ActivityRoutes(sets).addTo(routes);
     new LogRoutes(sets).addTo(routes);
-new LoadRoutes(sets.fleet()).addTo(routes);
+    new LoadRoutes(sets.fleet()).addTo(routes);
     new MetricRoutes(sets, agents, prometheus).addTo(routes);
   }
 

@@ -22,7 +22,7 @@ public final class PlannedChange {
   private final List<ClusterWrite> writes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-private final List<Risk> risks = new ArrayList<>();
+  private final List<Risk> risks = new ArrayList<>();
   private final Map<String, String> requestFields = new HashMap<>();
   private final List<String> varyingFields = new ArrayList<>();
   private String summary = "";
@@ -80,12 +80,12 @@ private final List<Risk> risks = new ArrayList<>();
   }
 
   /** Says what the operator will do with the object that this change creates. */
-public PlannedChange explain(List<String> steps) {
-notes.addAll(steps);
-return this;
-}
+  public PlannedChange explain(List<String> steps) {
+    notes.addAll(steps);
+    return this;
+  }
 
-public PlannedChange warn(String warning) {
+  public PlannedChange warn(String warning) {
     warnings.add(warning);
     return this;
   }
@@ -171,9 +171,11 @@ public PlannedChange warn(String warning) {
     return List.copyOf(warnings);
   }
 
-  List<String> notes() { return List.copyOf(notes); }
+  List<String> notes() {
+    return List.copyOf(notes);
+  }
 
-List<Risk> risks() {
+  List<Risk> risks() {
     return List.copyOf(risks);
   }
 

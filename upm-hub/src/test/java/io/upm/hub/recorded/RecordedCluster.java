@@ -55,7 +55,7 @@ public final class RecordedCluster implements AutoCloseable {
   private final ScheduledExecutorService kubelets =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
   private volatile boolean hasReleasedLink;
-private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
+  private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
 
   private RecordedCluster(String kubeconfig, @Nullable FileChannel lock)
       throws IOException, InterruptedException {
@@ -132,7 +132,7 @@ private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
   public void reset() {
     beforeRequest = _ -> {};
     hasReleasedLink = false;
-objects.load();
+    objects.load();
   }
 
   /** Lets a test change the cluster just before each request of a hub, until the next reset. */
@@ -141,11 +141,15 @@ objects.load();
   }
 
   /** Refuses the paths that the link of 0.3.0 refuses, until the next reset. */
-public void useReleasedLink() { hasReleasedLink = true; }
+  public void useReleasedLink() {
+    hasReleasedLink = true;
+  }
 
-boolean hasReleasedLink() { return hasReleasedLink; }
+  boolean hasReleasedLink() {
+    return hasReleasedLink;
+  }
 
-void announce(GatewayRequest request) {
+  void announce(GatewayRequest request) {
     beforeRequest.accept(request);
   }
 

@@ -1,7 +1,7 @@
 package io.upm.hub.recorded;
 
-import io.upm.api.Names;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Names;
 import io.upm.hub.api.HubJson;
 import io.upm.link.ClusterGateway;
 import io.upm.link.GatewayRequest;
@@ -53,9 +53,10 @@ final class RecordedGateway implements ClusterGateway {
   @Override
   public GatewayResponse send(GatewayRequest request) throws IOException {
     cluster.announce(request);
-if (cluster.hasReleasedLink() && request.path().contains(Names.PLATFORM_GROUP)) {
-return failure(403, "the gateway doesn't pass on %s %s".formatted(request.method(), request.path()));
-}
+    if (cluster.hasReleasedLink() && request.path().contains(Names.PLATFORM_GROUP)) {
+      return failure(
+          403, "the gateway doesn't pass on %s %s".formatted(request.method(), request.path()));
+    }
     Matcher log = LOG.matcher(request.path());
     return switch (request.kind()) {
       case PLAN ->
@@ -69,7 +70,8 @@ return failure(403, "the gateway doesn't pass on %s %s".formatted(request.method
   private GatewayResponse metrics(String pod) {
     double growth =
         1 + Duration.between(started, Instant.now()).toMillis() / (double) UPTIME.toMillis();
-    return RecordedFiles.read(pod + ".metrics").map(text -> text + RecordedFiles.read("derived/container.metrics").orElseThrow())
+    return RecordedFiles.read(pod + ".metrics")
+        .map(text -> text + RecordedFiles.read("derived/container.metrics").orElseThrow())
         .map(text ->
             COUNTER
                 .matcher(text)

@@ -172,13 +172,14 @@ final class RecordedObjects {
   private static void adapt(ObjectNode object) {
     switch (kind(object)) {
       case "Pod" -> {
-// The recording omits the resources. These are the defaults of a set.
-object.withObject("/spec/containers/0/resources/requests").put("cpu", "100m");
-object.withObject("/spec/containers/0/resources/limits").put("memory", "1Gi");
-object
-              .withObjectProperty("spec")
-              .put("schedulerName", MANAGER)
-              .put("automountServiceAccountToken", false);}
+        // The recording omits the resources. These are the defaults of a set.
+        object.withObject("/spec/containers/0/resources/requests").put("cpu", "100m");
+        object.withObject("/spec/containers/0/resources/limits").put("memory", "1Gi");
+        object
+            .withObjectProperty("spec")
+            .put("schedulerName", MANAGER)
+            .put("automountServiceAccountToken", false);
+      }
       case "Service" -> {
         ObjectNode spec = object.withObjectProperty("spec");
         spec.remove("selector");

@@ -15,8 +15,9 @@ final class AllowedPaths {
   private static final String CORE = "/api/v1" + IN_NAMESPACE;
   private static final String UPM_OBJECTS =
       UPM + "/v[a-z0-9]+(" + IN_NAMESPACE + ")?/(?!namespaces\\b)[a-z]+";
-  private static final String RECOVERIES = "/apis/" + Pattern.quote(Names.PLATFORM_GROUP) + "/v[a-z0-9]+" + IN_NAMESPACE + "/recoveries";
-private static final String BINDINGS =
+  private static final String RECOVERIES =
+      "/apis/" + Pattern.quote(Names.PLATFORM_GROUP) + "/v[a-z0-9]+" + IN_NAMESPACE + "/recoveries";
+  private static final String BINDINGS =
       "/apis/rbac\\.authorization\\.k8s\\.io/v1(/clusterrolebindings|("
           + IN_NAMESPACE
           + ")?/rolebindings)";
@@ -26,7 +27,8 @@ private static final String BINDINGS =
           "GET",
               anyOf(
                   UPM + "(/v[a-z0-9]+)?",
-                  UPM_OBJECTS + "(/" + NAME + ")?", RECOVERIES + "(/" + NAME + ")?",
+                  UPM_OBJECTS + "(/" + NAME + ")?",
+                  RECOVERIES + "(/" + NAME + ")?",
                   CORE + "/(pods|services|events|persistentvolumeclaims)(/" + NAME + ")?",
                   CORE + "/pods/" + NAME + "/log",
                   CORE + "/secrets/" + NAME,
@@ -39,7 +41,8 @@ private static final String BINDINGS =
           "DELETE",
               anyOf(
                   UPM_OBJECTS + "/" + NAME,
-                  RECOVERIES + "/" + NAME, CORE + "/(pods|persistentvolumeclaims|secrets)/" + NAME,
+                  RECOVERIES + "/" + NAME,
+                  CORE + "/(pods|persistentvolumeclaims|secrets)/" + NAME,
                   BINDINGS + "/" + NAME));
 
   private static final Pattern QUERY = Pattern.compile("[-\\w.~%=&+*:,]*");

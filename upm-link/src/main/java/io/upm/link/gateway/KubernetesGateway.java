@@ -17,10 +17,13 @@ import java.util.Optional;
 
 /** The gateway to the API server of the cluster that this process runs in. */
 public final class KubernetesGateway implements ClusterGateway, AutoCloseable {
-  /** The start of a refusal's message. Released links give no other sign that they don't know a path. */
-public static final String REFUSAL = "the gateway doesn't pass on";
+  /**
+   * The start of a refusal's message. Released links give no other sign that they don't know a
+   * path.
+   */
+  public static final String REFUSAL = "the gateway doesn't pass on";
 
-private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(5);
 
   /** The plan of a plugin upgrade downloads the plugin. */
@@ -141,9 +144,7 @@ private static final Duration TIMEOUT = Duration.ofSeconds(15);
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("code", status)
-            .put(
-                "message",
-                "%s %s %s".formatted(REFUSAL, request.method(), request.path()))
+            .put("message", "%s %s %s".formatted(REFUSAL, request.method(), request.path()))
             .toString());
   }
 

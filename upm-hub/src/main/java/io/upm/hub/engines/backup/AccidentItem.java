@@ -1,24 +1,40 @@
 package io.upm.hub.engines.backup;
 
-import java.util.stream.Stream;
 import io.upm.hub.api.ApiProblem;
-import java.util.Optional;
 import io.upm.hub.api.RequestFields;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.TableName;
 import io.upm.view.backup.RestoreChoice;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * The schema {@code Accident}. A request has the whole accident, and no reference to a search. So a
- * ticket recovers what was approved, also after that search has expired or the table was dropped again.
+ * ticket recovers what was approved, also after that search has expired or the table was dropped
+ * again.
  */
-public record AccidentItem(String time, Accident.Kind kind, String database, String schema, String table,
-    String qualifiedTable, String transaction, String target) {
+public record AccidentItem(
+    String time,
+    Accident.Kind kind,
+    String database,
+    String schema,
+    String table,
+    String qualifiedTable,
+    String transaction,
+    String target) {
   public static final String FIELD = "before";
   private static final int MAX_ID_LENGTH = 256;
 
   static AccidentItem of(Accident accident) {
-    return new AccidentItem(accident.time().toString(), accident.kind(), accident.database(), accident.table().schema(),
-        accident.table().name(), accident.table().toString(), accident.transaction(), accident.target());
+    return new AccidentItem(
+        accident.time().toString(),
+        accident.kind(),
+        accident.database(),
+        accident.table().schema(),
+        accident.table().name(),
+        accident.table().toString(),
+        accident.transaction(),
+        accident.target());
   }
 
   /** Reads the accident before which a request stops. */
@@ -27,15 +43,39 @@ public record AccidentItem(String time, Accident.Kind kind, String database, Str
       return Optional.empty();
     }
     if (request.has("until") || request.has("backup")) {
-      throw ApiProblem.invalid(FIELD, "It chooses the backup and the target, so omit until and backup.");
+      throw ApiProblem.invalid(
+          FIELD, "It chooses the backup and the target, so omit until and backup.");
     }
-    RequestFields fields = request.object(FIELD).only("time", "kind", "database", "schema", "table", "qualifiedTable", "transaction", "target");
-    return Optional.of(new Accident(
-        fields.text("time").flatMap(RestoreChoice::parseTime).orElseThrow(() -> ApiProblem.invalid(fields.path("time"), "Send the time that the list of accidents has.")),
-        fields.choice("kind", Stream.of(Accident.Kind.values()).map(Enum::name).toList()).map(Accident.Kind::valueOf).orElseThrow(() -> fields.missing("kind")),
-        fields.verbatim("database").orElse(""),
-        new TableName(fields.verbatim("schema").orElse(""), fields.verbatim("table").orElse("")),
-        fields.text("transaction", MAX_ID_LENGTH).orElseThrow(() -> fields.missing("transaction")),
-        fields.text("target", MAX_ID_LENGTH).orElseThrow(() -> fields.missing("target"))));
+    RequestFields fields =
+        request
+            .object(FIELD)
+            .only(
+                "time",
+                "kind",
+                "database",
+                "schema",
+                "table",
+                "qualifiedTable",
+                "transaction",
+                "target");
+    return Optional.of(
+        new Accident(
+            fields
+                .text("time")
+                .flatMap(RestoreChoice::parseTime)
+                .orElseThrow(() ->
+                    ApiProblem.invalid(
+                        fields.path("time"), "Send the time that the list of accidents has.")),
+            fields
+                .choice("kind", Stream.of(Accident.Kind.values()).map(Enum::name).toList())
+                .map(Accident.Kind::valueOf)
+                .orElseThrow(() -> fields.missing("kind")),
+            fields.verbatim("database").orElse(""),
+            new TableName(
+                fields.verbatim("schema").orElse(""), fields.verbatim("table").orElse("")),
+            fields
+                .text("transaction", MAX_ID_LENGTH)
+                .orElseThrow(() -> fields.missing("transaction")),
+            fields.text("target", MAX_ID_LENGTH).orElseThrow(() -> fields.missing("target"))));
   }
 }

@@ -1,32 +1,38 @@
 package io.upm.hub.engines.backup;
 
-import io.upm.hub.engines.set.RequestedSet;
-import org.jspecify.annotations.Nullable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.hub.api.HubPermission;
-import io.upm.hub.fleet.ClusterRoutes;
-import io.upm.hub.api.ApiProblem;
-import java.util.Optional;
-import java.util.List;
 import io.upm.api.GrpcCall;
-import io.upm.records.recovery.AccidentList;
-import java.util.Objects;
 import io.upm.api.GrpcCallSpec;
-import java.util.ArrayList;
-import io.upm.hub.api.ApiReply;
-import java.time.Instant;
-import io.upm.view.ViewException;
 import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.records.recovery.AccidentList;
+import io.upm.view.ViewException;
 import io.upm.view.backup.AccidentSearch;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The drops and truncations in a UnitSet's logs. A search is a GrpcCall that only reads, so it needs
- * no ticket. Everyone who may view the set sees the result of the latest one.
+ * The drops and truncations in a UnitSet's logs. A search is a GrpcCall that only reads, so it
+ * needs no ticket. Everyone who may view the set sees the result of the latest one.
  */
 public record AccidentRoutes(RequestedSet.Finder sets) {
   private static final String ACCIDENTS = ClusterRoutes.UNIT_SET + "/accidents";
 
-  private record SearchResult(List<AccidentItem> items, List<String> notes, @Nullable String searched, boolean searching, @Nullable String problem) {}
+  private record SearchResult(
+      List<AccidentItem> items,
+      List<String> notes,
+      @Nullable String searched,
+      boolean searching,
+      @Nullable String problem) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(ACCIDENTS, this::list);
@@ -41,7 +47,9 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
   private ApiReply search(ApiCall call) {
     RequestedSet set = sets.of(call);
     if (!set.may(HubPermission.OPERATE)) {
-      throw new ApiProblem(ApiProblem.Reason.FORBIDDEN, "Searching the logs needs the role operator in project %s.".formatted(set.project()));
+      throw new ApiProblem(
+          ApiProblem.Reason.FORBIDDEN,
+          "Searching the logs needs the role operator in project %s.".formatted(set.project()));
     }
     GrpcCall requested = requestedCall(set, call);
     var calls = new ArrayList<>(callsLike(set, requested));
@@ -52,17 +60,25 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
   }
 
   private static GrpcCall requestedCall(RequestedSet set, ApiCall call) {
-    obstacle(set).ifPresent(message -> {
-      throw ApiProblem.conflict(message);
-    });
-    return new AccidentSearch(set.set(), call.query("database"), call.query("table"), /* transaction= */ Optional.empty()).call();
+    obstacle(set)
+        .ifPresent(message -> {
+          throw ApiProblem.conflict(message);
+        });
+    return new AccidentSearch(
+            set.set(),
+            call.query("database"),
+            call.query("table"),
+            /* transaction= */ Optional.empty())
+        .call();
   }
 
   /** Returns why a set can neither search its logs nor recover a table. */
   static Optional<String> obstacle(RequestedSet set) {
     return isSupported(set)
         ? AccidentSearch.obstacle(set.set())
-        : Optional.of("The plugin for %s in cluster %s can't recover a table. Restore into a new database instead.".formatted(set.spec().type(), set.cluster().name()));
+        : Optional.of(
+            "The plugin for %s in cluster %s can't recover a table. Restore into a new database instead."
+                .formatted(set.spec().type(), set.cluster().name()));
   }
 
   static boolean isSupported(RequestedSet set) {
@@ -73,8 +89,11 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
   private static List<GrpcCall> callsLike(RequestedSet set, GrpcCall requested) {
     GrpcCallSpec spec = requested.getSpec();
     return set.cluster().list(GrpcCall.class, set.project()).stream()
-        .filter(one -> one.getSpec().action().equals(spec.action()) && set.hasUnit(one.getSpec().targetUnit())
-            && Objects.equals(one.getSpec().store(), spec.store()) && one.getSpec().parameterTree().equals(spec.parameterTree()))
+        .filter(one ->
+            one.getSpec().action().equals(spec.action())
+                && set.hasUnit(one.getSpec().targetUnit())
+                && Objects.equals(one.getSpec().store(), spec.store())
+                && one.getSpec().parameterTree().equals(spec.parameterTree()))
         // A deleted set of the same name had other logs.
         .filter(one -> !created(one).isBefore(created(set.set())))
         .sorted(Comparator.<GrpcCall, Instant>comparing(AccidentRoutes::created).reversed())
@@ -87,7 +106,12 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
     for (GrpcCall call : calls) {
       try {
         AccidentList list = AccidentSearch.resultOf(call);
-        return new SearchResult(list.accidents().stream().map(AccidentItem::of).toList(), list.notes(), created(call).toString(), searching, problem);
+        return new SearchResult(
+            list.accidents().stream().map(AccidentItem::of).toList(),
+            list.notes(),
+            created(call).toString(),
+            searching,
+            problem);
       } catch (ViewException e) {
         if (problem == null && !searching) {
           problem = e.getMessage();
@@ -100,7 +124,10 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
   /** Without a runtime, nothing ends a call at its deadline. */
   private static boolean isRunning(GrpcCall call) {
     return (call.getStatus() == null || !call.getStatus().ended())
-        && call.getSpec().deadline().filter(limit -> created(call).plus(limit).isAfter(Instant.now())).isPresent();
+        && call.getSpec()
+            .deadline()
+            .filter(limit -> created(call).plus(limit).isAfter(Instant.now()))
+            .isPresent();
   }
 
   private static Instant created(HasMetadata object) {

@@ -1,36 +1,37 @@
 package io.upm.hub.engines.backup;
 
-import io.upm.hub.fleet.KubernetesErrors;
-import io.upm.hub.engines.set.RequestedSet;
-import org.jspecify.annotations.Nullable;
-import io.upm.hub.fleet.ShellCommand;
-import io.upm.hub.fleet.PlannedChange;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.view.catalog.StoredSet;
 import io.upm.api.Conditions;
-import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.api.Recovery;
+import io.upm.api.RecoverySpec;
+import io.upm.api.RecoveryStatus;
+import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
-import io.upm.view.planner.RecoveryPlanner;
-import java.util.Optional;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.link.gateway.KubernetesGateway;
-import java.util.List;
-import io.upm.records.recovery.AccidentList;
-import io.upm.api.RecoverySpec;
-import java.util.Objects;
-import io.upm.hub.api.RequestFields;
-import io.upm.hub.api.ApiReply;
-import io.upm.api.RecoveryStatus;
-import java.time.Instant;
-import io.upm.api.Recovery;
-import java.util.stream.Stream;
-import io.upm.hub.fleet.ClusterWrite;
-import io.upm.hub.fleet.ResourcePath;
-import io.upm.hub.api.ApiCall;
-import io.upm.view.backup.AccidentSearch;
-import java.util.Comparator;
 import io.upm.records.recovery.Accident;
-import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.records.recovery.AccidentList;
+import io.upm.view.backup.AccidentSearch;
+import io.upm.view.catalog.StoredSet;
+import io.upm.view.planner.RecoveryPlanner;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Recovers a table or a database into a running UnitSet, as {@code upm recover} does. */
 public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   /** The action of recoveries too, so that each approval rule for restores covers them. */
@@ -39,12 +40,24 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   private static final String RECOVERIES = ClusterRoutes.UNIT_SET + "/recoveries";
 
   /** Its texts can quote rows, so their fields have names that are masked for viewers. */
-  private record RecoveryItem(String name, String database, @Nullable String table, String until, String created,
-      RecoveryStatus.Phase phase, boolean deleting, String message, @Nullable String problem, List<String> warnings, @Nullable RecoveredItem recovered) {}
+  private record RecoveryItem(
+      String name,
+      String database,
+      @Nullable String table,
+      String until,
+      String created,
+      RecoveryStatus.Phase phase,
+      boolean deleting,
+      String message,
+      @Nullable String problem,
+      List<String> warnings,
+      @Nullable RecoveredItem recovered) {}
 
-  private record RecoveredItem(String database, int tableCount, long rows, List<RecoveryStatus.TableStatus> tables) {}
+  private record RecoveredItem(
+      String database, int tableCount, long rows, List<RecoveryStatus.TableStatus> tables) {}
 
-  private record RecoveryList(List<RecoveryItem> items, boolean supported, @Nullable String obstacle) {}
+  private record RecoveryList(
+      List<RecoveryItem> items, boolean supported, @Nullable String obstacle) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(RECOVERIES, this::list);
@@ -55,18 +68,27 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   private ApiReply list(ApiCall call) {
     RequestedSet set = sets.of(call);
     Optional<List<Recovery>> all = read(set);
-    return ApiReply.ok(new RecoveryList(
-        all.orElse(List.of()).stream().map(RecoveryRoutes::item).sorted(Comparator.comparing(RecoveryItem::created).reversed()).toList(),
-        AccidentRoutes.isSupported(set),
-        all.isEmpty() ? outdated(set) : AccidentRoutes.obstacle(set).orElse(null)));
+    return ApiReply.ok(
+        new RecoveryList(
+            all.orElse(List.of()).stream()
+                .map(RecoveryRoutes::item)
+                .sorted(Comparator.comparing(RecoveryItem::created).reversed())
+                .toList(),
+            AccidentRoutes.isSupported(set),
+            all.isEmpty() ? outdated(set) : AccidentRoutes.obstacle(set).orElse(null)));
   }
 
   /** Returns empty if the cluster lacks the CRD, or its link doesn't know the kind. */
   private static Optional<List<Recovery>> read(RequestedSet set) {
     try {
-      return set.cluster().findJson(ResourcePath.of(Recovery.class).collection(set.project()))
-          .map(list -> list.path("items").valueStream().map(json -> UserCluster.convert(json, Recovery.class))
-              .filter(one -> one.getSpec().unitSet().equals(set.name())).toList());
+      return set.cluster()
+          .findJson(ResourcePath.of(Recovery.class).collection(set.project()))
+          .map(list ->
+              list.path("items")
+                  .valueStream()
+                  .map(json -> UserCluster.convert(json, Recovery.class))
+                  .filter(one -> one.getSpec().unitSet().equals(set.name()))
+                  .toList());
     } catch (ApiProblem problem) {
       if (problem.detail().startsWith(KubernetesGateway.REFUSAL)) {
         return Optional.empty();
@@ -86,14 +108,28 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
 
   private static RecoveryItem item(Recovery recovery) {
     RecoverySpec spec = recovery.getSpec();
-    RecoveryStatus status = Objects.requireNonNullElse(recovery.getStatus(), RecoveryStatus.pending(Instant.now()));
+    RecoveryStatus status =
+        Objects.requireNonNullElse(recovery.getStatus(), RecoveryStatus.pending(Instant.now()));
     Optional<RecoveryStatus.RecoveredStatus> data = Optional.ofNullable(status.recovered());
-    Optional<String> leftovers = Conditions.find(status.conditions(), RecoveryStatus.CLEANED_UP)
-        .filter(condition -> Conditions.FALSE.equals(condition.getStatus())).map(Condition::getMessage);
-    return new RecoveryItem(recovery.getMetadata().getName(), spec.database(), spec.table(), spec.until(),
-        recovery.getMetadata().getCreationTimestamp(), status.phase(), recovery.isMarkedForDeletion(), status.message(), status.failure(),
-        Stream.concat(data.stream().flatMap(one -> one.notes().stream()), leftovers.stream()).toList(),
-        data.map(one -> new RecoveredItem(one.database(), one.tableCount(), one.rows(), one.tables())).orElse(null));
+    Optional<String> leftovers =
+        Conditions.find(status.conditions(), RecoveryStatus.CLEANED_UP)
+            .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
+            .map(Condition::getMessage);
+    return new RecoveryItem(
+        recovery.getMetadata().getName(),
+        spec.database(),
+        spec.table(),
+        spec.until(),
+        recovery.getMetadata().getCreationTimestamp(),
+        status.phase(),
+        recovery.isMarkedForDeletion(),
+        status.message(),
+        status.failure(),
+        Stream.concat(data.stream().flatMap(one -> one.notes().stream()), leftovers.stream())
+            .toList(),
+        data.map(one ->
+                new RecoveredItem(one.database(), one.tableCount(), one.rows(), one.tables()))
+            .orElse(null));
   }
 
   private PlannedChange create(ApiCall call) {
@@ -104,19 +140,34 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
     Optional<String> transaction = accident.map(Accident::transaction);
     RequestedSet set = sets.of(call);
     requireRecoveries(set);
-    var planner = new RecoveryPlanner(set.cluster().reader(set.project()), set.set(), Optional.of(set.requireEngine()), () -> readBucket(set), Instant.now());
-    RecoveryPlanner.Planned planned = accident.isPresent()
-        ? planner.beforeAccident(new AccidentSearch(set.set(), Optional.of(database), table, transaction), new AccidentList(List.of(accident.get()), List.of()))
-        : KubernetesErrors.forField("until", () -> planner.atTime(database, table, fields.requiredText("until")));
+    var planner =
+        new RecoveryPlanner(
+            set.cluster().reader(set.project()),
+            set.set(),
+            Optional.of(set.requireEngine()),
+            () -> readBucket(set),
+            Instant.now());
+    RecoveryPlanner.Planned planned =
+        accident.isPresent()
+            ? planner.beforeAccident(
+                new AccidentSearch(set.set(), Optional.of(database), table, transaction),
+                new AccidentList(List.of(accident.get()), List.of()))
+            : KubernetesErrors.forField(
+                "until", () -> planner.atTime(database, table, fields.requiredText("until")));
     // The requester has described the accident, so an approver must also see what takes effect.
-    String target = accident.map(one -> " The logs are replayed up to %s.".formatted(one.target())).orElse("");
+    String target =
+        accident.map(one -> " The logs are replayed up to %s.".formatted(one.target())).orElse("");
     return set.change(RESTORE_ACTION)
         .following(planned.plan())
         .takingTime()
         .blame("spec.", "")
-        .describe(planned.steps().getFirst() + target,
-            ShellCommand.upm("recover", set.name(), "--database", database).option("--table", table)
-                .option("--before", transaction).option("--until", fields.text("until")).in(set.project()))
+        .describe(
+            planned.steps().getFirst() + target,
+            ShellCommand.upm("recover", set.name(), "--database", database)
+                .option("--table", table)
+                .option("--before", transaction)
+                .option("--until", fields.text("until"))
+                .in(set.project()))
         .explain(planned.steps().subList(1, planned.steps().size()));
   }
 
@@ -130,19 +181,32 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
 
   private StoredSet readBucket(RequestedSet set) {
     String store = Objects.requireNonNull(set.spec().backup()).store();
-    return new StoreBucket(buckets, set.cluster(), set.project(), store).find(set.project() + "/" + set.name())
-        .orElseThrow(() -> ApiProblem.conflict("%s has no finished backup in %s, so nothing can be recovered yet.".formatted(set.name(), store)));
+    return new StoreBucket(buckets, set.cluster(), set.project(), store)
+        .find(set.project() + "/" + set.name())
+        .orElseThrow(() ->
+            ApiProblem.conflict(
+                "%s has no finished backup in %s, so nothing can be recovered yet."
+                    .formatted(set.name(), store)));
   }
 
   private PlannedChange delete(ApiCall call) {
     RequestedSet set = sets.of(call);
     String name = call.path("id");
-    Recovery recovery = requireRecoveries(set).stream().filter(one -> one.getMetadata().getName().equals(name)).findFirst()
-        .orElseThrow(() -> ApiProblem.notFound("Recovery", name));
+    Recovery recovery =
+        requireRecoveries(set).stream()
+            .filter(one -> one.getMetadata().getName().equals(name))
+            .findFirst()
+            .orElseThrow(() -> ApiProblem.notFound("Recovery", name));
     return set.change("recovery.delete")
         .write(ClusterWrite.delete(recovery))
         .takingTime()
-        .describe("%s the recovery of %s in %s.".formatted(recovery.ended() ? "Delete the record of" : "Cancel", recovery.getSpec().subject(), set.name()),
-            ShellCommand.kubectl("delete", HasMetadata.getFullResourceName(Recovery.class), name).in(set.project()));
+        .describe(
+            "%s the recovery of %s in %s."
+                .formatted(
+                    recovery.ended() ? "Delete the record of" : "Cancel",
+                    recovery.getSpec().subject(),
+                    set.name()),
+            ShellCommand.kubectl("delete", HasMetadata.getFullResourceName(Recovery.class), name)
+                .in(set.project()));
   }
 }

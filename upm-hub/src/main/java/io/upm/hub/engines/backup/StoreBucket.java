@@ -1,6 +1,5 @@
 package io.upm.hub.engines.backup;
 
-import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
@@ -13,6 +12,7 @@ import io.upm.view.bucket.BucketReader;
 import io.upm.view.catalog.StoredSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads the backups in a BackupStore's bucket, with the keys in a Secret that the user may read.
@@ -21,11 +21,11 @@ public record StoreBucket(BucketReads reads, UserCluster cluster, String project
   static final String USE_THE_TOOL = "Use upm backups and upm restore instead.";
 
   /** Returns the set with this {@code NAMESPACE/NAME}. */
-public Optional<StoredSet> find(String path) {
-return read(path).stream().filter(set -> set.path().equals(path)).findFirst();
-}
+  public Optional<StoredSet> find(String path) {
+    return read(path).stream().filter(set -> set.path().equals(path)).findFirst();
+  }
 
-/** Returns the sets that a {@linkplain BackupCatalog#read selector} matches. */
+  /** Returns the sets that a {@linkplain BackupCatalog#read selector} matches. */
   public List<StoredSet> read(String selector) {
     BackupStoreSpec spec = cluster.require(BackupStore.class, project, store).getSpec();
     if (!cluster.may(HubPermission.OWN, project)) {

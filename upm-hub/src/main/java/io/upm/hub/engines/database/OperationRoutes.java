@@ -1,6 +1,5 @@
 package io.upm.hub.engines.database;
 
-import io.upm.spi.action.RecoveryActions;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -21,6 +20,7 @@ import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.Patches;
@@ -90,7 +90,8 @@ public record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses
         new OperationList(
             operations(set, snapshot).stream().map(operation -> offer(set, operation)).toList(),
             progress(set, snapshot).orElse(null),
-            snapshot.related().calls().stream().filter(one -> !RecoveryActions.onlyReads(one.getSpec().action()))
+            snapshot.related().calls().stream()
+                .filter(one -> !RecoveryActions.onlyReads(one.getSpec().action()))
                 .sorted(
                     Comparator.comparing((GrpcCall one) -> one.getMetadata().getCreationTimestamp())
                         .reversed())

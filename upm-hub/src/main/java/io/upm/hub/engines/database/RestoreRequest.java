@@ -1,17 +1,15 @@
 package io.upm.hub.engines.database;
 
-import io.upm.hub.engines.backup.AccidentItem;
-import io.upm.hub.engines.backup.RecoveryRoutes;
-import io.upm.view.backup.AccidentSearch;
-import io.upm.records.recovery.Accident;
 import io.upm.api.BackupStore;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.backup.AccidentItem;
 import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.engines.backup.BucketReads;
+import io.upm.hub.engines.backup.RecoveryRoutes;
 import io.upm.hub.engines.backup.SetBackups;
 import io.upm.hub.engines.backup.StoreBucket;
 import io.upm.hub.fleet.EngineCatalog;
@@ -20,7 +18,9 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.records.recovery.Accident;
 import io.upm.records.standby.SetHistory;
+import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.StoredSet;
@@ -50,7 +50,7 @@ public final class RestoreRequest {
   private final String backup;
   private final RestoreTarget target;
   private final Optional<Accident> accident;
-private String until;
+  private String until;
   private Optional<UnitSet> failed = Optional.empty();
 
   public RestoreRequest(
@@ -65,7 +65,9 @@ private String until;
             "from",
             "store",
             "backup",
-            "until", AccidentItem.FIELD, "units",
+            "until",
+            AccidentItem.FIELD,
+            "units",
             "storageSize",
             "continueBackups",
             "copyDeclared",
@@ -76,8 +78,8 @@ private String until;
     this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
     this.backup = target("backup");
     this.accident = AccidentItem.read(fields);
-// An accident needs the same backups and logs as its time.
-this.until = accident.map(one -> one.time().toString()).orElse(target("until"));
+    // An accident needs the same backups and logs as its time.
+    this.until = accident.map(one -> one.time().toString()).orElse(target("until"));
   }
 
   /** A script's unset variable must not restore the latest state. */
@@ -176,9 +178,10 @@ this.until = accident.map(one -> one.time().toString()).orElse(target("until"));
   }
 
   private RestoreChoice choose(StoredSet stored) {
-if (accident.isPresent()) {
-return KubernetesErrors.forField(AccidentItem.FIELD, () -> RestoreChoice.before(stored, accident.get()));
-}
+    if (accident.isPresent()) {
+      return KubernetesErrors.forField(
+          AccidentItem.FIELD, () -> RestoreChoice.before(stored, accident.get()));
+    }
     return KubernetesErrors.forField(
         until.isEmpty() ? "backup" : "until",
         () -> RestoreChoice.of(stored, backup, until, Instant.now()));
@@ -189,9 +192,9 @@ return KubernetesErrors.forField(AccidentItem.FIELD, () -> RestoreChoice.before(
     String path = from.contains("/") ? from : project + "/" + from;
     return new StoreBucket(buckets, cluster, project, store)
         .find(path)
-            .orElseThrow(() ->
-                ApiProblem.invalid(
-                    "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
+        .orElseThrow(() ->
+            ApiProblem.invalid(
+                "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
   }
 
   private PlannedChange planFromBucket(StoredSet stored, String store, Optional<UnitSet> original) {
@@ -268,7 +271,13 @@ return KubernetesErrors.forField(AccidentItem.FIELD, () -> RestoreChoice.before(
         .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
         .describe(
             "Restore %s into the new database %s, from %s%s."
-                .formatted(from, name, source.choice().description(), accident.map(one -> ", just before " + AccidentSearch.describe(one)).orElse("")),
+                .formatted(
+                    from,
+                    name,
+                    source.choice().description(),
+                    accident
+                        .map(one -> ", just before " + AccidentSearch.describe(one))
+                        .orElse("")),
             backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
                 ? command()
                 : ShellCommand.applyManifest());
@@ -282,7 +291,8 @@ return KubernetesErrors.forField(AccidentItem.FIELD, () -> RestoreChoice.before(
     return ShellCommand.upm("restore", name, "--from", from)
         .option("--store", fields.text("store"))
         .option("--until", fields.text("until"))
-        .option("--before", accident.map(Accident::transaction)).option("--units", fields.text("units"))
+        .option("--before", accident.map(Accident::transaction))
+        .option("--units", fields.text("units"))
         .option("--storage-size", NewSetRequest.size(fields, "storageSize"))
         .flag("--copy-declared", copiesDeclared())
         .flag("--continue-backups", fields.flag("continueBackups").orElse(false))

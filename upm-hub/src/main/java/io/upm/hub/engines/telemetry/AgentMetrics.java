@@ -129,7 +129,8 @@ public final class AgentMetrics implements AutoCloseable {
       throw new IOException("%s: cluster %s is unreachable.".formatted(failure, cluster.name()));
     }
     int status;
-    try (GatewayResponse response = cluster.gateway().send(GatewayRequest.metrics(source.project(), source.unit()))) {
+    try (GatewayResponse response =
+        cluster.gateway().send(GatewayRequest.metrics(source.project(), source.unit()))) {
       if (response.succeeded()) {
         return response.text();
       }

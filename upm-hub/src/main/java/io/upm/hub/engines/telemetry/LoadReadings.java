@@ -1,15 +1,16 @@
 package io.upm.hub.engines.telemetry;
 
-import java.util.concurrent.Semaphore;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import java.time.InstantSource;
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
 /**
  * Reads a unit's load only when someone asks for it, and shares that reading between all who ask. A
  * unit has at most one reading under way, and a cluster a few. Thread-safe.
@@ -47,7 +48,8 @@ final class LoadReadings {
    *
    * @param reader gets the previous reading
    */
-  synchronized Latest request(AgentMetrics.Source source, Function<Optional<UnitLoad>, UnitLoad> reader) {
+  synchronized Latest request(
+      AgentMetrics.Source source, Function<Optional<UnitLoad>, UnitLoad> reader) {
     Instant now = clock.instant();
     Latest last = readings.get(source);
     if (last != null) {
@@ -59,9 +61,14 @@ final class LoadReadings {
     Instant oldest = now.minus(KEPT_FOR);
     readings.values().removeIf(one -> one.endedBefore(oldest));
     Optional<UnitLoad> previous = Optional.ofNullable(readings.get(source)).flatMap(Latest::known);
-    Semaphore ofCluster = permits.computeIfAbsent(source.cluster(), _ -> new Semaphore(CONCURRENT_READS_PER_CLUSTER, /* fair= */ true));
-    var next = new Latest(
-        CompletableFuture.supplyAsync(() -> read(ofCluster, () -> reader.apply(previous)), Thread::startVirtualThread), previous);
+    Semaphore ofCluster =
+        permits.computeIfAbsent(
+            source.cluster(), _ -> new Semaphore(CONCURRENT_READS_PER_CLUSTER, /* fair= */ true));
+    var next =
+        new Latest(
+            CompletableFuture.supplyAsync(
+                () -> read(ofCluster, () -> reader.apply(previous)), Thread::startVirtualThread),
+            previous);
     readings.put(source, next);
     return next;
   }

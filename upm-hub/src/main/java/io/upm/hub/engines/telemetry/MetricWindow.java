@@ -69,7 +69,9 @@ final class MetricWindow {
   /** Returns the finite values of a page in Prometheus' text format. */
   static Map<SeriesKey, Double> valuesIn(String page) {
     var values = new HashMap<SeriesKey, Double>();
-    page.lines().map(SAMPLE::matcher).filter(sample -> sample.matches() && NUMBER.matcher(sample.group(3)).matches())
+    page.lines()
+        .map(SAMPLE::matcher)
+        .filter(sample -> sample.matches() && NUMBER.matcher(sample.group(3)).matches())
         .forEach(sample -> values.put(keyOf(sample), Double.valueOf(sample.group(3))));
     values.values().removeIf(value -> value.isInfinite());
     return values;
@@ -78,11 +80,11 @@ final class MetricWindow {
   private static SeriesKey keyOf(Matcher sample) {
     var labels = new TreeMap<String, String>();
     LABEL
-                .matcher(Fields.text(sample.group(2)))
-                .results()
-                .forEach(label ->
-                    labels.put(label.group(1), label.group(2).replaceAll("\\\\([\"\\\\])", "$1")));
-            return new SeriesKey(sample.group(1), labels);
+        .matcher(Fields.text(sample.group(2)))
+        .results()
+        .forEach(
+            label -> labels.put(label.group(1), label.group(2).replaceAll("\\\\([\"\\\\])", "$1")));
+    return new SeriesKey(sample.group(1), labels);
   }
 
   synchronized void add(Instant time, SeriesKey key, String value) {

@@ -1,6 +1,5 @@
 package io.upm.hub.engines.telemetry;
 
-import io.upm.spi.action.RecoveryActions;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Event;
 import io.upm.api.Backup;
@@ -17,6 +16,7 @@ import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.catalog.CatalogCodec;
@@ -93,7 +93,8 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                     .map(FailoverRecord::getSpec)
                     .filter(record -> topologies.contains(record.topology()))
                     .map(TimelineRoutes::failover),
-                snapshot.related().calls().stream().filter(one -> !RecoveryActions.onlyReads(one.getSpec().action()))
+                snapshot.related().calls().stream()
+                    .filter(one -> !RecoveryActions.onlyReads(one.getSpec().action()))
                     .filter(one -> !one.getMetadata().getLabels().containsKey(Names.LABEL_BACKUP))
                     .map(one -> action(set, one)),
                 snapshot.related().backups().stream().flatMap(TimelineRoutes::backup),

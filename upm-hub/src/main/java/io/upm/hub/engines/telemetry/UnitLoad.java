@@ -1,32 +1,43 @@
 package io.upm.hub.engines.telemetry;
 
-import io.upm.link.FeedItem;
-import java.util.Map;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.hub.api.HubJson;
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.time.Instant;
+import io.upm.link.FeedItem;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
- * What one unit uses, beside what it may use. A figure that its agent doesn't report is null. It does no I/O.
+ * What one unit uses, beside what it may use. A figure that its agent doesn't report is null. It
+ * does no I/O.
  *
  * @param cpuSeconds the counter from which the next reading gets its rate
  * @param failure why nothing is known
  */
-record UnitLoad(Instant time, @Nullable Double cpuSeconds, @Nullable Usage cpu, @Nullable Usage memory,
-    @Nullable Usage connections, @Nullable Usage storage, @Nullable String failure) {
+record UnitLoad(
+    Instant time,
+    @Nullable Double cpuSeconds,
+    @Nullable Usage cpu,
+    @Nullable Usage memory,
+    @Nullable Usage connections,
+    @Nullable Usage storage,
+    @Nullable String failure) {
   /** The usual names of these gauges, after the engine's prefix. The first that exists counts. */
-  private static final List<String> CONNECTIONS = List.of("client_connections", "connections", "threads_connected", "sessions", "clients");
+  private static final List<String> CONNECTIONS =
+      List.of("client_connections", "connections", "threads_connected", "sessions", "clients");
 
-  private static final List<String> CONNECTION_LIMITS = List.of("max_client_connections", "max_connections", "max_clients");
+  private static final List<String> CONNECTION_LIMITS =
+      List.of("max_client_connections", "max_connections", "max_clients");
 
   /** The schema {@code Usage}. */
   record Usage(String unit, double used, @Nullable Double limit, @Nullable Double request) {
-    static final Comparator<Usage> BY_SHARE = Comparator.comparingDouble(Usage::share).thenComparingDouble(Usage::used);
+    static final Comparator<Usage> BY_SHARE =
+        Comparator.comparingDouble(Usage::share).thenComparingDouble(Usage::used);
 
     private double share() {
       return limit == null ? 0 : used / limit;
@@ -41,14 +52,25 @@ record UnitLoad(Instant time, @Nullable Double cpuSeconds, @Nullable Usage cpu, 
    * @param pod has the limits in force, also those from a LimitRange
    * @param page its agent's metrics in Prometheus' text format
    */
-  static UnitLoad of(JsonNode pod, FeedItem.SetSummary set, String page, Instant time, Optional<UnitLoad> previous) {
+  static UnitLoad of(
+      JsonNode pod,
+      FeedItem.SetSummary set,
+      String page,
+      Instant time,
+      Optional<UnitLoad> previous) {
     var reading = new Scrape(pod, set.engine(), set.storageSize(), MetricWindow.valuesIn(page));
     Optional<Double> seconds = reading.sum("upm_container_cpu_seconds_total");
     return new UnitLoad(
         time,
         seconds.orElse(null),
-        seconds.flatMap(now -> previous.flatMap(before -> before.coresUntil(time, now))).map(cores -> reading.resource("cpu", cores)).orElse(null),
-        reading.sum("upm_container_memory_bytes").map(bytes -> reading.resource("memory", bytes)).orElse(null),
+        seconds
+            .flatMap(now -> previous.flatMap(before -> before.coresUntil(time, now)))
+            .map(cores -> reading.resource("cpu", cores))
+            .orElse(null),
+        reading
+            .sum("upm_container_memory_bytes")
+            .map(bytes -> reading.resource("memory", bytes))
+            .orElse(null),
         reading.connections().orElse(null),
         reading.fullestVolume().orElse(null),
         /* failure= */ null);
@@ -62,20 +84,33 @@ record UnitLoad(Instant time, @Nullable Double cpuSeconds, @Nullable Usage cpu, 
   /** A counter that falls was reset by a restart. */
   private Optional<Double> coresUntil(Instant later, double seconds) {
     long millis = Duration.between(time, later).toMillis();
-    return Optional.ofNullable(cpuSeconds).filter(before -> before <= seconds && millis > 0).map(before -> (seconds - before) * 1000 / millis);
+    return Optional.ofNullable(cpuSeconds)
+        .filter(before -> before <= seconds && millis > 0)
+        .map(before -> (seconds - before) * 1000 / millis);
   }
 
-  private record Scrape(JsonNode pod, String engine, String dataSize, Map<MetricWindow.SeriesKey, Double> values) {
+  private record Scrape(
+      JsonNode pod, String engine, String dataSize, Map<MetricWindow.SeriesKey, Double> values) {
     Optional<Double> sum(String metric) {
-      return values.entrySet().stream().filter(one -> one.getKey().name().equals(metric)).map(Map.Entry::getValue).reduce(Double::sum);
+      return values.entrySet().stream()
+          .filter(one -> one.getKey().name().equals(metric))
+          .map(Map.Entry::getValue)
+          .reduce(Double::sum);
     }
 
     Usage resource(String resource, double used) {
       JsonNode resources =
-          pod.at("/spec/containers").valueStream()
-              .max(Comparator.comparing(container -> container.path("name").asText().equals(engine)))
-              .orElseGet(HubJson::object).path("resources");
-      return new Usage(name(), used, amount(resources.path("limits").path(resource).asText()), amount(resources.path("requests").path(resource).asText()));
+          pod.at("/spec/containers")
+              .valueStream()
+              .max(
+                  Comparator.comparing(container -> container.path("name").asText().equals(engine)))
+              .orElseGet(HubJson::object)
+              .path("resources");
+      return new Usage(
+          name(),
+          used,
+          amount(resources.path("limits").path(resource).asText()),
+          amount(resources.path("requests").path(resource).asText()));
     }
 
     Optional<Usage> connections() {
@@ -85,7 +120,11 @@ record UnitLoad(Instant time, @Nullable Double cpuSeconds, @Nullable Usage cpu, 
 
     /** The agent also reports mounted Secrets, which have no PVC. */
     Optional<Usage> fullestVolume() {
-      return pod.at("/spec/volumes").valueStream().filter(one -> one.has("persistentVolumeClaim")).flatMap(one -> volume(one.path("name").asText()).stream()).max(Usage.BY_SHARE);
+      return pod.at("/spec/volumes")
+          .valueStream()
+          .filter(one -> one.has("persistentVolumeClaim"))
+          .flatMap(one -> volume(one.path("name").asText()).stream())
+          .max(Usage.BY_SHARE);
     }
 
     private Optional<Usage> volume(String volume) {
@@ -94,11 +133,15 @@ record UnitLoad(Instant time, @Nullable Double cpuSeconds, @Nullable Usage cpu, 
       Double free = values.get(new MetricWindow.SeriesKey("upm_volume_available_bytes", labels));
       return size == null || free == null || size <= 0
           ? Optional.empty()
-          : Optional.of(new Usage(name(), size - free, size, volume.equals("data") ? amount(dataSize) : null));
+          : Optional.of(
+              new Usage(
+                  name(), size - free, size, volume.equals("data") ? amount(dataSize) : null));
     }
 
     private Optional<Double> firstOf(List<String> suffixes) {
-      return suffixes.stream().flatMap(suffix -> sum(engine.replace('-', '_') + "_" + suffix).stream()).findFirst();
+      return suffixes.stream()
+          .flatMap(suffix -> sum(engine.replace('-', '_') + "_" + suffix).stream())
+          .findFirst();
     }
 
     private String name() {
@@ -107,7 +150,8 @@ record UnitLoad(Instant time, @Nullable Double cpuSeconds, @Nullable Usage cpu, 
 
     /** For Kubernetes, a limit of 0 is no limit. */
     private static @Nullable Double amount(String quantity) {
-      double amount = quantity.isEmpty() ? 0 : new Quantity(quantity).getNumericalAmount().doubleValue();
+      double amount =
+          quantity.isEmpty() ? 0 : new Quantity(quantity).getNumericalAmount().doubleValue();
       return amount > 0 ? Double.valueOf(amount) : null;
     }
   }

@@ -28,7 +28,9 @@ final class PlanDigestText {
       Map.of(
           "Backup",
           List.of("spec.unit"),
-          "Recovery", List.of("spec.backup", "spec.source", "spec.history", "spec.version"), "GrpcCall",
+          "Recovery",
+          List.of("spec.backup", "spec.source", "spec.history", "spec.version"),
+          "GrpcCall",
           List.of("spec.targetUnit", "spec.parameters", "metadata"),
           "UnitSet",
           List.of("spec.restoreFrom.backup", "spec.restoreFrom.parameters.until"));

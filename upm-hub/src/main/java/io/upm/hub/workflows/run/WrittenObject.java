@@ -94,7 +94,7 @@ public record WrittenObject(
       case "GrpcCall" -> ofCall(live.path("status"));
       case "Backup" -> ofBackup(live);
       case "Recovery" -> ofRecovery(live.path("status"));
-case "Plugin" -> ofPlugin(live);
+      case "Plugin" -> ofPlugin(live);
       case "UnitSet" -> Progress.DONE;
       default -> ofReadiness(live);
     };
@@ -127,15 +127,16 @@ case "Plugin" -> ofPlugin(live);
   }
 
   private Progress ofRecovery(JsonNode status) {
-String message = status.path("message").asText();
-return switch (status.path("phase").asText()) {
-case "Succeeded" -> Progress.DONE;
-case "Failed" -> report(State.FAILED_REPEATABLY, "has failed", status.path("failure").asText(message));
-default -> report(State.WAITING, "is running", message);
-};
-}
+    String message = status.path("message").asText();
+    return switch (status.path("phase").asText()) {
+      case "Succeeded" -> Progress.DONE;
+      case "Failed" ->
+          report(State.FAILED_REPEATABLY, "has failed", status.path("failure").asText(message));
+      default -> report(State.WAITING, "is running", message);
+    };
+  }
 
-private Progress ofTestRestore(JsonNode trial) {
+  private Progress ofTestRestore(JsonNode trial) {
     String message = trial.path("message").asText();
     return switch (trial.path("phase").asText()) {
       case "Succeeded" -> Progress.DONE;

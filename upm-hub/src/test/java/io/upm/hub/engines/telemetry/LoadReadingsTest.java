@@ -1,23 +1,27 @@
 package io.upm.hub.engines.telemetry;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import java.util.List;
-import java.time.Instant;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @Timeout(60)
 class LoadReadingsTest {
   private volatile Instant now = Instant.EPOCH;
   private final LoadReadings readings = new LoadReadings(() -> now);
 
   private LoadReadings.Latest request(String cluster, String unit, Runnable scrape) {
-    return readings.request(new AgentMetrics.Source(cluster, "shop", unit), _ -> {
-      scrape.run();
-      return UnitLoad.unknown(now, "read");
-    });
+    return readings.request(
+        new AgentMetrics.Source(cluster, "shop", unit),
+        _ -> {
+          scrape.run();
+          return UnitLoad.unknown(now, "read");
+        });
   }
 
   private LoadReadings.Latest readAt(int second) {
@@ -40,11 +44,15 @@ class LoadReadingsTest {
   void aClusterThatHangsGetsFewRequestsAndHoldsUpNoOther() {
     var started = new AtomicInteger();
     var answer = new CompletableFuture<Boolean>();
-    Runnable hanging = () -> {
-      started.incrementAndGet();
-      answer.join();
-    };
-    List<LoadReadings.Latest> all = IntStream.range(0, 600).mapToObj(index -> request("slow", "a-" + index % 300, hanging)).toList();
+    Runnable hanging =
+        () -> {
+          started.incrementAndGet();
+          answer.join();
+        };
+    List<LoadReadings.Latest> all =
+        IntStream.range(0, 600)
+            .mapToObj(index -> request("slow", "a-" + index % 300, hanging))
+            .toList();
 
     assertThat(readAt(0).known()).isPresent();
     assertThat(started).hasValueLessThanOrEqualTo(8);

@@ -56,30 +56,35 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
-private final PersistentSession session;
-private final PeriodicAdvice lockWaits;
+  private final PersistentSession session;
+  private final PeriodicAdvice lockWaits;
   private final Accounts accounts;
   private final CustomMetrics custom;
 
   public MysqlMetrics(Accounts accounts, Clock clock) {
     this.accounts = accounts;
-this.lockWaits = new PeriodicAdvice(clock);
+    this.lockWaits = new PeriodicAdvice(clock);
     this.custom = new CustomMetrics(clock);
     this.session = new PersistentSession(accounts);
   }
 
   /** Runs the custom metrics when they are due, and adds their failures and long lock waits. */
   public Health onProbe(Instance instance, Health health) {
-    return custom.onProbe(lockWaits.addTo(health, () -> findLockWaits(instance)),
+    return custom.onProbe(
+        lockWaits.addTo(health, () -> findLockWaits(instance)),
         () -> UpmParameters.customMetrics(instance),
         new MysqlMonitorSessions(instance, accounts));
   }
 
   private Map<String, String> findLockWaits(Instance instance) {
-try { return session.use(instance, CHECK_TIMEOUT, MysqlLockWaits::find); } catch (SQLException e) { throw MysqlFailure.queryFailed(e); }
-}
+    try {
+      return session.use(instance, CHECK_TIMEOUT, MysqlLockWaits::find);
+    } catch (SQLException e) {
+      throw MysqlFailure.queryFailed(e);
+    }
+  }
 
-@Override
+  @Override
   public List<MetricSample> custom() {
     return custom.samples();
   }
@@ -105,7 +110,7 @@ try { return session.use(instance, CHECK_TIMEOUT, MysqlLockWaits::find); } catch
   @Override
   public void close() {
     lockWaits.close();
-custom.close();
+    custom.close();
     session.close();
   }
 

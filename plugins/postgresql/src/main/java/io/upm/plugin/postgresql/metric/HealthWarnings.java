@@ -51,9 +51,9 @@ final class HealthWarnings {
                 .formatted(row.get("pid")));
       }
       if (number(row, "stuck") > 0) {
-warnings.putAll(LockWaitAdvice.FINDING);
-}
-if (number(row, "prepared") > HOUR) {
+        warnings.putAll(LockWaitAdvice.FINDING);
+      }
+      if (number(row, "prepared") > HOUR) {
         warnings.put(
             "prepared",
             "a transaction in pg_prepared_xacts has been prepared for more than an"
