@@ -23,6 +23,12 @@ test('a dropped table is recovered from the timeline, and that recovery is stopp
   await button(started, 'Stop recovery').click();
   await button(dialog, 'Stop recovery').click();
   await started.waitFor({ state: 'detached' });
+
+  await field(page, 'Filter by table').fill('other');
+  const search = page.waitForResponse('**/accidents/search');
+  await page.getByRole('button', { name: 'Search the logs' }).click();
+  expect(await (await search).json()).toMatchObject({ searching: true, items: [] });
+  await row(page, 'public.items').waitFor({ state: 'detached' });
 });
 
 test('an accident without a name asks for it, and a time or a new database can be chosen instead', async () => {

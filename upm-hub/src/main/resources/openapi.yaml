@@ -1592,14 +1592,11 @@ paths:
         - {$ref: '#/components/parameters/project'}
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
-        - name: database
-          in: query
-          description: Limits the search to this database.
-          schema: {type: string}
-        - name: table
-          in: query
-          description: Limits the search to this table.
-          schema: {type: string}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AccidentFilter'}
       responses:
         '200':
           description: The request succeeded.
@@ -3771,6 +3768,13 @@ components:
         qualifiedTable: {type: string, description: The value for a recovery's field table.}
         transaction: {type: string}
         target: {type: string, description: The position in the logs at which a restore stops.}
+      additionalProperties: false
+    AccidentFilter:
+      type: object
+      description: Limits a search.
+      properties:
+        database: {type: string}
+        table: {type: string}
       additionalProperties: false
     AccidentList:
       type: object

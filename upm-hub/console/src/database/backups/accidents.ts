@@ -1,15 +1,10 @@
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { listAccidents, searchAccidents, type Accident } from '../../api';
+import { listAccidents, searchAccidents, type Accident, type AccidentFilter } from '../../api';
 import { keys } from '../../shared/keys';
 import { queryClient, useApi } from '../../shared/queries';
 import { useDatabase, useDenial } from '../context';
-
-interface Filter {
-  database?: string;
-  table?: string;
-}
 
 export const keyOf = ({ target, kind, database, qualifiedTable }: Accident) =>
   JSON.stringify([target, kind, database, qualifiedTable]);
@@ -25,14 +20,14 @@ export function useAccidentText() {
 export function useAccidentSearch(enabled: boolean) {
   const { path } = useDatabase();
   const denial = useDenial('operate');
-  const [filter, setFilter] = useState<Filter>({});
+  const [filter, setFilter] = useState<AccidentFilter>({});
   const { data, error } = useApi(
     keys.unitSet(path, 'accidents', filter),
     (signal) => listAccidents({ path, query: filter, signal }),
     { enabled, refetchInterval: ({ state }) => (state.data?.searching ? 2000 : false) },
   );
   const start = useMutation({
-    mutationFn: (query: Filter) => searchAccidents({ path, query }),
+    mutationFn: (body: AccidentFilter) => searchAccidents({ path, body }),
     onSuccess: ({ data }, query) => queryClient.setQueryData(keys.unitSet(path, 'accidents', query), data),
   });
   const { mutate } = start;
@@ -47,7 +42,7 @@ export function useAccidentSearch(enabled: boolean) {
     searching: start.isPending || Boolean(data?.searching),
     denial,
     /** Each call starts a search, also with an equal filter. */
-    run: (next: Filter) => setFilter({ ...next }),
+    run: (next: AccidentFilter) => setFilter({ ...next }),
   };
 }
 

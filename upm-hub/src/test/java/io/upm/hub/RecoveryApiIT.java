@@ -69,7 +69,7 @@ class RecoveryApiIT extends WithFreshRecording {
       assertHas(operator.post(ACCIDENTS + "/search", "{}").ok(), "{'searching':true}");
       assertUnchanged(() -> operator.post(ACCIDENTS + "/search", "{}").ok());
       assertHas(
-          operator.post(ACCIDENTS + "/search?table=items", "{}").ok(),
+          operator.post(ACCIDENTS + "/search", Map.of("table", "items")).ok(),
           "{'searching':true,'items':[],'searched':null}");
       assertThat(viewer.get(ACCIDENTS).items()).hasSize(4);
 

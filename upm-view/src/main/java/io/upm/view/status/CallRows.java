@@ -4,6 +4,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.GrpcCallStatus.ProgressStatus;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.view.Fields;
 import io.upm.view.StatusView.CallRow;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ final class CallRows {
 
   static List<CallRow> of(List<GrpcCall> calls) {
     return calls.stream()
+        .filter(call -> !RecoveryActions.onlyReads(call.getSpec().action()))
         .filter(call -> call.getStatus() == null || !call.getStatus().ended())
         .sorted(
             Comparator.comparing((GrpcCall call) -> call.getMetadata().getCreationTimestamp())

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
 
   private ApiReply list(ApiCall call) {
     RequestedSet set = sets.of(call);
-    return ApiReply.ok(resultOf(callsLike(set, requestedCall(set, call))));
+    return ApiReply.ok(resultOf(callsLike(set, requestedCall(set, call::query))));
   }
 
   private ApiReply search(ApiCall call) {
@@ -51,7 +52,7 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
           ApiProblem.Reason.FORBIDDEN,
           "Searching the logs needs the role operator in project %s.".formatted(set.project()));
     }
-    GrpcCall requested = requestedCall(set, call);
+    GrpcCall requested = requestedCall(set, call.fields("database", "table")::text);
     var calls = new ArrayList<>(callsLike(set, requested));
     if (!call.dryRun() && calls.stream().noneMatch(AccidentRoutes::isRunning)) {
       calls.addFirst(set.cluster().client().resource(requested).create());
@@ -59,15 +60,16 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
     return ApiReply.ok(resultOf(calls));
   }
 
-  private static GrpcCall requestedCall(RequestedSet set, ApiCall call) {
+  private static GrpcCall requestedCall(
+      RequestedSet set, Function<String, Optional<String>> filter) {
     obstacle(set)
         .ifPresent(message -> {
           throw ApiProblem.conflict(message);
         });
     return new AccidentSearch(
             set.set(),
-            call.query("database"),
-            call.query("table"),
+            filter.apply("database"),
+            filter.apply("table"),
             /* transaction= */ Optional.empty())
         .call();
   }
