@@ -18,7 +18,8 @@ final class GrantRoles {
   /**
    * Selects the statements that grant what a role lacks. Objects of an extension keep the
    * privileges that its authors gave them. The superuser gets default privileges only as an owner,
-   * because they appear in every dump, and no other role may restore them.
+   * because they appear in every dump, and no other role may restore them. A recovery's staging
+   * schema stays closed.
    */
   private static final String MISSING_GRANTS =
       """

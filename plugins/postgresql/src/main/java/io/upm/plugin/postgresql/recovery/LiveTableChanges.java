@@ -67,6 +67,10 @@ final class LiveTableChanges {
    * @param owners the previous owners of both
    */
   record Alteration(String table, String other, String owners, String action) {
+    boolean attachesPartition() {
+      return action.startsWith("ATTACH PARTITION");
+    }
+
     String statement() {
       return "ALTER TABLE %s %s".formatted(table, action);
     }
@@ -137,7 +141,7 @@ final class LiveTableChanges {
         || session.hasRow(USERS_CODE, change.table(), change.other())) {
       throw refusal;
     }
-    if (change.action().startsWith("ATTACH")) {
+    if (change.attachesPartition()) {
       // It validates the parent's foreign keys too.
       for (String referenced :
           session.column(

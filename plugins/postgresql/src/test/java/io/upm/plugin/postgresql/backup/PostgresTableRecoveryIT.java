@@ -118,8 +118,8 @@ class PostgresTableRecoveryIT {
     }
 
     unit.sql("DROP DATABASE awkward");
-// An interrupted attempt leaves such a database.
-unit.sql("CREATE DATABASE " + whole.stagingName());
+    // An interrupted attempt leaves such a database.
+    unit.sql("CREATE DATABASE " + whole.stagingName());
     RecoveredData data = whole.load();
     assertThat(whole.loadAndDiscard()).isEqualTo(data);
     assertThat(data.tables())
@@ -221,27 +221,39 @@ unit.sql("CREATE DATABASE " + whole.stagingName());
         .isEqualTo("3");
   }
 
-@Test
-void partitionStaysDetachedWhileTheDefaultPartitionHasRowsOfItsRange() throws Exception {
-createRentals();
-String note = recover("payment_old", "DROP TABLE payment_old CASCADE; INSERT INTO payment (paid) VALUES ('2020-01-01')").notes().getFirst();
-asOwner("DELETE FROM payment WHERE paid = '2020-01-01'; " + note.substring(note.indexOf("ALTER TABLE")));
-assertThat(value("SELECT count(*) FROM public.payment")).isEqualTo("2");
-}
+  @Test
+  void partitionStaysDetachedWhileTheDefaultPartitionHasRowsOfItsRange() throws Exception {
+    createRentals();
+    String note =
+        recover(
+                "payment_old",
+                "DROP TABLE payment_old CASCADE; INSERT INTO payment (paid) VALUES ('2020-01-01')")
+            .notes()
+            .getFirst();
+    asOwner(
+        "DELETE FROM payment WHERE paid = '2020-01-01'; "
+            + note.substring(note.indexOf("ALTER TABLE")));
+    assertThat(value("SELECT count(*) FROM public.payment")).isEqualTo("2");
+  }
 
-@Test
-void checkMayReadOtherTablesByShortNamesInAnotherEncoding() throws Exception {
-database = "latin";
-unit.sql("CREATE DATABASE latin OWNER shopkeeper TEMPLATE template0 ENCODING LATIN1 LOCALE 'C' LOCALE_PROVIDER libc");
-asOwner("""
-    CREATE TABLE sizes AS SELECT 'groß'; CREATE FUNCTION known(text) RETURNS boolean LANGUAGE sql AS 'SELECT $1 IN (TABLE sizes)';
-    CREATE DOMAIN size AS text CHECK (known(VALUE)); CREATE TABLE größe (s size CHECK (known(s)), n int); INSERT INTO größe VALUES ('groß')
-    """);
-if (unit.instance().version().at(0) >= 18) {
-asOwner("ALTER TABLE größe ADD twice int GENERATED ALWAYS AS (2 * n), ADD NOT NULL n NOT VALID, ADD CHECK (false) NOT ENFORCED");
-}
-assertReturnsUnchanged("größe");
-}
+  @Test
+  void checkMayReadOtherTablesByShortNamesInAnotherEncoding() throws Exception {
+    database = "latin";
+    unit.sql(
+        "CREATE DATABASE latin OWNER shopkeeper TEMPLATE template0 ENCODING LATIN1 LOCALE 'C' LOCALE_PROVIDER libc");
+    // The tests read the log as UTF-8.
+    unit.sql("ALTER DATABASE latin SET log_min_messages = panic");
+    asOwner(
+        """
+        CREATE TABLE sizes AS SELECT 'groß'; CREATE FUNCTION known(text) RETURNS boolean LANGUAGE sql AS 'SELECT $1 IN (TABLE sizes)';
+        CREATE DOMAIN size AS text CHECK (known(VALUE)); CREATE TABLE größe (s size CHECK (known(s)), n int); INSERT INTO größe VALUES ('groß')
+        """);
+    if (unit.instance().version().at(0) >= 18) {
+      asOwner(
+          "ALTER TABLE größe ADD twice int GENERATED ALWAYS AS (2 * n), ADD NOT NULL n NOT VALID, ADD CHECK (false) NOT ENFORCED");
+    }
+    assertReturnsUnchanged("größe");
+  }
 
   @Test
   void missingRolesAndPoliciesNeverWidenAccess() throws Exception {
@@ -307,7 +319,8 @@ assertReturnsUnchanged("größe");
       holder.run("SELECT pg_advisory_lock(1); BEGIN; LOCK public.orders IN ROW EXCLUSIVE MODE");
       CompletableFuture<RecoveredData> abandoned = loadUntilGate(recovery);
       assertThat(value("SELECT to_regclass('public.items')")).isEmpty();
-      CompletableFuture<RecoveredData> second = CompletableFuture.supplyAsync(recovery::load);
+      CompletableFuture<RecoveredData> second =
+          CompletableFuture.supplyAsync(recovery::load, Thread::startVirtualThread);
       assertThat(abandoned).failsWithin(PostgresUnit.PATIENCE);
       holder.run("SELECT pg_advisory_unlock(1)");
       awaitLockWait("relation = 'public.orders'::regclass");
