@@ -50,7 +50,7 @@ final class LiveTableChanges {
           .formatted(OwnerCode.TABLE_EXPRESSIONS, OwnerCode.CALLS, OwnerCode.HAS_EFFECTS);
 
   private final RecoveryStaging staging;
-  private final RecoverySession session;
+  private final PostgresRecoverySession session;
   private int retries;
 
   /** Whether clients wait while a statement runs. It then gets a timeout. */
@@ -100,7 +100,7 @@ final class LiveTableChanges {
         : PostgresFailure.message(failure);
   }
 
-  private Optional<SQLException> retryLocks(RecoverySession.Work work) throws SQLException {
+  private Optional<SQLException> retryLocks(PostgresRecoverySession.Work work) throws SQLException {
     while (true) {
       Optional<SQLException> failure = session.attempt(work);
       if (failure.isEmpty()

@@ -30,7 +30,7 @@ final class LiveTableLinks {
         AND (partdefid <> 0 OR EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND partrelid IN (conrelid, confrelid)))
       """;
 
-  private final RecoverySession session;
+  private final PostgresRecoverySession session;
   private final LiveTableChanges changes;
   private final List<String> notes = new ArrayList<>();
 

@@ -20,7 +20,7 @@ record MissingPrerequisites(RecoveryStaging staging, PostgresRecoveryPlan plan) 
    * that helps.
    */
   List<String> create() throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     var notes = new ArrayList<String>();
     int missing;
     do {
@@ -42,7 +42,7 @@ record MissingPrerequisites(RecoveryStaging staging, PostgresRecoveryPlan plan) 
   }
 
   private void create(Prerequisite one) throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     if (!one.schema().isEmpty()) {
       session.pinSchema(one.schema());
     }
@@ -71,7 +71,7 @@ record MissingPrerequisites(RecoveryStaging staging, PostgresRecoveryPlan plan) 
 
   /** If a grant fails, the step that needs it reports the consequence. */
   private void grantAccess() throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     for (String query : plan.accessQueries()) {
       session.attempt(() -> session.run(session.sql().value(query)));
     }

@@ -40,7 +40,7 @@ record MissingRoles(RecoveryStaging staging) {
 
   /** Drops those that no recovered object needs, and unmarks the others. */
   void release() throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     for (String role : session.column(MARKED + " AND NOT " + IS_USED, staging.schema())) {
       session.run("DROP ROLE " + role);
     }

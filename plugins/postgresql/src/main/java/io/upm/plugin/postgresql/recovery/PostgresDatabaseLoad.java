@@ -32,7 +32,7 @@ record PostgresDatabaseLoad(
   }
 
   private void loadAndReveal(FoundBackup dump) throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     var staged = new StagedDatabase(staging.schema(), session.sql(), context);
     var notes = new ArrayList<String>();
     staged.load(
@@ -46,7 +46,9 @@ record PostgresDatabaseLoad(
                   .formatted(failure.getMessage()));
         });
     String name =
-        exists(database) ? CopyNames.firstUnused(database, this::exists, session) : database;
+        exists(database)
+            ? PostgresCopyNames.firstUnused(database, this::exists, session)
+            : database;
     if (!name.equals(database)) {
       notes.addFirst(
           "The name of database %s is taken, so the copy is database %s."

@@ -47,8 +47,8 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
   }
 
   private static List<String> queryServer(String query, ActionContext context) throws SQLException {
-    try (RecoverySession session =
-        RecoverySession.asSuperuser(PostgresLogin.MAINTENANCE, context)) {
+    try (PostgresRecoverySession session =
+        PostgresRecoverySession.asSuperuser(PostgresLogin.MAINTENANCE, context)) {
       session.sql().within(Duration.ofMinutes(1));
       return session.column(query);
     }
@@ -56,7 +56,7 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
 
   @Override
   public List<TableName> tables(String database, ActionContext context) throws SQLException {
-    try (RecoverySession session = RecoverySession.asSuperuser(database, context)) {
+    try (PostgresRecoverySession session = PostgresRecoverySession.asSuperuser(database, context)) {
       return session
           .sql()
           .rows(
@@ -85,8 +85,9 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
               .formatted(database, subject.table().orElseThrow()));
     }
     PostgresRecoveryPlan plan = PostgresRecoveryPlan.readFrom(dump, context);
-    try (RecoverySession session =
-        RecoverySession.asSuperuser(isTable ? database : PostgresLogin.MAINTENANCE, context)) {
+    try (PostgresRecoverySession session =
+        PostgresRecoverySession.asSuperuser(
+            isTable ? database : PostgresLogin.MAINTENANCE, context)) {
       RecoveryStaging staging = RecoveryStaging.of(subject.id(), session);
       staging.takeOver();
       var roles = new MissingRoles(staging);
@@ -119,12 +120,12 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
 
   @Override
   public void discard(String id, String database, ActionContext context) throws SQLException {
-    try (RecoverySession maintenance =
-        RecoverySession.asSuperuser(PostgresLogin.MAINTENANCE, context)) {
+    try (PostgresRecoverySession maintenance =
+        PostgresRecoverySession.asSuperuser(PostgresLogin.MAINTENANCE, context)) {
       RecoveryStaging staging = RecoveryStaging.of(id, maintenance);
       staging.endOtherSessions();
       for (String name : TableName.findDatabase(database, databases(context))) {
-        try (RecoverySession session = RecoverySession.asSuperuser(name, context)) {
+        try (PostgresRecoverySession session = PostgresRecoverySession.asSuperuser(name, context)) {
           RecoveryStaging.of(id, session).drop();
         }
       }

@@ -36,7 +36,8 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
       "SELECT sum(pg_total_relation_size(id)) + CASE current_setting('wal_level') WHEN 'logical' THEN max(pg_table_size(id)) / 2 ELSE 0 END FROM member";
 
   Export run() throws SQLException {
-    try (RecoverySession session = RecoverySession.asSuperuser(subject.database(), context)) {
+    try (PostgresRecoverySession session =
+        PostgresRecoverySession.asSuperuser(subject.database(), context)) {
       RecoveryStaging staging = RecoveryStaging.of(subject.id(), session);
       staging.endOtherSessions();
       rollBackPreparedTransactions(session);
@@ -61,7 +62,8 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
   }
 
   /** They were not committed at the target, and would hold their locks for ever. */
-  private static void rollBackPreparedTransactions(RecoverySession session) throws SQLException {
+  private static void rollBackPreparedTransactions(PostgresRecoverySession session)
+      throws SQLException {
     for (String id :
         session.column("SELECT gid FROM pg_prepared_xacts WHERE database = current_database()")) {
       session.run("ROLLBACK PREPARED " + Quoted.literal(id));
@@ -69,7 +71,7 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
   }
 
   private PostgresRecoveryPlan readPlan(RecoveryStaging staging) throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     session.run("SET temp_file_limit = -1");
     session.run(
         PostgresSession.executeEach(
@@ -78,7 +80,8 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
         subject.table().isEmpty()
             ? ""
             : session
-                .column("SELECT ?::regclass::oid", RecoverySession.quote(subject.table().get()))
+                .column(
+                    "SELECT ?::regclass::oid", PostgresRecoverySession.quote(subject.table().get()))
                 .getFirst();
     session
         .sql()

@@ -148,7 +148,7 @@ record PostgresTableLoad(
 
   /** Indexes and sequences follow their table. */
   private void moveOutOfStaging() throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     for (NamedPart part : plan.namedParts()) {
       if (part.isTable()
           || (part.isStatistics()
@@ -178,7 +178,8 @@ record PostgresTableLoad(
       String name =
           keepsName
               ? original.name()
-              : CopyNames.firstUnused(original.name(), one -> exists(part, one), staging.session());
+              : PostgresCopyNames.firstUnused(
+                  original.name(), one -> exists(part, one), staging.session());
       staging
           .session()
           .run(

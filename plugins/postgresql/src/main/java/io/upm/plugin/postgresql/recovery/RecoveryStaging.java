@@ -17,7 +17,7 @@ import java.util.function.Function;
  *
  * @param session the superuser's
  */
-record RecoveryStaging(RecoverySession session, String schema) {
+record RecoveryStaging(PostgresRecoverySession session, String schema) {
   private static final String CREATE =
       """
       CREATE SCHEMA %1$s;
@@ -42,7 +42,7 @@ record RecoveryStaging(RecoverySession session, String schema) {
       ALTER MATERIALIZED VIEW %1$s.%1$s OWNER TO %4$s; REFRESH MATERIALIZED VIEW %1$s.%1$s; DROP MATERIALIZED VIEW %1$s.%1$s
       """;
 
-  static RecoveryStaging of(String id, RecoverySession session) {
+  static RecoveryStaging of(String id, PostgresRecoverySession session) {
     return new RecoveryStaging(session, RecoveryEngine.STAGING_PREFIX + id);
   }
 

@@ -33,7 +33,9 @@ record StagedRows(
     String encoding = Quoted.literal(staging.session().sql().value("SHOW server_encoding"));
     var script =
         new StringBuilder(
-            "\\encoding UTF8\nSET synchronize_seqscans = off; " + RecoverySession.FORMATS + "\n");
+            "\\encoding UTF8\nSET synchronize_seqscans = off; "
+                + PostgresRecoverySession.FORMATS
+                + "\n");
     for (NamedPart table : tablesWithRows()) {
       script.append(
           """
@@ -44,7 +46,7 @@ record StagedRows(
               .formatted(
                   Quoted.literal(
                       "COPY %s FROM STDIN (ENCODING %s);".formatted(stagedName(table), encoding)),
-                  RecoverySession.quote(table.original()),
+                  PostgresRecoverySession.quote(table.original()),
                   encoding));
     }
     dump.put(
@@ -61,7 +63,8 @@ record StagedRows(
    * have. So with logical replication, the tables are unlogged meanwhile: SET LOGGED writes them to
    * the WAL in a form that is not decoded.
    */
-  void load(FoundBackup dump, RecoverySession loader, Password password) throws SQLException {
+  void load(FoundBackup dump, PostgresRecoverySession loader, Password password)
+      throws SQLException {
     boolean mayBeDecoded = staging.session().sql().value("SHOW wal_level").equals("logical");
     var detours = new ArrayList<UncheckedDomains>();
     for (NamedPart table : tablesWithRows()) {
@@ -88,7 +91,7 @@ record StagedRows(
         HexFormat.of()
             .formatHex(staging.session().usersSearchPath().getBytes(StandardCharsets.UTF_8));
     String settings =
-        RecoverySession.FORMATS
+        PostgresRecoverySession.FORMATS
             + " SELECT FROM set_config('search_path', convert_from('\\x%s', 'UTF8'), false)"
                 .formatted(path);
     Path passfile =

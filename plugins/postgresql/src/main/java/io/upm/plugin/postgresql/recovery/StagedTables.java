@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class StagedTables {
   private final RecoveryStaging staging;
-  private final RecoverySession session;
+  private final PostgresRecoverySession session;
   private final PostgresRecoveryPlan plan;
   private final StepOutcomes outcomes = new StepOutcomes();
   private final Password password = Password.of(UUID.randomUUID().toString());
@@ -39,8 +39,8 @@ final class StagedTables {
     createLoader(database);
     var prerequisites = new MissingPrerequisites(staging, plan);
     prerequisiteNotes = prerequisites.create();
-    try (RecoverySession loader =
-        RecoverySession.open(
+    try (PostgresRecoverySession loader =
+        PostgresRecoverySession.open(
             PostgresLogin.local(context.instance(), staging.loader().name(), password)
                 .withDatabase(database))) {
       // The commit that makes the tables visible waits for all of this.
@@ -122,13 +122,13 @@ final class StagedTables {
     }
   }
 
-  private boolean run(Phase phase, RecoverySession loader) throws SQLException {
+  private boolean run(Phase phase, PostgresRecoverySession loader) throws SQLException {
     return outcomes.run(
         plan.steps(phase),
         statement ->
             loader.attempt(() -> {
               // A function may have changed how the session reads the next statement.
-              loader.run("SET role = none; " + RecoverySession.FORMATS);
+              loader.run("SET role = none; " + PostgresRecoverySession.FORMATS);
               loader.run(statement);
             }));
   }

@@ -39,7 +39,7 @@ record UncheckedDomains(RecoveryStaging staging, String table, String checks, St
 
   /** Puts a table with text columns in the place of one that has such domains. */
   static Optional<UncheckedDomains> divertRows(
-      String table, RecoveryStaging staging, RecoverySession loader) throws SQLException {
+      String table, RecoveryStaging staging, PostgresRecoverySession loader) throws SQLException {
     Map<String, String> found =
         staging.session().sql().rows(FIND, staging.schema() + "." + table).getFirst();
     String checks = found.getOrDefault("checks", "");
@@ -54,7 +54,7 @@ record UncheckedDomains(RecoveryStaging staging, String table, String checks, St
   }
 
   void convertRows() throws SQLException {
-    RecoverySession session = staging.session();
+    PostgresRecoverySession session = staging.session();
     session.commit(() -> {
       session.run(SET_TYPE.formatted("t", checks));
       staging.runAs(

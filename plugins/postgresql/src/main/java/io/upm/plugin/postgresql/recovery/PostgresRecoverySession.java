@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * A session that runs a plan's statements, which may contain question marks, and may be rejected.
  */
-record RecoverySession(PostgresSession sql) implements AutoCloseable {
+record PostgresRecoverySession(PostgresSession sql) implements AutoCloseable {
   /** With these settings, one server reads values and definitions as another has printed them. */
   static final String FORMATS =
       "SET DateStyle = 'ISO, MDY'; SET IntervalStyle = postgres; SET extra_float_digits = 3; SET lc_monetary = 'C'; SET xmloption = content;"
@@ -28,12 +28,13 @@ record RecoverySession(PostgresSession sql) implements AutoCloseable {
     void run() throws SQLException;
   }
 
-  static RecoverySession asSuperuser(String database, ActionContext context) throws SQLException {
+  static PostgresRecoverySession asSuperuser(String database, ActionContext context)
+      throws SQLException {
     return open(
         PostgresLogin.administrator(context.instance(), context.accounts()).withDatabase(database));
   }
 
-  static RecoverySession open(PostgresLogin login) throws SQLException {
+  static PostgresRecoverySession open(PostgresLogin login) throws SQLException {
     PostgresSession session = PostgresSession.open(login, Duration.ofMinutes(1));
     try {
       session.run("SET role = none; SET lock_timeout = '5min'; " + FORMATS);
@@ -42,7 +43,7 @@ record RecoverySession(PostgresSession sql) implements AutoCloseable {
       throw e;
     }
     session.within(TIMEOUT);
-    return new RecoverySession(session);
+    return new PostgresRecoverySession(session);
   }
 
   static String quote(TableName table) {
