@@ -10,14 +10,15 @@ import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.UnitRow;
 import io.upm.view.operation.Poller;
+import io.upm.view.operation.WaitMessages;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.CrashLog;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Waits until the example of {@code upm plugin try} is ready, and fails early if waiting can't
@@ -49,10 +50,11 @@ final class PluginTryWait {
    */
   StatusView await(String namespace, String name, Duration timeout) throws InterruptedException {
     var reader = new ClusterReader(client);
+    var messages = new WaitMessages(name);
     try (var changes = new ChangeSignal(client, namespace)) {
       var result =
           new Poller(changes, progress)
-              .pollUntilDone(timeout, () -> check(reader.read(namespace, name)));
+              .pollUntilDone(timeout, () -> check(reader.read(namespace, name), messages));
       if (result.done()) {
         return result.value();
       }
@@ -68,7 +70,7 @@ final class PluginTryWait {
     }
   }
 
-  private Poller.Result<StatusView> check(Snapshot snapshot) {
+  private Poller.Result<StatusView> check(Snapshot snapshot, WaitMessages messages) {
     StatusView view =
         CrashLog.readingFrom(client).addTo(StatusAssembly.assemble(snapshot), snapshot.units());
     fatalProblem(view)
@@ -76,7 +78,7 @@ final class PluginTryWait {
           throw new CliException(ExitCodes.FAILURE, message);
         });
     boolean done = isServing(view);
-    return new Poller.Result<>(view, done, done ? "" : progressMessage(view));
+    return new Poller.Result<>(view, done, done ? "" : messages.next(snapshot, Instant.now()));
   }
 
   /** Whether the set serves clients. Pending restarts are ignored. */
@@ -114,20 +116,6 @@ final class PluginTryWait {
         .filter(starts -> starts != null)
         .findFirst()
         .orElse(0);
-  }
-
-  private static String progressMessage(StatusView view) {
-    String units =
-        view.units().stream()
-            .filter(unit -> !unit.ready())
-            .map(unit -> unit.name() + " " + (unit.state().isEmpty() ? "pending" : unit.state()))
-            .collect(Collectors.joining(", "));
-    return "%d of %d units ready%s%s"
-        .formatted(
-            view.subject().readyUnits(),
-            view.subject().wantedUnits(),
-            units.isEmpty() ? "" : " (" + units + ")",
-            units.isEmpty() ? firstProblem(view) : "");
   }
 
   private static String firstProblem(StatusView view) {

@@ -123,7 +123,7 @@ final class SetChange {
 
   private Snapshot await(String name, Predicate<Snapshot> isDone) throws InterruptedException {
     var reader = new ClusterReader(client);
-    var messages = new WaitMessages(name, Instant.now());
+    var messages = new WaitMessages(name);
     return await(
         "upm status " + name,
         () -> {

@@ -182,14 +182,13 @@ final class ClusterJoinCommand extends BaseCommand {
             () -> {
               Optional<LinkSecret> secret = link.secret();
               boolean done = secret.map(one -> one.isConnected() || one.isRefused()).orElse(true);
+              String step =
+                  "The link in namespace %s is connecting to %s.".formatted(link.namespace(), hub);
               String message =
-                  secret
-                      .map(LinkSecret::message)
-                      .filter(text -> !text.isEmpty())
-                      .orElse(
-                          "The link in namespace %s is connecting to %s."
-                              .formatted(link.namespace(), hub));
-              return new Poller.Result<>(secret, done, done ? "" : message);
+                  secret.map(LinkSecret::message).filter(text -> !text.isEmpty()).orElse(step);
+              return done
+                  ? new Poller.Result<>(secret, done, "")
+                  : Poller.Result.blocked(secret, step, message);
             })
         .value();
   }

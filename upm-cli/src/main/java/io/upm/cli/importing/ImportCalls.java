@@ -146,10 +146,13 @@ final class ImportCalls {
     if (status == null || status.ended()) {
       return new Poller.Result<>(call, status != null, "");
     }
+    if (status.waitingFor() != null) {
+      return Poller.Result.blocked(
+          call, "until the import can continue", Fields.text(status.message()));
+    }
     GrpcCallStatus.ProgressStatus done = status.progress();
     Integer percent = done == null ? null : done.percent();
-    boolean isNews =
-        status.waitingFor() != null || !call.getSpec().action().equals("import-status");
+    boolean isNews = !call.getSpec().action().equals("import-status");
     return new Poller.Result<>(
         call,
         false,

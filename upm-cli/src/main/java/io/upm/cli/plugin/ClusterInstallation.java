@@ -1,9 +1,10 @@
 package io.upm.cli.plugin;
 
+import java.net.HttpURLConnection;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -12,15 +13,18 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.Patches;
+import io.upm.view.operation.Poller;
 import io.upm.view.plugin.PluginInstallProgress;
 import java.io.PrintWriter;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes one Plugin object for the plugin commands, and waits for the runtime to apply the change.
  */
 public final class ClusterInstallation {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
   private final String id;
   private final Resource<Plugin> resource;
 
@@ -81,46 +85,46 @@ public final class ClusterInstallation {
    *
    * @return the exit code
    */
-  public int await(Plugin desired, WaitOptions waiting, PrintWriter progress) {
+  public int await(Plugin desired, WaitOptions waiting, PrintWriter progress)
+      throws InterruptedException {
     if (!waiting.waits()) {
       return ExitCodes.OK;
     }
-    long generation = desired.getMetadata().getGeneration();
-    var lastLine = new StringBuilder();
-    try {
-      Plugin latest =
-          resource.waitUntilCondition(
-              plugin -> {
-                if (plugin == null) {
-                  return true;
-                }
-                PluginInstallProgress state = PluginInstallProgress.of(plugin);
-                boolean finished = state.done() || state.rejected();
-                printProgress(state, finished, lastLine, progress);
-                return finished && plugin.getMetadata().getGeneration() >= generation;
-              },
-              waiting.timeout().toMillis(),
-              TimeUnit.MILLISECONDS);
-      return latest != null && PluginInstallProgress.of(latest).done()
-          ? ExitCodes.OK
-          : ExitCodes.FAILURE;
-    } catch (KubernetesClientTimeoutException e) {
+    Poller.Result<Integer> result =
+        new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+            .pollUntilDone(waiting.timeout(), () -> checkProgress(desired));
+    if (!result.done()) {
       progress.printf(
-          "Timed out after %d s. The operation continues; to check it, run: upm" + " plugin list%n",
+          "Timed out after %d s. The operation continues; to check it, run: upm plugin list%n",
           waiting.timeout().toSeconds());
       progress.flush();
-      return ExitCodes.FAILURE;
     }
+    return result.value();
   }
 
-  private static void printProgress(
-      PluginInstallProgress state, boolean finished, StringBuilder lastLine, PrintWriter progress) {
-    String line = (finished ? "" : "waiting: ") + state.message();
-    if (!line.contentEquals(lastLine)) {
-      lastLine.setLength(0);
-      lastLine.append(line);
-      progress.println(line);
-      progress.flush();
+  /** The result's value is the exit code. */
+  private Poller.Result<Integer> checkProgress(Plugin desired) {
+    String step = "until version %s is active".formatted(desired.getSpec().version());
+    Plugin plugin;
+    try {
+      plugin = resource.get();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+          || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      // A canary's pause may outlast a restart of the API server.
+      return Poller.Result.blocked(ExitCodes.FAILURE, step, String.valueOf(e.getMessage()));
     }
+    if (plugin == null) {
+      return new Poller.Result<>(ExitCodes.FAILURE, /* done= */ true, "the Plugin was deleted");
+    }
+    PluginInstallProgress state = PluginInstallProgress.of(plugin);
+    return PluginInstallProgress.isRetrying(plugin)
+        ? Poller.Result.blocked(ExitCodes.FAILURE, step, state.message())
+        : new Poller.Result<>(
+            state.done() ? ExitCodes.OK : ExitCodes.FAILURE,
+            state.done() || state.rejected(),
+            state.message());
   }
 }

@@ -71,7 +71,7 @@ public final class PluginInstallCommand implements Callable<Integer> {
   private Map<String, String> images = Map.of();
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     return action.applyAndWait(this::create);
   }
 

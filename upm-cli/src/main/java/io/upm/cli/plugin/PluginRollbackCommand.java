@@ -38,7 +38,7 @@ public final class PluginRollbackCommand implements Callable<Integer> {
   private @Nullable String version;
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     return action.applyAndWait((client, installation) -> {
       VersionStatus target = RollbackTarget.of(installation.find(), version);
       action

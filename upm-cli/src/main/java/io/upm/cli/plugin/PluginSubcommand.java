@@ -39,7 +39,8 @@ final class PluginSubcommand {
    * @param change creates or updates the Plugin, and returns the result
    * @return the exit code
    */
-  int applyAndWait(BiFunction<KubernetesClient, ClusterInstallation, Plugin> change) {
+  int applyAndWait(BiFunction<KubernetesClient, ClusterInstallation, Plugin> change)
+      throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       var installation = new ClusterInstallation(client, id);
       Plugin desired = change.apply(client, installation);

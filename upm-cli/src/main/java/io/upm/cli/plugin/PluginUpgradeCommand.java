@@ -46,7 +46,7 @@ public final class PluginUpgradeCommand implements Callable<Integer> {
   private @Nullable String digest;
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     return action.applyAndWait((client, installation) -> {
       installation.find();
       return installation.setDesiredVersion(version, digest, source);

@@ -207,7 +207,7 @@ final class EngineSelfTest {
       try {
         return attempt.run();
       } catch (StepFailure e) {
-        steps.progress("waiting: " + e.getMessage());
+        steps.problem("waiting: " + e.getMessage());
         Thread.sleep(RETRY_INTERVAL);
       }
     }

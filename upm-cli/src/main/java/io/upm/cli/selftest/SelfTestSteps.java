@@ -4,6 +4,8 @@ import io.upm.cli.support.Printable;
 import io.upm.cli.text.SelfTestReport.Outcome;
 import io.upm.cli.text.SelfTestReport.StepResult;
 import io.upm.view.DurationText;
+import io.upm.view.operation.Poller;
+import io.upm.view.operation.ProblemTimer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -20,6 +22,8 @@ final class SelfTestSteps {
   private final Duration timeout;
   private final PrintWriter terminal;
   private volatile String lastProgress = "";
+  private volatile String lastPrinted = "";
+  private volatile ProblemTimer problems = new ProblemTimer(Poller.LASTING);
   private volatile boolean interrupted;
   private volatile Runnable cancelCurrent = () -> {};
 
@@ -55,6 +59,8 @@ final class SelfTestSteps {
   private StepResult await(String step, DeadlineTask<String> task, Duration limit) {
     Instant start = Instant.now();
     lastProgress = "";
+    lastPrinted = "";
+    problems = new ProblemTimer(Poller.LASTING);
     Outcome outcome = Outcome.FAILED;
     String message;
     try {
@@ -92,10 +98,20 @@ final class SelfTestSteps {
 
   /** Prints what the running step is doing, unless that is empty or unchanged. */
   void progress(String message) {
-    if (!message.isBlank() && !message.equals(lastProgress)) {
+    if (!message.isBlank() && !message.equals(lastPrinted)) {
+      lastPrinted = message;
       lastProgress = message;
       print("  " + message);
     }
+  }
+
+  /** Prints a problem once it has lasted. A timeout names it in any case. */
+  void problem(String message) {
+    problems.observe(List.of(message), Instant.now());
+    if (problems.hasLasted(message)) {
+      progress(message);
+    }
+    lastProgress = message;
   }
 
   /** Returns a writer for other commands, whose lines become progress when they are flushed. */

@@ -88,7 +88,7 @@ final class TestedUnitSet implements TestedDatabase {
   }
 
   private Snapshot awaitReady() throws InterruptedException {
-    var messages = new WaitMessages(name, Instant.now());
+    var messages = new WaitMessages(name);
     try (var changes = new ChangeSignal(client, namespace)) {
       while (true) {
         Snapshot snapshot = reader.read(namespace, name);

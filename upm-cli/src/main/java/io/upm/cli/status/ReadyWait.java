@@ -45,7 +45,7 @@ public final class ReadyWait {
   }
 
   public static Supplier<Poller.Result<Snapshot>> check(String name, Supplier<Snapshot> snapshots) {
-    var messages = new WaitMessages(name, Instant.now());
+    var messages = new WaitMessages(name);
     return () -> {
       Snapshot snapshot = snapshots.get();
       boolean ready = snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();

@@ -83,7 +83,8 @@ final class TicketWait {
         if (!e.isTemporary()) {
           throw e;
         }
-        return new Poller.Result<>(ticket, /* done= */ false, String.valueOf(e.getMessage()));
+        return Poller.Result.blocked(
+            ticket, TicketText.awaited(ticket), String.valueOf(e.getMessage()));
       }
     }
   }

@@ -49,7 +49,7 @@ class ReadyWaitTest {
     Snapshot last = ReadyWait.await(patience, Duration.ofMinutes(1), "orders", looks::removeFirst);
 
     assertThat(last).isSameAs(well);
-    assertThat(progress.toString()).contains("2 of 2 ready").contains("orders-1");
+    assertThat(progress.toString()).contains("2 of 2 ready").doesNotContain("orders-1");
     assertThat(progress.toString().lines()).as("each state is told once").hasSize(1);
   }
 

@@ -107,7 +107,7 @@ class TicketCommandsTest {
     ScriptedUser.Result result = user.run("ticket wait 12 -o yaml");
 
     assertThat(result.ok()).containsPattern("(?m)^state: \"?done");
-    assertThat(result.err()).isEqualTo("waiting: The store is unavailable.\n");
+    assertThat(result.err()).startsWith("waiting: ").doesNotContain("unavailable");
   }
 
   @Test

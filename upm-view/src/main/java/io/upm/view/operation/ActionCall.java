@@ -67,8 +67,10 @@ public final class ActionCall {
     UnitStatus.WaitingFor waiting = status.waitingFor();
     if (waiting != null) {
       String unblock = Fields.text(waiting.unblock());
-      return new Poller.Result<>(
-          call, false, waiting.predicate() + (unblock.isEmpty() ? "" : " (" + unblock + ")"));
+      return Poller.Result.blocked(
+          call,
+          "until the action can run",
+          waiting.predicate() + (unblock.isEmpty() ? "" : " (" + unblock + ")"));
     }
     GrpcCallStatus.ProgressStatus progress = status.progress();
     Integer percent = progress == null ? null : progress.percent();

@@ -84,14 +84,15 @@ public final class Restart {
     if (!done && restarting.isEmpty()) {
       now.set().flatMap(WaitingRollout::message).ifPresent(waitMessages::add);
     }
-    String message =
-        "%d of %d restarted%s%s"
+    String step =
+        "%d of %d restarted%s"
             .formatted(
                 restarted.size(),
                 units.size(),
-                restarting.isEmpty() ? "" : ", " + String.join(", ", restarting) + " in progress",
-                waitMessages.isEmpty() ? "" : "; " + String.join("; ", waitMessages));
-    return new Poller.Result<>(now, done, message);
+                restarting.isEmpty() ? "" : ", " + String.join(", ", restarting) + " in progress");
+    return waitMessages.isEmpty()
+        ? new Poller.Result<>(now, done, step)
+        : Poller.Result.blocked(now, step, step + "; " + String.join("; ", waitMessages));
   }
 
   /** Returns why the unit's Pod has not been replaced yet, if the runtime reports it. */

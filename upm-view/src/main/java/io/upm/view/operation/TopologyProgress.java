@@ -75,12 +75,15 @@ public record TopologyProgress(
       String problem = Fields.text(node(to).get("problem"));
       return done(to + " is the primary" + (problem.isEmpty() ? "" : ", but " + problem));
     }
+    String step = "until %s is the primary".formatted(to);
     // Until then, status describes the time before the request.
     if (!isObserved() || Boolean.TRUE.equals(Fields.at(topology, "status", "ready"))) {
-      return waiting("until %s is the primary".formatted(to));
+      return waiting(step);
     }
     String predicate = Fields.text(Fields.at(topology, "status", "waitingFor", "predicate"));
-    return waiting(
+    return Poller.Result.blocked(
+        this,
+        step,
         predicate.isEmpty()
             ? Fields.text(Fields.at(topology, "status", "message"))
             : "until " + predicate);

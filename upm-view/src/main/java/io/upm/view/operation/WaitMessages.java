@@ -14,7 +14,7 @@ import io.upm.view.status.StatusAssembly;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,13 +29,12 @@ public final class WaitMessages {
       Set.of("Crashed", "Refused", "InvalidSpec", Reasons.IMAGE_UNAVAILABLE);
 
   private final String name;
-  private final Instant start;
+  private final ProblemTimer problems = new ProblemTimer(LASTING);
   private final Set<String> shown = new HashSet<>();
   private int mostReady;
 
-  public WaitMessages(String name, Instant start) {
+  public WaitMessages(String name) {
     this.name = name;
-    this.start = start;
   }
 
   /** Returns the next line; empty if there is nothing new. */
@@ -49,15 +48,21 @@ public final class WaitMessages {
             .filter(concern -> concern.reason().equals(Reasons.BUILDING_IMAGE))
             .map(Concern::message)
             .findFirst();
+    // Nothing can start while the image is being built, so that time counts for no problem.
+    problems.observe(
+        imageProgress.isPresent()
+            ? List.of()
+            : view.concerns().stream().map(WaitMessages::describe).toList(),
+        now);
     if (imageProgress.isPresent()) {
       return imageProgress.filter(shown::add).orElse("");
     }
     String stage = stage(snapshot, view.subject());
     boolean newStage = shown.add(stage);
     return view.concerns().stream()
-        .filter(concern -> isWorthShowing(concern, now))
+        .filter(this::isWorthShowing)
         .findFirst()
-        .filter(concern -> shown.add(concern.about() + concern.condition() + concern.reason()))
+        .filter(concern -> shown.add(ProblemTimer.key(describe(concern))))
         .map(concern -> stage + "; " + describe(concern))
         .orElse(newStage ? stage : "");
   }
@@ -91,9 +96,8 @@ public final class WaitMessages {
         : "the Pods of %s are being created".formatted(name);
   }
 
-  private boolean isWorthShowing(Concern concern, Instant now) {
-    Instant since = Objects.requireNonNullElse(concern.since(), start);
-    return CERTAIN_REASONS.contains(concern.reason()) || !since.plus(LASTING).isAfter(now);
+  private boolean isWorthShowing(Concern concern) {
+    return CERTAIN_REASONS.contains(concern.reason()) || problems.hasLasted(describe(concern));
   }
 
   /** Returns a problem as one line, without its hint. */

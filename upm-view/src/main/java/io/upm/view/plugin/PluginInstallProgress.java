@@ -17,6 +17,14 @@ public record PluginInstallProgress(boolean done, boolean rejected, String messa
   /** The runtime retries this failure automatically. */
   private static final String RETRIED_REASON = "FetchFailed";
 
+  /** Whether the download has failed, which may be transient. */
+  public static boolean isRetrying(Plugin plugin) {
+    return Optional.ofNullable(plugin.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.READY))
+        .filter(ready -> RETRIED_REASON.equals(ready.getReason()))
+        .isPresent();
+  }
+
   public static PluginInstallProgress of(Plugin plugin) {
     Optional<Condition> ready =
         Optional.ofNullable(plugin.getStatus())

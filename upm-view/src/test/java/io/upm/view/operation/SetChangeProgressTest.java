@@ -64,7 +64,7 @@ class SetChangeProgressTest {
 
   @Test
   void progressHidesNewProblemsAndNeverGoesBack() {
-    var messages = new WaitMessages("orders", LONG_AGO);
+    var messages = new WaitMessages("orders");
     Snapshot unready = Snapshots.of(Snapshots.set("set-unready.yaml"));
 
     assertThat(messages.next(Snapshots.healthy(), LONG_AGO)).isEqualTo("orders has 2 of 2 ready");
