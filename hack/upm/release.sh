@@ -138,10 +138,15 @@ release_command_line() {
   home=$OUT/.work/$name
   echo "> $name"
   command_line_folder "$home"
-  cp -a "$(java_for "$1")" "$home/java"
-  # Starts in half the time. Only a processor of its kind can make it.
-  if [[ $1 == amd64 ]]; then "$home/java/bin/java" -XX:+UseSerialGC -Xshare:dump >/dev/null; fi
+  add_java "$home" "$1"
   pack_folder "$OUT/.work" "$name" | gzip -n >"$OUT/$name.tar.gz"
+}
+
+# add_java DIR ARCHITECTURE
+add_java() {
+  cp -a "$(java_for "$2")" "$1/java"
+  # This speeds up the tool until it has its AOT cache. Only a processor of its kind can create it.
+  if [[ $2 == amd64 ]]; then "$1/java/bin/java" -XX:+UseSerialGC -Xshare:dump >/dev/null; fi
 }
 
 # java_for ARCHITECTURE: the folder of a Java runtime.

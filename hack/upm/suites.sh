@@ -82,7 +82,7 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
   [hub]="charts/upm crds hack/console hack/nodejs.sh $CLUSTER_INPUTS" [ApiFuzzIT]=hack/upm/test-servers.sh [OidcIT]=hack/upm/test-servers.sh
   [KeycloakIT]=hack/upm/test-servers.sh [HubJourneyIT]=examples/etcd-plugin [WorkflowApiIT]=docs/hub/workflows.md [HubCliIT]="upm-cli/src/main upm-cli/pom.xml"
-  [SameWritesIT]="upm-cli/src/main upm-cli/pom.xml"
+  [ToolLauncherIT]="hack/package-cli hack/upm/release" [SameWritesIT]="upm-cli/src/main upm-cli/pom.xml"
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"

@@ -2,56 +2,24 @@ package io.upm.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.cli.author.AssembleCommand;
-import io.upm.cli.backup.BackupCommand;
-import io.upm.cli.backup.BackupsCommand;
-import io.upm.cli.backup.RecoverCommand;
-import io.upm.cli.backup.RestoreCommand;
-import io.upm.cli.change.AdoptDefaultsCommand;
-import io.upm.cli.change.CreateCommand;
-import io.upm.cli.change.DeleteCommand;
-import io.upm.cli.change.PauseCommand;
-import io.upm.cli.change.RestartCommand;
-import io.upm.cli.change.ResumeCommand;
-import io.upm.cli.change.RunCommand;
-import io.upm.cli.change.ScaleCommand;
-import io.upm.cli.change.SetCommand;
-import io.upm.cli.change.StartCommand;
-import io.upm.cli.change.StopCommand;
-import io.upm.cli.change.UpgradeCommand;
-import io.upm.cli.cluster.ClusterCommand;
-import io.upm.cli.command.CompletionCommand;
-import io.upm.cli.command.ExplainCommand;
-import io.upm.cli.command.ParametersCommand;
-import io.upm.cli.command.PlanCommand;
 import io.upm.cli.command.VersionCommand;
-import io.upm.cli.connect.ConnectCommand;
-import io.upm.cli.connect.TopCommand;
-import io.upm.cli.hub.HubCommand;
-import io.upm.cli.importing.ImportCommand;
-import io.upm.cli.report.ReportCommand;
-import io.upm.cli.selftest.SelfTestCommand;
-import io.upm.cli.status.GetCommand;
-import io.upm.cli.status.LogsCommand;
-import io.upm.cli.status.StatusCommand;
+import io.upm.cli.completion.LineCompleter;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.ConnectionArguments;
+import io.upm.cli.support.ErrorLogProvider;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.ProcessTerminal;
 import io.upm.cli.support.ProtectedProjectRefusal;
 import io.upm.cli.support.SuggestedCommands;
+import io.upm.cli.support.TlsWarmUp;
 import io.upm.cli.support.UserTerminal;
-import io.upm.cli.ticket.TicketCommand;
-import io.upm.cli.topology.FenceCommand;
-import io.upm.cli.topology.PromoteCommand;
-import io.upm.cli.topology.RebuildCommand;
-import io.upm.cli.topology.StandbyCommand;
-import io.upm.cli.topology.SwitchoverCommand;
-import io.upm.cli.topology.TopologyCommand;
-import io.upm.cli.topology.UnfenceCommand;
 import io.upm.view.ViewException;
+import java.util.List;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The entry point of the command line tool. */
 @Command(
@@ -60,57 +28,14 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = VersionCommand.class,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      CreateCommand.class,
-      ConnectCommand.class,
-      StatusCommand.class,
-      TopCommand.class,
-      GetCommand.class,
-      LogsCommand.class,
-      PlanCommand.class,
-      ExplainCommand.class,
-      ParametersCommand.class,
-      ScaleCommand.class,
-      SetCommand.class,
-      UpgradeCommand.class,
-      AdoptDefaultsCommand.class,
-      RunCommand.class,
-      DeleteCommand.class,
-      RestartCommand.class,
-      StopCommand.class,
-      StartCommand.class,
-      PauseCommand.class,
-      ResumeCommand.class,
-      TopologyCommand.class,
-      SwitchoverCommand.class,
-      PromoteCommand.class,
-      StandbyCommand.class,
-      FenceCommand.class,
-      UnfenceCommand.class,
-      RebuildCommand.class,
-      BackupCommand.class,
-      BackupsCommand.class,
-      RestoreCommand.class,
-      RecoverCommand.class,
-      ImportCommand.class,
-      HubCommand.class,
-      ClusterCommand.class,
-      TicketCommand.class,
-      PluginCommand.class,
-      AssembleCommand.class,
-      SelfTestCommand.class,
-      ReportCommand.class,
-      CompletionCommand.class,
-      VersionCommand.class,
-      CommandLine.HelpCommand.class
-    },
+    commandListHeading = "",
     footerHeading = "%nExample:%n",
     footer = {
       "  upm create my-engine demo",
-      "  upm connect demo",
-      "  upm get --all-namespaces",
-      "  upm status demo",
-      "  upm plan -f demo.yaml"
+      "  upm -n shop status demo",
+      "  upm restore --help",
+      "",
+      "-n, --context and --kubeconfig can stand before or after the command."
     })
 public final class UpmCli implements UserTerminal.Source {
   /**
@@ -131,17 +56,58 @@ public final class UpmCli implements UserTerminal.Source {
 
   /** Runs one command and exits with its exit code. */
   public static void main(String[] arguments) {
-    System.setProperty("logback.configurationFile", "logback-cli.xml");
-    System.exit(commandLine().execute(arguments));
+    System.exit(run(arguments));
   }
 
-  /** Returns the tool for callers in Java. */
+  /** Runs one command, and returns its exit code. It changes settings of the whole process. */
+  public static int run(String... arguments) {
+    ErrorLogProvider.install();
+    // The client library encrypts the user's key into a key store that never leaves the memory.
+    System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+    // Otherwise picocli opens all jars in search of Groovy.
+    System.setProperty("picocli.disable.closures", "true");
+    TlsWarmUp.start();
+    List<String> words = List.of(arguments);
+    if (!words.isEmpty() && words.getFirst().equals(LineCompleter.COMMAND)) {
+      List<String> typed = words.subList(1, words.size());
+      LineCompleter.print(commandLineToComplete(typed), typed);
+      return ExitCodes.OK;
+    }
+    return commandLine(new ProcessTerminal(), CommandCatalog.neededFor(words)).execute(arguments);
+  }
+
+  /** Until the command's name is complete, the names of the commands are all that is needed. */
+  static CommandLine commandLineToComplete(List<String> typed) {
+    List<String> finished =
+        ConnectionArguments.skip(typed.subList(0, Math.max(0, typed.size() - 1)));
+    if (!finished.isEmpty() && !finished.getFirst().startsWith("-")) {
+      return commandLine(new ProcessTerminal(), CommandCatalog.neededFor(typed));
+    }
+    CommandLine root = commandLine(new ProcessTerminal(), List.of());
+    CommandCatalog.all().forEach(entry -> root.addSubcommand(entry.name(), CommandSpec.create()));
+    return root;
+  }
+
+  /** Returns the tool with all its commands, for callers in Java. */
   public static CommandLine commandLine() {
-    return commandLine(new ProcessTerminal());
+    return commandLine(new ProcessTerminal(), CommandCatalog.all());
   }
 
-  static CommandLine commandLine(UserTerminal terminal) {
+  static CommandLine commandLine(UserTerminal terminal, List<CommandCatalog.Entry> commands) {
     var commandLine = new CommandLine(new UpmCli(terminal));
+    commands.forEach(entry -> commandLine.addSubcommand(entry.type()));
+    commandLine
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> CommandCatalog.overview());
+    commandLine
+        .getCommandSpec()
+        .preprocessor((stack, _, _, _) -> {
+          List<String> moved =
+              ConnectionArguments.moveBehindCommand(commandLine, List.copyOf(stack.reversed()));
+          stack.clear();
+          stack.addAll(moved.reversed());
+          return false;
+        });
     addVersionProvider(commandLine);
     return commandLine
         .setCommandName(NAME)

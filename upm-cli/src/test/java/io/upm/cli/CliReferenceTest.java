@@ -39,6 +39,9 @@ class CliReferenceTest {
             In a checkout the tool is `./upm`. As `kubectl upm` it is there when the folder of `kubectl-upm` is in PATH.
             Completion: `source <(upm completion bash)`, or `zsh`.
 
+            The first command creates an AOT cache of about 60 MB in `~/.cache/upm/cli`, in the background, with which later commands start faster.
+            `UPM_AOT_CACHE=wait` creates it before the command, `read` never creates it, and `off` also ignores it.
+
             """);
     CommandLine root = UpmCli.commandLine();
     section(text, root);

@@ -77,7 +77,7 @@ public final class ScriptedUser implements UserTerminal {
     var out = new StringWriter();
     err = new StringWriter();
     int exitCode =
-        UpmCli.commandLine(this)
+        UpmCli.commandLine(this, CommandCatalog.neededFor(List.of(words.split(" ", -1))))
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true))
             .execute(

@@ -205,15 +205,10 @@ class UpmCliTest {
   }
 
   @Test
-  void completionForZshLoadsTheOneForBash() {
-    assertThat(execute("completion", "zsh")).isZero();
-    assertThat(out.toString()).contains("bashcompinit").contains("restart");
-  }
-
-  @Test
-  void completionKnowsTheCommands() {
-    assertThat(execute("generate-completion")).isZero();
-    assertThat(out.toString()).contains("status");
+  void oneCompletionScriptServesBothShells() {
+    assertThat(ToolRun.of("completion", "zsh").expect(0).out())
+        .contains("compdef _upm", "complete -o default")
+        .isEqualTo(ToolRun.of("generate-completion").expect(0).out());
   }
 
   @Test

@@ -9,8 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Discovers which kinds of UPM's API group the cluster serves. */
+/** Discovers which kinds of UPM's API group the cluster serves. An instance asks only once. */
 public final class InstalledKinds {
   /** The kinds of the group that are not topologies. */
   private static final Set<String> STATIC_KINDS =
@@ -29,6 +30,8 @@ public final class InstalledKinds {
           "Plugin");
 
   private final KubernetesClient client;
+  private @Nullable List<String> versions;
+  private @Nullable Map<String, ResourceDefinitionContext> served;
 
   public InstalledKinds(KubernetesClient client) {
     this.client = client;
@@ -48,6 +51,13 @@ public final class InstalledKinds {
 
   /** Returns all kinds of the group in the API server's order, each in its first served version. */
   public Map<String, ResourceDefinitionContext> all() {
+    if (served == null) {
+      served = discover();
+    }
+    return new LinkedHashMap<>(served);
+  }
+
+  private Map<String, ResourceDefinitionContext> discover() {
     var kinds = new LinkedHashMap<String, ResourceDefinitionContext>();
     for (String version : versions()) {
       for (APIResource resource :
@@ -71,9 +81,13 @@ public final class InstalledKinds {
   }
 
   private List<String> versions() {
-    var group = client.getApiGroup(Names.GROUP);
-    return group == null
-        ? List.of()
-        : group.getVersions().stream().map(GroupVersionForDiscovery::getVersion).toList();
+    if (versions == null) {
+      var group = client.getApiGroup(Names.GROUP);
+      versions =
+          group == null
+              ? List.of()
+              : group.getVersions().stream().map(GroupVersionForDiscovery::getVersion).toList();
+    }
+    return versions;
   }
 }

@@ -194,6 +194,7 @@ class ArrowsTest {
 
   /**
    * The tool plans, explains and packages plugins with the runtime's code. It runs no controller.
+   * It also shares the fake API server for training runs.
    */
   @Test
   void toolUsesOnlyTheListedPackagesOfTheRuntime() {
@@ -209,6 +210,7 @@ class ArrowsTest {
                             "io.upm.runtime.plan..",
                             "io.upm.runtime.engine..",
                             "io.upm.runtime.publish..",
+                            "io.upm.runtime.train..",
                             "io.upm.runtime.plugin.."))))
         .orShould()
         .dependOnClassesThat()

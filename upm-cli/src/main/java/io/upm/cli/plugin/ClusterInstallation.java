@@ -1,6 +1,5 @@
 package io.upm.cli.plugin;
 
-import java.net.HttpURLConnection;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,6 +15,7 @@ import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
 import io.upm.view.plugin.PluginInstallProgress;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -95,7 +95,7 @@ public final class GetCommand extends BaseCommand {
       throw new CliException(
           ExitCodes.USAGE, "--watch works only with the output formats text, wide and name");
     }
-    try (KubernetesClient client = connection.open()) {
+    try (KubernetesClient client = connection.openForReading()) {
       Optional<String> namespace =
           allNamespaces ? Optional.empty() : Optional.of(connection.namespace(client));
       var reader = new ListReader(client, namespace, what);

@@ -52,8 +52,6 @@ public final class StatusCommand extends BaseCommand {
     YAML
   }
 
-  private static final JsonMapper JSON = new JsonMapper();
-
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
   private String name;
 
@@ -75,7 +73,7 @@ public final class StatusCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (KubernetesClient client = connection.open()) {
+    try (KubernetesClient client = connection.openForReading()) {
       String namespace = connection.namespace(client);
       Instant startTime = Instant.now();
       Snapshot snapshot = read(client, namespace, name, startTime);
@@ -127,7 +125,7 @@ public final class StatusCommand extends BaseCommand {
   /** Formats JSON with one field per line, so that people can read it too. */
   public static String json(Object view) {
     try {
-      return JSON.readTree(Serialization.asJson(view)).toPrettyString() + "\n";
+      return new JsonMapper().readTree(Serialization.asJson(view)).toPrettyString() + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the status can't be serialized", e);
     }

@@ -35,6 +35,18 @@ final class ClusterTransport extends OkHttpClientFactory {
   ClusterTransport(Config config, Optional<String> serverName) {
     this.config = config;
     this.serverName = serverName;
+    detectKeyAlgorithm(config);
+  }
+
+  /** The library takes every PKCS #8 key for an RSA key. It reports an unreadable one later. */
+  private static void detectKeyAlgorithm(Config config) {
+    try {
+      if (!"EC".equals(config.getClientKeyAlgo())) {
+        SSLUtils.keyManagers(config);
+      }
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      config.setClientKeyAlgo("EC");
+    }
   }
 
   /** Presents this certificate from now on. Both arguments are PEM. */

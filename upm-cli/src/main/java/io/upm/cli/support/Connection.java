@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import io.upm.api.VersionSkewModule;
 import java.nio.file.Files;
@@ -43,6 +44,15 @@ public final class Connection {
    * @throws CliException if the file or the context doesn't exist
    */
   public KubernetesClient open() {
+    return open(VersionSkewModule.serialization());
+  }
+
+  /** Like {@link #open()}, but quicker. Each request must name the class or kind that it reads. */
+  public KubernetesClient openForReading() {
+    return open(LazyModelModule.serialization());
+  }
+
+  private KubernetesClient open(KubernetesSerialization serialization) {
     Kubeconfig selected = readKubeconfig();
     Config config = requireContext(selected.config());
     impersonate(config, selected.user());
@@ -54,7 +64,7 @@ public final class Connection {
         selected.credentialPlugin().map(plugin -> new PluginLogin(plugin, transport));
     return new KubernetesClientBuilder()
         .withConfig(config)
-        .withKubernetesSerialization(VersionSkewModule.serialization())
+        .withKubernetesSerialization(serialization)
         .withHttpClientFactory(transport)
         .withHttpClientBuilderConsumer(http ->
             login.ifPresent(one -> http.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, one)))

@@ -16,8 +16,6 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the {@code exec} command of a kubeconfig's user as kubectl does. The command's standard
@@ -78,13 +76,13 @@ final class CredentialPlugin {
       throw failure("has interactiveMode Always, but standard input is not a terminal.");
     }
     var command = new ArrayList<>(List.of(program()));
-    items(exec.getArgs()).forEach(command::add);
+    Kubeconfig.items(exec.getArgs()).forEach(command::add);
     var builder =
         new ProcessBuilder(command)
             .redirectError(Redirect.INHERIT)
             // Piped input, such as a manifest or a SQL script, is not meant for the plugin.
             .redirectInput(interactive ? Redirect.INHERIT : Redirect.PIPE);
-    items(exec.getEnv())
+    Kubeconfig.items(exec.getEnv())
         .forEach(
             one -> builder.environment().put(one.getName(), Objects.toString(one.getValue(), "")));
     ObjectNode info =
@@ -145,11 +143,6 @@ final class CredentialPlugin {
     } catch (IOException e) {
       return new ProcessTerminal().isInteractive();
     }
-  }
-
-  /** kubectl writes an empty list as null. */
-  private static <T> Stream<T> items(@Nullable List<T> list) {
-    return list == null ? Stream.empty() : list.stream();
   }
 
   KubernetesClientException invalidOutput() {

@@ -5,10 +5,13 @@ import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.NamedAuthInfo;
 import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Utils;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the context's whole entry in {@code clusters}
  */
 record Kubeconfig(Config config, AuthInfo user, Cluster cluster) {
+  private static final KubernetesSerialization PARSER = LazyModelModule.serialization();
+
   /** Reads the files of {@code KUBECONFIG} or the default one. In a Pod, there may be none. */
   static Kubeconfig fromEnvironment(@Nullable String context) {
     List<File> files =
@@ -60,28 +65,44 @@ record Kubeconfig(Config config, AuthInfo user, Cluster cluster) {
     return new Kubeconfig(
         config,
         Stream.of(parsed)
-            .flatMap(file -> Stream.ofNullable(file.getUsers()).flatMap(List::stream))
+            .flatMap(file -> items(file.getUsers()))
             .filter(one -> Objects.equals(one.getName(), names.getUser()))
             .findFirst()
             .map(NamedAuthInfo::getUser)
             .orElseGet(AuthInfo::new),
         Stream.of(parsed)
-            .flatMap(file -> Stream.ofNullable(file.getClusters()).flatMap(List::stream))
+            .flatMap(file -> items(file.getClusters()))
             .filter(one -> Objects.equals(one.getName(), names.getCluster()))
             .findFirst()
             .map(NamedCluster::getCluster)
             .orElseGet(Cluster::new));
   }
 
+  /**
+   * Does what {@link KubeConfigUtils#parseConfig} does, without loading the classes of all kinds.
+   * The library needs each entry's file for relative paths, and to store a refreshed token.
+   */
   private static io.fabric8.kubernetes.api.model.Config parse(File file) {
-    try {
-      return KubeConfigUtils.parseConfig(file);
-    } catch (KubernetesClientException e) {
+    try (InputStream text = Files.newInputStream(file.toPath())) {
+      var parsed = PARSER.unmarshal(text, io.fabric8.kubernetes.api.model.Config.class);
+      items(parsed.getContexts())
+          .forEach(one -> one.setAdditionalProperty("KUBERNETES_CONFIG_CONTEXT_FILE_KEY", file));
+      items(parsed.getClusters())
+          .forEach(one -> one.setAdditionalProperty("KUBERNETES_CONFIG_CLUSTER_FILE_KEY", file));
+      items(parsed.getUsers())
+          .forEach(one -> one.setAdditionalProperty("KUBERNETES_CONFIG_AUTH_INFO_FILE_KEY", file));
+      return parsed;
+    } catch (IOException | RuntimeException e) {
       // The parser's message may quote a token.
       throw Connection.failure(
           "%s is not a valid kubeconfig. To see why, run: kubectl --kubeconfig %s config view"
               .formatted(file, file));
     }
+  }
+
+  /** kubectl writes an empty list as null. */
+  static <T> Stream<T> items(@Nullable List<T> list) {
+    return list == null ? Stream.empty() : list.stream();
   }
 
   /** As with kubectl, any other credential of the user takes precedence over the plugin. */

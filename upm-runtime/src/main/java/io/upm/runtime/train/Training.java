@@ -1,17 +1,10 @@
 package io.upm.runtime.train;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.upm.runtime.admission.ServingCertificate;
-import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.pki.InMemoryCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -50,42 +43,15 @@ public final class Training {
     if (end < 0) {
       throw new IllegalArgumentException("usage: Training MANIFEST… -- COMMAND…");
     }
-    Clock clock = Clock.systemUTC();
-    CertificateAuthority authority = InMemoryCa.ephemeral(clock);
     Path directory = Files.createTempDirectory("training");
-    Files.writeString(directory.resolve("ca.crt"), authority.caCertificatePem());
-    try (var server =
-        new TrainingServer(new ServingCertificate(authority, clock, "localhost").context())) {
-      var training = new Training(server, directory);
+    try (var cluster = new TrainingCluster()) {
+      cluster.writeKubeconfig(directory);
       for (String manifest : words.subList(0, end)) {
-        training.applyManifest(Files.readString(Path.of(manifest)));
+        cluster.applyManifest(Files.readString(Path.of(manifest)));
       }
-      training.run(words.subList(end + 1, words.size()));
+      new Training(cluster.server(), directory).run(words.subList(end + 1, words.size()));
     }
     LOG.info("trained");
-  }
-
-  /** Stores all documents of a manifest, as if a user had applied them. */
-  private void applyManifest(String manifest) {
-    var yaml = new KubernetesSerialization();
-    for (String document : manifest.split("(?m)^---\\s*$", -1)) {
-      if (document.lines().anyMatch(line -> line.startsWith("kind:"))) {
-        ObjectNode object = yaml.unmarshal(document, ObjectNode.class);
-        server.objects().put(path(object), object);
-      }
-    }
-  }
-
-  private static ApiPath path(ObjectNode object) {
-    String version = object.path("apiVersion").asText();
-    String kind = object.path("kind").asText().toLowerCase(Locale.ROOT) + "s";
-    boolean clusterScoped = kind.equals("customresourcedefinitions") || kind.equals("projects");
-    return new ApiPath(
-        (version.contains("/") ? "/apis/" : "/api/") + version,
-        clusterScoped ? "" : object.at("/metadata/namespace").asText("default"),
-        kind,
-        object.at("/metadata/name").asText(),
-        "");
   }
 
   private void run(List<String> command) throws IOException, InterruptedException {

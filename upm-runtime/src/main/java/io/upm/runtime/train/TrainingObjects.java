@@ -99,7 +99,8 @@ final class TrainingObjects {
       metadata.put("namespace", path.namespace());
     }
     JsonNode known = previous.map(one -> one.path("metadata")).orElse(object.missingNode());
-    metadata.put("uid", known.path("uid").asText(UUID.randomUUID().toString()));
+    metadata.put(
+        "uid", known.path("uid").asText(metadata.path("uid").asText(UUID.randomUUID().toString())));
     metadata.put(
         "creationTimestamp",
         known

@@ -107,7 +107,7 @@ final class TrainingServer implements AutoCloseable {
     switch (exchange.getRequestMethod()) {
       case "GET" -> {
         if (path.plural().isEmpty()) {
-          send(exchange, OK, kinds(path));
+          send(exchange, OK, path.version().matches("/apis/[^/]+") ? versions(path) : kinds(path));
         } else if (options.list() || path.name().isEmpty()) {
           send(exchange, OK, list(path));
         } else {
@@ -190,6 +190,18 @@ final class TrainingServer implements AutoCloseable {
     list.putObject("metadata").put("resourceVersion", Integer.toString(objects.version()));
     list.putArray("items").addAll(objects.list(path));
     return list;
+  }
+
+  private ObjectNode versions(ApiPath group) {
+    ObjectNode answer = mapper.createObjectNode().put("kind", "APIGroup").put("apiVersion", "v1");
+    ArrayNode versions = answer.putArray("versions");
+    objects.list(ApiPath.parse(CRDS)).stream()
+        .filter(definition -> definition.at("/spec/group").asText().equals(group.apiVersion()))
+        .flatMap(definition -> definition.at("/spec/versions").valueStream())
+        .map(version -> version.path("name").asText())
+        .distinct()
+        .forEach(name -> versions.addObject().put("version", name));
+    return answer;
   }
 
   /** Answers API discovery for the installed CRDs. The runtime discovers no other kinds. */

@@ -45,8 +45,9 @@ public final class ClusterReader {
    *     or rejects a request
    */
   public Snapshot read(String namespace, String name) {
+    var kinds = new InstalledKinds(client);
     Optional<UnitSet> set =
-        new InstalledKinds(client).installed()
+        kinds.installed()
             ? Optional.ofNullable(
                 client.resources(UnitSet.class).inNamespace(namespace).withName(name).get())
             : Optional.empty();
@@ -72,11 +73,11 @@ public final class ClusterReader {
         set,
         units,
         pods,
-        topologies(namespace, name, set, units),
+        topologies(kinds, namespace, name, set, units),
         client.services().inNamespace(namespace).list().getItems(),
         client.discovery().v1().endpointSlices().inNamespace(namespace).list().getItems(),
         podWarnings(namespace, pods),
-        relatedObjects(namespace, name, units));
+        relatedObjects(kinds, namespace, name, units));
   }
 
   /**
@@ -105,8 +106,9 @@ public final class ClusterReader {
     }
   }
 
-  private RelatedObjects relatedObjects(String namespace, String name, List<Unit> units) {
-    Set<String> installed = new InstalledKinds(client).all().keySet();
+  private RelatedObjects relatedObjects(
+      InstalledKinds kinds, String namespace, String name, List<Unit> units) {
+    Set<String> installed = kinds.all().keySet();
     Map<Boolean, List<BackupSchedule>> schedules =
         listIfInstalled(installed, BackupSchedule.class, namespace).stream()
             .collect(
@@ -188,11 +190,15 @@ public final class ClusterReader {
   }
 
   private List<GenericKubernetesResource> topologies(
-      String namespace, String name, Optional<UnitSet> set, List<Unit> units) {
+      InstalledKinds kinds,
+      String namespace,
+      String name,
+      Optional<UnitSet> set,
+      List<Unit> units) {
     Set<String> unitNames =
         units.stream().map(unit -> unit.getMetadata().getName()).collect(Collectors.toSet());
     var found = new ArrayList<GenericKubernetesResource>();
-    for (ResourceDefinitionContext kind : new InstalledKinds(client).topologies().values()) {
+    for (ResourceDefinitionContext kind : kinds.topologies().values()) {
       client.genericKubernetesResources(kind).inNamespace(namespace).list().getItems().stream()
           .filter(object ->
               object.getMetadata().getName().equals(name)
