@@ -1,6 +1,8 @@
 package io.upm.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
@@ -20,7 +22,6 @@ import io.upm.cli.support.SuggestedCommands;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.RecoveryText;
 import io.upm.records.recovery.AccidentList;
-import io.upm.runtime.kube.ServedKinds;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.catalog.StoredSet;
@@ -161,7 +162,9 @@ public final class RecoverCommand extends BaseCommand {
   }
 
   private static void requireCrd(KubernetesClient client) {
-    if (!ServedKinds.isServed(client, Recovery.class)) {
+    APIResourceList served = client.getApiResources(HasMetadata.getApiVersion(Recovery.class));
+    if (served == null
+        || served.getResources().stream().noneMatch(one -> one.getKind().equals("Recovery"))) {
       throw new CliException(
           ExitCodes.NOT_FOUND,
           "this cluster has no CRD for Recoveries. Upgrade UPM, with its CRDs.");
@@ -225,11 +228,10 @@ public final class RecoverCommand extends BaseCommand {
             .find(Recovery.class, name)
             .orElseThrow(() ->
                 new CliException(ExitCodes.FAILURE, "Recovery %s was deleted.".formatted(name)));
-    boolean isRunning = recovery.getStatus() != null && !recovery.ended();
     return new Poller.Result<>(
         recovery,
         recovery.ended(),
-        isRunning ? Printable.line(recovery.getStatus().message()) : "");
+        recovery.ended() ? "" : RecoveryText.progress(recovery, Instant.now()));
   }
 
   private void print(PlanRunner runner, Object data, List<String> text) {

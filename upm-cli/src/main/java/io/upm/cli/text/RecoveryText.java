@@ -8,6 +8,8 @@ import io.upm.cli.text.Table.Column;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.AccidentList;
 import io.upm.view.catalog.RecoveryWindow;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 /** Formats accidents and recoveries. Database users choose the names, so each is made printable. */
 public final class RecoveryText {
   private static final int LISTED_RECOVERIES = 5;
+  private static final Duration START_DELAY = Duration.ofSeconds(10);
+  private static final String NOT_STARTED =
+      "The runtime has not begun. If you installed the CRD for Recoveries after its start, restart it.";
 
   private RecoveryText() {}
 
@@ -91,10 +96,22 @@ public final class RecoveryText {
                       one.getMetadata().getName(),
                       one.getMetadata().getCreationTimestamp(),
                       one.getSpec().subject())));
-      (one.getStatus() == null ? List.of("It waits for the runtime.") : summary(one.getStatus()))
+      (one.getStatus() == null ? List.of(NOT_STARTED) : summary(one.getStatus()))
           .forEach(line -> lines.add("  " + line));
     }
     return lines;
+  }
+
+  /** Returns the current step. It is empty while the runtime may still be about to begin. */
+  public static String progress(Recovery recovery, Instant now) {
+    if (recovery.getStatus() != null) {
+      return Printable.line(recovery.getStatus().message());
+    }
+    return Instant.parse(recovery.getMetadata().getCreationTimestamp())
+            .plus(START_DELAY)
+            .isAfter(now)
+        ? ""
+        : NOT_STARTED;
   }
 
   /** Returns the outcome, with the row count of each table of a database. */

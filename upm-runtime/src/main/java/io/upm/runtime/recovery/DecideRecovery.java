@@ -1,6 +1,5 @@
 package io.upm.runtime.recovery;
 
-import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -8,7 +7,6 @@ import io.upm.api.Owners;
 import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus;
 import io.upm.api.RecoveryStatus.Phase;
-import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.records.recovery.RecoveryCodec;
@@ -195,7 +193,7 @@ final class DecideRecovery {
       return status;
     } else if (observed
         .logBackup()
-        .map(Backup::getStatus)
+        .map(backup -> backup.getStatus())
         .filter(BackupStatus::finished)
         .isEmpty()) {
       return status;
@@ -234,7 +232,7 @@ final class DecideRecovery {
         .or(() ->
             temporary
                 .unit()
-                .map(Unit::getStatus)
+                .map(unit -> unit.getStatus())
                 .map(UnitStatus::waitingFor)
                 .filter(
                     wait -> Instant.parse(wait.since()).plus(LASTING_WAIT).isBefore(observed.now()))

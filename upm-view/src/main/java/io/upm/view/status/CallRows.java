@@ -16,7 +16,7 @@ final class CallRows {
 
   static List<CallRow> of(List<GrpcCall> calls) {
     return calls.stream()
-        .filter(call -> !RecoveryActions.onlyReads(call.getSpec().action()))
+        .filter(call -> !call.getSpec().action().equals(RecoveryActions.LIST_ACCIDENTS))
         .filter(call -> call.getStatus() == null || !call.getStatus().ended())
         .sorted(
             Comparator.comparing((GrpcCall call) -> call.getMetadata().getCreationTimestamp())
