@@ -9,6 +9,8 @@ JAVADOC_PLUGIN=org.apache.maven.plugins:maven-javadoc-plugin:3.12.0
 SBOM_PLUGIN=org.cyclonedx:cyclonedx-maven-plugin:2.9.3
 # Of the runtime, and a compiler: "upm plugin build" needs no other Java.
 CLI_MODULES=java.se,jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jartool,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
+# These have the remaining security providers. Java would search the jars for them at every start, and load Bouncy Castle on the way.
+CLI_MODULES+=,java.smartcardio,jdk.crypto.cryptoki,jdk.security.jgss
 
 run_release() {
   OUT=$REPO/target/release PLATFORMS=linux/amd64,linux/arm64

@@ -5,7 +5,7 @@
 #   jar, lib      the tool's jar, and the folder of its libraries
 #   repository    a Maven repository for plugin authors, if there is one
 #
-# An AOT cache makes the start several times faster. It fits only one Java and one set of jars, so the first command creates it in the
+# An AOT cache halves the time of a short command. It fits only one Java and one set of jars, so the first command creates it in the
 # background. UPM_AOT_CACHE=wait does that before the command, "read" never creates one, and "off" also uses none.
 
 # A command ends before compiled code or generated accessors pay off. The cache gets no machine code, which another processor that shares
