@@ -23,6 +23,7 @@ import io.upm.testkit.engine.StoreRuleProxy;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,13 +82,21 @@ final class ObjectStoreFixture implements AutoCloseable {
               case "list" -> listFiles((String) given[0]);
               case "manifest" -> readManifest(given[0] + BackupManifest.NAME);
               default -> {
-                Object result = method.invoke(real, given);
+                Object result = call(real, method, given);
                 yield result instanceof ObjectStore derived ? withFastCatalog(derived) : result;
               }
             };
     return (ObjectStore)
         Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
+  }
+
+  private static Object call(ObjectStore store, Method method, Object[] given) throws Throwable {
+    try {
+      return method.invoke(store, given);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
   }
 
   private List<String> listFiles(String prefix) throws IOException {
@@ -175,12 +184,8 @@ final class ObjectStoreFixture implements AutoCloseable {
                   if (method.getName().equals("publish")) {
                     beforePublishing.run();
                   }
-                  try {
-                    Object result = method.invoke(real, given);
-                    return result instanceof ObjectStore derived ? withHook(derived) : result;
-                  } catch (InvocationTargetException e) {
-                    throw e.getCause();
-                  }
+                  Object result = call(real, method, given);
+                  return result instanceof ObjectStore derived ? withHook(derived) : result;
                 });
       }
     };
