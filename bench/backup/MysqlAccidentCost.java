@@ -1,0 +1,56 @@
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.MysqlPlugin;
+import io.upm.plugin.mysql.backup.pitr.BinlogAccidentScan;
+import io.upm.plugin.mysql.client.MysqlLogin;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.records.recovery.Accident;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Measures the scan of MySQL's binary logs. */
+final class MysqlAccidentCost extends AccidentCost {
+  private LocalUnit unit;
+  private String nextFile = "";
+
+  void main(String[] arguments) throws Exception {
+    unit = new LocalUnit(new MysqlPlugin(), "8.4.2", "source", Map.of());
+    unit.start();
+    try (SqlSession session = connect()) {
+      session.run("CREATE SCHEMA d");
+    }
+    compare("rand()", arguments);
+    unit.stop();
+  }
+
+  @Override
+  SqlSession connect() throws SQLException {
+    return MysqlSession.open(
+        MysqlLogin.administrator(unit.instance(), unit.accounts()), Duration.ofHours(1));
+  }
+
+  @Override
+  LocalUnit.Work rotate(SqlSession session) throws SQLException {
+    session.run("FLUSH BINARY LOGS");
+    List<String> names =
+        session.pairs("SHOW BINARY LOGS").keySet().stream()
+            .filter(name -> name.compareTo(nextFile) >= 0)
+            .toList();
+    nextFile = names.getLast();
+    return () -> {
+      var found = new ArrayList<Accident>();
+      for (String name : names.subList(0, names.size() - 1)) {
+        Path file = MysqlDataLayout.of(unit.instance()).binaryLogs().resolve(name);
+        BinlogAccidentScan.read(file, Files.size(file), found::add);
+      }
+      if (found.isEmpty()) {
+        throw new IllegalStateException("The scan has missed the truncation.");
+      }
+    };
+  }
+}
