@@ -70,7 +70,7 @@ test('the timeline has the phases of a switchover, and who did what', async () =
   await api('dev', 'POST', '/clusters/local/projects/shop/unitsets/orders/connection/reveal', {
     secret: 'orders-reader-connection',
   });
-  const page = await openAs('vera', `${SHOP}/orders/events`);
+  const page = await openAs('oscar', `${SHOP}/orders/events`);
   await see(page.getByRole('listitem').filter({ hasText: 'Credentials read' }).getByText('by dev'));
   await see(page.getByText('<img src=x onerror=alert(1)>'));
   await see(page.getByText('More Kubernetes events'));

@@ -87,7 +87,7 @@ export function AccidentSection({ list, search, onOpen }: Props) {
             },
             { title: t('recovery.statement'), cell: (one) => <code>{describe(one)}</code> },
             { title: t('recovery.database'), cell: (one) => one.database || t('recovery.unknownName') },
-            { title: t('recovery.transaction'), cell: (one) => <span className="upm-break">{one.transaction}</span> },
+            { title: t('recovery.transaction'), cell: (one) => one.transaction },
             { title: t('common.actions'), kind: 'actions', cell: actions },
           ]}
         />

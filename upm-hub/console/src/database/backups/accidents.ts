@@ -28,7 +28,12 @@ export function useAccidentSearch(enabled: boolean) {
   );
   const start = useMutation({
     mutationFn: (body: AccidentFilter) => searchAccidents({ path, body }),
-    onSuccess: ({ data }, query) => queryClient.setQueryData(keys.unitSet(path, 'accidents', query), data),
+    onSuccess: async ({ data }, body) => {
+      const queryKey = keys.unitSet(path, 'accidents', body);
+      // A read that began before the search would hide that it is running.
+      await queryClient.cancelQueries({ queryKey, exact: true });
+      queryClient.setQueryData(queryKey, data);
+    },
   });
   const { mutate } = start;
   const maySearch = enabled && !denial;
