@@ -75,6 +75,7 @@ final class Fleet {
         IntStream.range(SETS_IN_NAMESPACE, fleet.sets)
             .parallel()
             .forEach(set -> history.seed(namespace(set), name(set)));
+        fleet.awaitHistory();
       }
       client.resources(UnitSet.class).inAnyNamespace().inform(fleet.new Watcher());
       fleet.create();
@@ -119,6 +120,20 @@ final class Fleet {
                       .build())
               .create();
         });
+  }
+
+  /** A real runtime records these Backups over many days, so that is counted separately. */
+  private void awaitHistory() throws Exception {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    int all = 0;
+    for (int writes = audit.since().writes(); writes > 0; writes = audit.since().writes()) {
+      if (System.nanoTime() > deadline) {
+        throw new IllegalStateException("The runtime keeps writing to the history of backups.");
+      }
+      all += writes;
+      TimeUnit.SECONDS.sleep(5);
+    }
+    say("writes of the runtime for its start and the history of backups: %d", all);
   }
 
   private void apply(int set, String version) {

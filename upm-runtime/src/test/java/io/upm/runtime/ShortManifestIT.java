@@ -82,6 +82,15 @@ class ShortManifestIT extends WithControllers {
   }
 
   @Test
+  void aDeletedCertificateIsBackWhenAPodNeedsIt() {
+    cluster.remove(Secret.class, "shop-server-tls");
+    cluster.client().resource(cluster.get(Pod.class, "shop-0")).delete();
+
+    await().atMost(SOON).until(() -> scene.names(Secret.class).contains("shop-server-tls"));
+    assertThat(values("shop-server-tls")).containsAllEntriesOf(values("shop-ca-cert"));
+  }
+
+  @Test
   void aUsersSecretsAreNeverChanged() {
     cluster.secret("other-secret", "root", "replication");
     cluster.secret("other-admin-connection", "mine");

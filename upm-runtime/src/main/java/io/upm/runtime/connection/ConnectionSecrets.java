@@ -45,9 +45,10 @@ public final class ConnectionSecrets {
    * Writes the Secret of a set's administrator. A proxy and the set of a test restore have none.
    *
    * @param groupCa the Secret with the CA certificate of the set's group, if it is in one
+   * @param knownCa the CA certificate, if the caller has it already
    */
   public Optional<BindingStatus> publishForAdministrator(
-      ClientEndpoint endpoint, Optional<String> groupCa) {
+      ClientEndpoint endpoint, Optional<String> groupCa, Optional<String> knownCa) {
     UnitSet set = endpoint.set();
     Map<String, String> labels = set.getMetadata().getLabels();
     if (endpoint.isProxy() || (labels != null && labels.containsKey(Names.LABEL_TRIAL))) {
@@ -69,7 +70,8 @@ public final class ConnectionSecrets {
         set,
         Names.adminConnectionSecret(set.getMetadata().getName()),
         Optional.ofNullable(set.getStatus()).map(UnitSetStatus::binding),
-        endpoint.entries(new Login(user, password, ""), caCertificate(set, groupCa)));
+        endpoint.entries(
+            new Login(user, password, ""), knownCa.or(() -> caCertificate(set, groupCa))));
   }
 
   /** Writes the Secret of a DatabaseUser. */
@@ -138,6 +140,9 @@ public final class ConnectionSecrets {
       Map<String, String> entries) {
     String otherName = usualName + "." + owner.getKind().toLowerCase(Locale.ROOT);
     String name = last.map(BindingStatus::name).filter(otherName::equals).orElse(usualName);
+    if (secrets.createForNewOwner(owner, () -> build(owner, usualName, entries))) {
+      return new BindingStatus(usualName);
+    }
     Optional<Secret> live = secrets.findGenerated(owner, name);
     if (live.filter(secret -> hasOtherLogin(secret, owner)).isPresent()) {
       if (owner instanceof DatabaseUser && live.get().hasOwnerReferenceFor(owner)) {
@@ -147,11 +152,17 @@ public final class ConnectionSecrets {
         live = secrets.findGenerated(owner, name);
       }
     }
-    Secret desired = GeneratedSecrets.build(owner, name, "connection", entries);
+    Secret desired = build(owner, name, entries);
     // A Secret's type can't be changed.
-    desired.setType(live.map(Secret::getType).orElse("servicebinding.io/" + entries.get("type")));
+    live.map(Secret::getType).ifPresent(desired::setType);
     secrets.apply(desired, live);
     return new BindingStatus(name);
+  }
+
+  private static Secret build(HasMetadata owner, String name, Map<String, String> entries) {
+    Secret secret = GeneratedSecrets.build(owner, name, "connection", entries);
+    secret.setType("servicebinding.io/" + entries.get("type"));
+    return secret;
   }
 
   private static boolean hasOtherLogin(Secret secret, HasMetadata owner) {

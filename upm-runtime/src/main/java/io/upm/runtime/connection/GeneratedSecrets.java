@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -19,6 +20,7 @@ import io.upm.runtime.kube.SecretData;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -86,6 +88,17 @@ public final class GeneratedSecrets {
 
   void apply(Secret desired, Optional<Secret> live) {
     applier.applyTo(desired, live);
+  }
+
+  /**
+   * Saves the read of a Secret that is unlikely to exist, because its owner has no status yet.
+   *
+   * @return false if the owner is older or the Secret exists, in which case nothing has changed
+   */
+  boolean createForNewOwner(HasMetadata owner, Supplier<Secret> desired) {
+    return owner instanceof CustomResource<?, ?> resource
+        && resource.getStatus() == null
+        && applier.create(desired.get());
   }
 
   /** Fails with a conflict if the Secret exists, so that nothing random is ever overwritten. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -39,6 +40,25 @@ public final class ServerCertificates {
   private final InstantSource clock;
   private final String domain = ClusterDomain.detect();
 
+  /**
+   * The state of a set's certificates.
+   *
+   * @param ca the CA's Secret as it was read or created
+   * @param trusted the CA certificates that clients must trust, in PEM
+   */
+  public record Issued(Secret ca, String trusted) {
+    /** Whether replicas and the runtime verify the server's certificate. */
+    public boolean isVerified() {
+      return ca.getData().containsKey(VERIFY_PEERS);
+    }
+
+    /** Omits the key. */
+    @Override
+    public String toString() {
+      return ca.getMetadata().getName();
+    }
+  }
+
   public ServerCertificates(
       KubernetesClient client, GeneratedSecrets secrets, InstantSource clock) {
     this.client = client;
@@ -51,9 +71,8 @@ public final class ServerCertificates {
    *
    * @param verify whether to turn verification on. It is never turned off
    * @param problems gets the message for an invalid request to rotate the CA
-   * @return whether the certificate is verified
    */
-  public boolean ensure(UnitSet set, boolean verify, Consumer<String> problems) {
+  public Issued ensure(UnitSet set, boolean verify, Consumer<String> problems) {
     return ensure(
         set,
         ensureCa(set, verify),
@@ -65,11 +84,11 @@ public final class ServerCertificates {
    * Like {@link #ensure}, but a change of the spec is no reason for a new certificate. A rotation
    * of the CA waits, because the connection Secret of a halted set is not updated.
    */
-  public boolean renew(UnitSet set) {
+  public Issued renew(UnitSet set) {
     return ensure(set, ensureCa(set, /* verify= */ false), root -> root, _ -> true);
   }
 
-  private boolean ensure(
+  private Issued ensure(
       UnitSet set,
       Secret root,
       UnaryOperator<Secret> rotate,
@@ -81,26 +100,45 @@ public final class ServerCertificates {
     } catch (IllegalArgumentException e) {
       throw new ForeignObjectException(root);
     }
-    String server = Names.serverCertificateSecret(name);
-    Optional<Secret> live = secrets.findGenerated(set, server);
-    var values =
-        new TreeMap<>(
-            live.map(SecretData::values)
-                .filter(ca::isCurrent)
-                .filter(matchesSpec)
-                .orElseGet(() -> ca.issue(name, names(set))));
-    if (root.getData().containsKey(VERIFY_PEERS)) {
-      values.put(VERIFY_PEERS, "true");
-    } else {
-      values.remove(VERIFY_PEERS);
+    var issued = new Issued(root, ca.certificate());
+    write(
+        set,
+        Names.serverCertificateSecret(name),
+        stored -> {
+          var values =
+              new TreeMap<>(
+                  stored
+                      .filter(ca::isCurrent)
+                      .filter(matchesSpec)
+                      .orElseGet(() -> ca.issue(name, names(set))));
+          if (issued.isVerified()) {
+            values.put(VERIFY_PEERS, "true");
+          } else {
+            values.remove(VERIFY_PEERS);
+          }
+          return values;
+        });
+    write(
+        set,
+        Names.caCertificateSecret(name),
+        _ -> Map.of(Names.KEY_CA_CERTIFICATE, issued.trusted()));
+    return issued;
+  }
+
+  /**
+   * @param values derives the desired values from the stored ones
+   */
+  private void write(
+      UnitSet set,
+      String name,
+      Function<Optional<Map<String, String>>, Map<String, String>> values) {
+    if (!secrets.createForNewOwner(
+        set, () -> GeneratedSecrets.build(set, name, CONTENT, values.apply(Optional.empty())))) {
+      Optional<Secret> live = secrets.findGenerated(set, name);
+      secrets.apply(
+          GeneratedSecrets.build(set, name, CONTENT, values.apply(live.map(SecretData::values))),
+          live);
     }
-    secrets.apply(GeneratedSecrets.build(set, server, CONTENT, values), live);
-    String published = Names.caCertificateSecret(name);
-    secrets.apply(
-        GeneratedSecrets.build(
-            set, published, CONTENT, Map.of(Names.KEY_CA_CERTIFICATE, ca.certificate())),
-        secrets.findGenerated(set, published));
-    return values.containsKey(VERIFY_PEERS);
   }
 
   private Secret ensureCa(UnitSet set, boolean verify) {

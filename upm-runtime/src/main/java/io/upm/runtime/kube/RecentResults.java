@@ -30,6 +30,10 @@ public final class RecentResults<T> {
         .map(Entry::result);
   }
 
+  public void remove(HasMetadata object) {
+    entries.remove(object.getMetadata().getUid());
+  }
+
   public void put(HasMetadata object, Object inputs, T result) {
     Instant now = clock.instant();
     entries.values().removeIf(entry -> !now.isBefore(entry.expiry()));

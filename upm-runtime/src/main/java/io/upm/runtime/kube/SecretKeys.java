@@ -75,6 +75,13 @@ public final class SecretKeys {
     return keys;
   }
 
+  /** Caches the keys of a Secret that the caller has just read or written. */
+  public void remember(Secret secret) {
+    cache.put(
+        new Name(secret.getMetadata().getNamespace(), secret.getMetadata().getName()),
+        new CachedKeys(keysOf(secret), System.nanoTime()));
+  }
+
   private Optional<Keys> read(Name name) {
     Secret secret;
     try {

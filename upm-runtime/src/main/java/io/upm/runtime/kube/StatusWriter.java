@@ -37,6 +37,11 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   /** An older write has reached all caches, and no longer counts towards the interval. */
   private static final Duration RECENT = Duration.ofMinutes(1);
 
+  /** A write that the cache lacks after this time may have failed. */
+  private static final Duration MAX_CACHE_LAG = Duration.ofSeconds(2);
+
+  private static final Duration CACHE_POLL_INTERVAL = Duration.ofMillis(250);
+
   private final Events events;
   private final InstantSource clock;
   private final Supplier<R> factory;
@@ -168,6 +173,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
             ? throttleDelay(live, status, now)
                 .filter(_ -> notes.isEmpty())
                 .or(() -> last == null ? Optional.empty() : progressDelay(live, last, status, now))
+.or(() -> staleCacheDelay(live, status, now))
             : Optional.empty();
     if (delay.isPresent()) {
       Duration sooner = recheck.filter(one -> one.compareTo(delay.get()) < 0).orElseGet(delay::get);
@@ -196,9 +202,22 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
     return last != null && last.hash() != status.hashCode();
   }
 
+  /** Keeps the change to Ready from being written and published again while the cache lacks it. */
+  private Optional<Duration> staleCacheDelay(R live, S next, Instant now) {
+    S cached = live.getStatus();
+    boolean becomesReady = isReady(next) && (cached == null || !isReady(cached));
+    return Optional.ofNullable(written.get(live.getMetadata().getUid()))
+        .filter(last -> isThrottled() && becomesReady && last.ready() && now.isBefore(last.at().plus(MAX_CACHE_LAG)))
+        .map(_ -> CACHE_POLL_INTERVAL);
+  }
+
+  private boolean isThrottled() {
+    return mode == Mode.THROTTLED || mode == Mode.THROTTLED_INCLUDING_FIRST;
+  }
+
   private Optional<Duration> throttleDelay(R live, S next, Instant now) {
     S last = live.getStatus();
-    if (mode != Mode.THROTTLED && mode != Mode.THROTTLED_INCLUDING_FIRST) {
+    if (!isThrottled()) {
       return Optional.empty();
     }
     String uid = live.getMetadata().getUid();

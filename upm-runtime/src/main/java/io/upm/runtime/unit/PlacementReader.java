@@ -7,11 +7,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
 import io.upm.api.Unit;
-import io.upm.runtime.unit.pod.PodIds;
-import java.net.HttpURLConnection;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +26,13 @@ final class PlacementReader {
   private static final Set<String> SINGLE_NODE_KEYS = Set.of(Names.LABEL_HOST, "metadata.name");
 
   private final KubernetesClient client;
+  private final NamespaceIds namespaceIds;
   private volatile @Nullable ClusterNodes nodes;
   private volatile @Nullable StorageClasses classes;
 
-  PlacementReader(KubernetesClient client) {
+  PlacementReader(KubernetesClient client, InstantSource clock) {
     this.client = client;
+    this.namespaceIds = new NamespaceIds(client, clock);
   }
 
   void watch(ClusterNodes ofCluster, StorageClasses storage) {
@@ -53,21 +53,7 @@ final class PlacementReader {
         notExpandableClaims(unit, children.claims()),
         children.pod().isPresent() ? List.of() : unboundClaims(unit, children.claims()),
         claimsWithMissingClass(unit, children.claims()),
-        UnitIds.canBeChosen(children) ? namespaceIds(unit) : Optional.empty());
-  }
-
-  private Optional<PodIds> namespaceIds(Unit unit) {
-    try {
-      return Optional.ofNullable(
-              client.namespaces().withName(unit.getMetadata().getNamespace()).get())
-          .flatMap(PodIds::assignedBy);
-    } catch (KubernetesClientException e) {
-      // A runtime with a custom RBAC role may not be allowed to read namespaces.
-      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+        UnitIds.canBeChosen(children) ? namespaceIds.of(unit) : Optional.empty());
   }
 
   private Map<String, String> claimsWithMissingClass(

@@ -90,7 +90,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
       Agents agents,
       CertificateAuthority authority,
       AgentImage agentImage) {
-    this.placement = new PlacementReader(environment.client());
+    this.placement = new PlacementReader(environment.client(), environment.clock());
     this.client = environment.client();
     this.observer =
         new UnitObserver(environment, engines, agents, agentImage, placement, () -> watchesCalls);

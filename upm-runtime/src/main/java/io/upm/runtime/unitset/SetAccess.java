@@ -17,6 +17,7 @@ import io.upm.runtime.connection.ConnectionSecrets;
 import io.upm.runtime.connection.GeneratedPasswords;
 import io.upm.runtime.connection.GeneratedSecrets;
 import io.upm.runtime.connection.ServerCertificates;
+import io.upm.runtime.connection.ServerCertificates.Issued;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.RecentResults;
@@ -24,18 +25,21 @@ import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.pki.CaRotation;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Maintains what gives access to a UnitSet: generated passwords, the server certificate, the
  * administrator's connection Secret and the NetworkPolicy.
  *
  * <p>None of these is watched. The passwords and the CA are checked every minute, and everything
- * else when an input changes and every ten minutes.
+ * else when an input changes, when {@link UnitProgress} suggests that a Secret is missing, and
+ * every ten minutes.
  */
 final class SetAccess {
   static final Duration CHECK_INTERVAL = SecretKeys.LONG_TTL.plusSeconds(1);
@@ -47,7 +51,7 @@ final class SetAccess {
   private final ServerCertificates certificates;
   private final ConnectionSecrets connections;
   private final Applier applier;
-  private final RecentResults<Outcome> recent;
+  private final RecentResults<Check> recent;
 
   /**
    * The result of a check.
@@ -57,6 +61,18 @@ final class SetAccess {
    * @param unverified whether the set has a certificate from UPM that nobody verifies
    */
   record Outcome(List<String> failures, Optional<BindingStatus> binding, boolean unverified) {}
+
+  /** A successful check, and how far the units have got since. */
+  private record Check(
+      Outcome outcome,
+      Optional<String> caVersion,
+      Instant at,
+      UnitProgress progress) {
+ boolean isDue(UnitProgress current, Instant now) {
+   Duration age = Duration.between(at, now);
+   return age.compareTo(ConnectionSecrets.CHECK_INTERVAL) >= 0 || current.mayLackSecret(progress, age);
+ }
+}
 
   SetAccess(KubernetesClient client, InstantSource clock, String runtimeNamespace) {
     this.client = client;
@@ -75,21 +91,54 @@ final class SetAccess {
     Optional<BindingStatus> last = Optional.ofNullable(set.getStatus()).map(UnitSetStatus::binding);
     boolean halted = !decision.problems().isEmpty() || !decision.haltReason().isEmpty();
     List<Object> inputs = inputs(view, halted);
-    return recent
-        .find(set, inputs)
-        .orElseGet(() -> {
-          Outcome outcome =
-              halted
-                  ? renewCertificate(view, last)
-                  : check(view, view.engines().engine().orElseThrow());
-          if (outcome.failures().isEmpty()) {
-            recent.put(set, inputs, outcome);
-          }
-          return outcome;
-        });
+    UnitProgress progress = UnitProgress.of(view.units());
+    Check previous = recent.find(set, inputs).orElse(null);
+    if (previous != null && !previous.isDue(progress, view.now()) && previous.caVersion().equals(caVersion(view))) {
+      if (progress.equals(previous.progress())) {
+        return previous.outcome();
+      }
+      if (halted || updatePasswordOwners(view)) {
+        recent.put(set, inputs, new Check(previous.outcome(), previous.caVersion(), previous.at(), progress));
+        return previous.outcome();
+      }
+    }
+    // A check reads the set's own CA itself. A group's CA may change after the check has read it.
+    boolean hasOwnCa = view.defaults().certificateSecret() != null;
+    Optional<String> groupCaVersion = hasOwnCa ? Optional.empty() : caVersion(view);
+    recent.remove(set);
+    Outcome outcome =
+        halted ? renewCertificate(view, last) : check(view, view.engines().engine().orElseThrow());
+    if (outcome.failures().isEmpty()) {
+      recent.put(
+          set,
+          inputs,
+          new Check(
+              outcome,
+              hasOwnCa ? caVersion(view) : groupCaVersion,
+              view.now(),
+              progress));
+    }
+    return outcome;
   }
 
-  /** A unit that stops being ready may be waiting for a Secret that was deleted. */
+  /** The PVCs of a newly scheduled unit become owners too. Returns false if that is refused. */
+  private boolean updatePasswordOwners(ObservedSet view) {
+    var writes = new RefusableWrites();
+ensurePasswords(view, writes);
+    return writes.failures().isEmpty();
+  }
+
+  private void ensurePasswords(ObservedSet view, RefusableWrites writes) {
+    SecretSpec secret = view.set().getSpec().secret();
+    if (secret != null && secret.name().equals(view.defaults().secret())) {
+      writes.run(
+          "the Secret with the passwords",
+          () ->
+              passwords.ensureForSet(
+                  view.set(), view.engines().engine().orElseThrow().descriptor()));
+    }
+  }
+
   private List<Object> inputs(ObservedSet view, boolean halted) {
     UnitSet set = view.set();
     Optional<String> passwordVersion =
@@ -106,10 +155,7 @@ final class SetAccess {
         view.defaults(),
         view.references().ports(),
         passwordVersion,
-        caVersion(view),
-        ClientEndpoint.readOnlyHost(set),
-        view.units().stream().allMatch(UnitState::isReady),
-        view.units().stream().filter(UnitState::hasNode).count());
+        ClientEndpoint.readOnlyHost(set));
   }
 
   /** Changes with the set's CA, and every minute while that is being rotated. */
@@ -136,7 +182,9 @@ final class SetAccess {
     var writes = new RefusableWrites();
     if (!view.units().isEmpty()
         && view.set().recordedDefaults().map(DefaultsStatus::certificateSecret).isPresent()) {
-      writes.run("the server certificate", () -> unverified.set(!certificates.renew(view.set())));
+      writes.run(
+          "the server certificate",
+          () -> unverified.set(!remember(certificates.renew(view.set())).isVerified()));
     }
     return new Outcome(writes.failures(), binding, unverified.get());
   }
@@ -144,31 +192,43 @@ final class SetAccess {
   private Outcome check(ObservedSet view, Engine engine) {
     UnitSet set = view.set();
     var writes = new RefusableWrites();
-    SecretSpec secret = set.getSpec().secret();
-    if (secret != null && secret.name().equals(view.defaults().secret())) {
-      writes.run(
-          "the Secret with the passwords", () -> passwords.ensureForSet(set, engine.descriptor()));
-    }
-    var unverified = new AtomicBoolean();
+    ensurePasswords(view, writes);
+    var result = new AtomicReference<Issued>();
     if (view.defaults().certificateSecret() != null) {
       boolean verify = DefaultsTable.of(view).has(DefaultsTable.RuntimeDefault.VERIFY_PEERS);
       writes.run(
           "the server certificate",
-          () -> unverified.set(!certificates.ensure(set, verify, writes::refuse)));
+          () ->
+              result.set(remember(certificates.ensure(set, verify, writes::refuse))));
     }
     writes.run("the NetworkPolicy", () -> reconcileNetworkPolicy(view, engine));
-    return new Outcome(writes.failures(), publishConnection(view, engine), unverified.get());
+Optional<Issued> issued = Optional.ofNullable(result.get());
+    return new Outcome(
+        writes.failures(),
+        publishConnection(view, engine, issued),
+        issued.filter(one -> !one.isVerified()).isPresent());
+  }
+
+  private Issued remember(Issued issued) {
+    secretKeys.remember(issued.ca());
+    return issued;
   }
 
   /** The database works without it, so a refusal or a user's Secret of that name is no failure. */
-  private Optional<BindingStatus> publishConnection(ObservedSet view, Engine engine) {
+  private Optional<BindingStatus> publishConnection(
+      ObservedSet view, Engine engine, Optional<Issued> issued) {
+    boolean usesIssued =
+        Optional.ofNullable(view.set().getSpec().certificateSecret())
+            .filter(secret -> secret.name().equals(view.defaults().certificateSecret()))
+            .isPresent();
     Optional<String> groupCa =
         GroupMembership.of(view.set(), engine)
             .map(member -> Names.caCertificateSecret(member.name()));
     return connections.publishForAdministrator(
         new ClientEndpoint(
             view.set(), engine, view.references().ports(), view.defaults().sharesService()),
-        groupCa);
+        groupCa,
+        issued.filter(_ -> usesIssued).map(Issued::trusted));
   }
 
   private void reconcileNetworkPolicy(ObservedSet view, Engine engine) {

@@ -100,6 +100,19 @@ class StatusWriterTest {
   }
 
   @Test
+  void repeatsTheChangeToReadyOnlyIfTheCacheKeepsLackingIt() {
+    writer = writer.throttled(true);
+    assertThat(writer.write(project, ready(), LATER).isPatchStatus()).isTrue();
+
+    UpdateControl<Project> stale = writer.write(project, ready(), LATER);
+    assertThat(stale.isNoUpdate()).isTrue();
+    assertThat(stale.getScheduleDelay()).hasValue(250L);
+
+    clock.advance(Duration.ofSeconds(2));
+    assertThat(writer.write(project, ready(), LATER).isPatchStatus()).isTrue();
+  }
+
+  @Test
   void neverWaitsLongerThanHalfAMinute() {
     IntStream.range(0, 1000).forEach(i -> write(named("other-" + i), starting("a")));
     write(project, starting("a"));
