@@ -54,3 +54,23 @@ fetch_driver() {
 }
 
 cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$1/stat"; }
+
+# java_in_pod NAMESPACE POD: prints the process id of the Pod's agent or runtime.
+java_in_pod() {
+  local uid pid
+  uid=$(kube -n "$1" get pod "$2" -o 'jsonpath={.metadata.uid}') || exit
+  for pid in $(pgrep -x java); do
+    if grep -qsF "/pods/$uid/" "/proc/$pid/mountinfo"; then echo "$pid" && return; fi
+  done
+  die "Pod $2 has no Java process on this machine."
+}
+
+# apply_default_set NAMESPACE ENGINE [FIELDS]: three units with UPM's defaults, named after their engine.
+apply_default_set() {
+  kube -n "$1" apply -f - >&2 <<YAML
+apiVersion: upm.syntropycloud.io/v1alpha2
+kind: UnitSet
+metadata: {name: $2}
+spec: {type: $2, units: 3, storageSize: 10Gi, ${3:-}}
+YAML
+}
