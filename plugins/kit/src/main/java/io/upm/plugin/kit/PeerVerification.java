@@ -15,7 +15,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reports how a server can be verified, as health facts. They reach the runtime over mutual TLS.
@@ -40,9 +39,10 @@ public final class PeerVerification {
   /** The end of {@link #CA_FILE}. The dot distinguishes it from a path that a user has set. */
   public static final String CA_FILE_SUFFIX = "/./ca.crt";
 
-  private static volatile @Nullable Verified lastVerified;
+  private static final FileCache<Optional<Mounted>> MOUNTED = new FileCache<>();
 
-  private record Verified(ReportedCas cas, X509Certificate own, Optional<X509Certificate> issuer) {}
+  /** The certificate volume's content, with the CAs and the issuer encoded as facts. */
+  private record Mounted(String cas, Optional<String> issuer, List<X509Certificate> chain) {}
 
   private PeerVerification() {}
 
@@ -89,33 +89,37 @@ public final class PeerVerification {
       return health;
     }
     Path chain = files.get().chain();
-    try {
-      var cas = new ReportedCas(read(chain.resolveSibling("ca.crt")));
-      Health trusting =
-          health.withFact(CAS, cas.encode()).withFact(CA_FILE, chain.getParent() + CA_FILE_SUFFIX);
-      X509Certificate own = read(chain).getFirst();
-      Optional<X509Certificate> issuer = findIssuer(cas, own);
-      if (issuer.isEmpty() || !hasLoadedFiles(health)) {
-        return trusting;
-      }
-      Health verifiable =
-          trusting.withFact(ISSUER, new ReportedCas(List.of(issuer.get())).encode());
-      return isValid(own, now) && isValid(issuer.get(), now)
-          ? verifiable
-          : verifiable.withFact(EXPIRED, "true");
-    } catch (IOException | CertificateException e) {
+    Path caFile = chain.resolveSibling("ca.crt");
+    Mounted mounted =
+        MOUNTED.get(List.of(chain, caFile), () -> readMounted(chain, caFile)).orElse(null);
+    if (mounted == null) {
+      MOUNTED.invalidate();
       return health;
     }
+    Health trusting =
+        health.withFact(CAS, mounted.cas()).withFact(CA_FILE, chain.getParent() + CA_FILE_SUFFIX);
+    if (mounted.issuer().isEmpty() || !hasLoadedFiles(health)) {
+      return trusting;
+    }
+    Health verifiable = trusting.withFact(ISSUER, mounted.issuer().get());
+    return isValid(mounted.chain().getFirst(), now) && isValid(mounted.chain().getLast(), now)
+        ? verifiable
+        : verifiable.withFact(EXPIRED, "true");
   }
 
-  /** Verifying a signature takes longer than the rest of a probe. */
-  private static Optional<X509Certificate> findIssuer(ReportedCas cas, X509Certificate own) {
-    Verified last = lastVerified;
-    if (last == null || !last.cas().equals(cas) || !last.own().equals(own)) {
-      last = new Verified(cas, own, cas.findIssuer(own));
-      lastVerified = last;
+  private static Optional<Mounted> readMounted(Path chain, Path caFile) {
+    try {
+      var cas = new ReportedCas(read(caFile));
+      X509Certificate own = read(chain).getFirst();
+      Optional<X509Certificate> issuer = cas.findIssuer(own);
+      return Optional.of(
+          new Mounted(
+              cas.encode(),
+              issuer.map(ca -> new ReportedCas(List.of(ca)).encode()),
+              issuer.map(ca -> List.of(own, ca)).orElse(List.of(own))));
+    } catch (IOException | CertificateException e) {
+      return Optional.empty();
     }
-    return last.issuer();
   }
 
   private static boolean hasLoadedFiles(Health health) {

@@ -150,12 +150,14 @@ public class SqlSession implements AutoCloseable {
   private List<Map<String, String>> rows(ResultSet result) throws SQLException {
     ResultSetMetaData columns = result.getMetaData();
     var rows = new ArrayList<Map<String, String>>();
+    var names = new ArrayList<String>();
     while (result.next()) {
+      while (names.size() < columns.getColumnCount()) {
+        names.add(columns.getColumnLabel(names.size() + 1).toLowerCase(Locale.ROOT));
+      }
       var row = new LinkedHashMap<String, String>();
-      for (int column = 1; column <= columns.getColumnCount(); column++) {
-        row.put(
-            columns.getColumnLabel(column).toLowerCase(Locale.ROOT),
-            text(result.getString(column)));
+      for (int column = 1; column <= names.size(); column++) {
+        row.put(names.get(column - 1), text(result.getString(column)));
       }
       rows.add(row);
     }
@@ -165,7 +167,8 @@ public class SqlSession implements AutoCloseable {
 
   /** Returns the first row, if there is one. */
   public final Optional<Map<String, String>> row(String sql) throws SQLException {
-    return rows(sql).stream().findFirst();
+    List<Map<String, String>> rows = rows(sql);
+    return rows.isEmpty() ? Optional.empty() : Optional.of(rows.getFirst());
   }
 
   /** Returns the first column of the first row, or the empty string for NULL or no row. */

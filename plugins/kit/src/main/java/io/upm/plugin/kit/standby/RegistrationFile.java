@@ -51,7 +51,10 @@ record RegistrationFile(
   /** Without this file, the unit's backups keep the registration current. */
   static void delete(Instance instance) {
     try {
-      Files.deleteIfExists(path(instance));
+      // Each probe calls this, and deleting a missing file throws an exception internally.
+      if (exists(instance)) {
+        Files.delete(path(instance));
+      }
     } catch (IOException e) {
       LOG.debug("The next probe tries again.", e);
     }

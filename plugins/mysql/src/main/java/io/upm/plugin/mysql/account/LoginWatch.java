@@ -56,7 +56,7 @@ public final class LoginWatch {
 
   private void tryLogin(MysqlLogin login) {
     try {
-      MysqlSession.open(login, LOGIN_TIMEOUT).close();
+      MysqlSession.openForMonitoring(login, LOGIN_TIMEOUT).close();
       refusals = 0;
     } catch (SQLException e) {
       if (MysqlFailure.isAccessDenied(e)) {

@@ -38,6 +38,12 @@ public final class MysqlSession extends SqlSession {
   /** The errors for a missing table privilege and a missing PROCESS privilege. */
   private static final Set<Integer> MISSING_PRIVILEGE = Set.of(1142, 1227);
 
+  /** Keeps the server from counting a refused login for each check. */
+  private static volatile boolean localServerNeedsTls;
+
+  /** Whether {@link ServerReader} has set the session's time zone. */
+  boolean hasSystemTimeZone;
+
   /**
    * Whether the server is known not to run with a persisted rpl_semi_sync_replica_enabled. Only a
    * restart changes that.
@@ -54,8 +60,36 @@ public final class MysqlSession extends SqlSession {
    * @throws SQLException if the server is unreachable, refuses the login, or times out
    */
   public static MysqlSession open(MysqlLogin login, Duration timeout) throws SQLException {
+    return open(dataSource(login, timeout), login, System.nanoTime() + timeout.toNanos());
+  }
+
+  /**
+   * Logs in over the Pod's loopback interface, with TLS only if the server or an account demands
+   * it. TLS would cost more than a periodic check itself. Don't use it for statements with
+   * passwords.
+   */
+  public static MysqlSession openForMonitoring(MysqlLogin local, Duration timeout)
+      throws SQLException {
+    if (localServerNeedsTls) {
+      return open(local, timeout);
+    }
     long deadline = System.nanoTime() + timeout.toNanos();
-    MysqlDataSource source = dataSource(login, timeout);
+    try {
+      MysqlDataSource source = dataSource(local, timeout);
+      source.setSslMode("DISABLED");
+      return open(source, local, deadline);
+    } catch (SQLException e) {
+      if (!MysqlFailure.isServerError(e)) {
+        throw e;
+      }
+      MysqlSession session = open(dataSource(local, timeout), local, deadline);
+      localServerNeedsTls = true;
+      return session;
+    }
+  }
+
+  private static MysqlSession open(MysqlDataSource source, MysqlLogin login, long deadline)
+      throws SQLException {
     var session = new MysqlSession(connect(source, login.cas(), deadline), deadline);
     try {
       session.run(SESSION_SETTINGS);

@@ -41,7 +41,7 @@ public final class PersistentSession extends KeptConnection<MysqlSession, SQLExc
   @Override
   protected MysqlSession open(Instance instance, String user, Password password, Duration timeout)
       throws SQLException {
-    return MysqlSession.open(MysqlLogin.local(instance, user, password), timeout);
+    return MysqlSession.openForMonitoring(MysqlLogin.local(instance, user, password), timeout);
   }
 
   @Override

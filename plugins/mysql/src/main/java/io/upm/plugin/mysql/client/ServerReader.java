@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Reads a server's replication state in a few queries. It works with the performance schema off.
@@ -91,6 +92,8 @@ public final class ServerReader {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+
   private ServerReader() {}
 
   /** The server is too old for UPM to manage, or is not MySQL. */
@@ -124,7 +127,10 @@ public final class ServerReader {
   public static MysqlServerState read(
       MysqlSession session, Consumer<Duration> onSilence, Predicate<String> knownStall)
       throws SQLException, UnsupportedServerException {
-    session.run("SET SESSION time_zone = 'SYSTEM'");
+    if (!session.hasSystemTimeZone) {
+      session.run("SET SESSION time_zone = 'SYSTEM'");
+      session.hasSystemTimeZone = true;
+    }
     Map<String, String> self = readSelf(session);
     List<Map<String, String>> channels = session.rows(CHANNELS);
     Map<String, String> status = session.pairs(STATUS);
@@ -163,7 +169,7 @@ public final class ServerReader {
     Map<String, String> self = session.row(SELF).orElseThrow();
     String version = self.getOrDefault("version", "");
     // The text after the first dash describes the build.
-    if (EngineVersion.tryParse(version.replaceFirst("-.*", ""))
+    if (EngineVersion.tryParse(version.split("-", 2)[0])
         .filter(known -> known.atLeast(MIN_VERSION))
         .isEmpty()) {
       throw new UnsupportedServerException(version);
@@ -182,7 +188,7 @@ public final class ServerReader {
       Map<String, String> status,
       MysqlServerState.SemiSync semiSync) {
     Optional<Map<String, String>> defaultChannel = defaultChannel(channels);
-    LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
+    String clock = field(self, "clock");
     return new MysqlServerState(
         new MysqlServerState.Identity(
             field(self, "uuid"),
@@ -272,7 +278,7 @@ public final class ServerReader {
         field(status, "rpl_semi_sync_replica_status").equals("ON"));
   }
 
-  private static Channel channel(Map<String, String> row, boolean silent, LocalDateTime clock) {
+  private static Channel channel(Map<String, String> row, boolean silent, String clock) {
     return new Channel(
         new Channel.Upstream(
             field(row, "source_host"),
@@ -289,7 +295,7 @@ public final class ServerReader {
         error(row, "last_sql", clock));
   }
 
-  private static Channel.Error error(Map<String, String> row, String which, LocalDateTime clock) {
+  private static Channel.Error error(Map<String, String> row, String which, String clock) {
     int code = (int) number(field(row, which + "_errno")).orElse(0);
     if (code == 0) {
       return Channel.Error.NONE;
@@ -300,10 +306,13 @@ public final class ServerReader {
         age(field(row, which + "_error_timestamp"), clock));
   }
 
-  private static long age(String time, LocalDateTime clock) {
+  private static long age(String time, String clock) {
     try {
       return Math.max(
-          0, Duration.between(LocalDateTime.parse(time.strip(), ERROR_TIME), clock).toSeconds());
+          0,
+          Duration.between(
+                  LocalDateTime.parse(time.strip(), ERROR_TIME), LocalDateTime.parse(clock, CLOCK))
+              .toSeconds());
     } catch (DateTimeException e) {
       // An unknown age counts as old, so that a retry is due.
       return Long.MAX_VALUE;
@@ -311,7 +320,9 @@ public final class ServerReader {
   }
 
   private static OptionalLong number(String text) {
-    return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+    return NUMBER.matcher(text).matches()
+        ? OptionalLong.of(Long.parseLong(text))
+        : OptionalLong.empty();
   }
 
   private static String field(Map<String, String> row, String name) {

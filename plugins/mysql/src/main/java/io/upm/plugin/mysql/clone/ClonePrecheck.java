@@ -66,7 +66,8 @@ public final class ClonePrecheck {
   /** Returns a health warning about a table that prevents clones. Only a writable server warns. */
   public static Map<String, String> advice(Instance instance, Accounts accounts) {
     try (MysqlSession session =
-        MysqlSession.open(MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT)) {
+        MysqlSession.openForMonitoring(
+            MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT)) {
       if (!session.isWritable()) {
         return Map.of();
       }

@@ -94,7 +94,9 @@ public final class LiveVariables implements LiveParameters {
             MysqlParameters.of(instance.version()),
             OptionFile.in(configuration),
             AppliedValues.of(instance));
-    try (MysqlSession session = open(instance, READ_TIMEOUT)) {
+    try (MysqlSession session =
+        MysqlSession.openForMonitoring(
+            MysqlLogin.administrator(instance, accounts), READ_TIMEOUT)) {
       return drift.describe(session.rows(Drift.CHANGED), session.pairs(Drift.PERSISTED));
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);

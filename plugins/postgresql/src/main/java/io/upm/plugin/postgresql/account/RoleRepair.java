@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.account;
 
 import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileCache;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -26,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +63,7 @@ public final class RoleRepair implements AutoCloseable {
    */
   private final Map<String, Match> matches = new HashMap<>();
 
+  private final FileCache<Boolean> trusting = new FileCache<>();
   private volatile @Nullable Thread worker;
   private volatile String failure = "";
 
@@ -91,7 +92,8 @@ public final class RoleRepair implements AutoCloseable {
   public synchronized void check(Instance instance) {
     PostgresLayout layout = PostgresLayout.of(instance);
     try {
-      if (Files.exists(layout.hba()) && isTrusting(instance)) {
+      if (trusting.get(
+          List.of(layout.hba()), () -> Files.exists(layout.hba()) && isTrusting(instance))) {
         // An agent was killed during a repair.
         requirePasswords(instance);
       }
@@ -161,11 +163,13 @@ public final class RoleRepair implements AutoCloseable {
     String user = instance.user(account);
     String verifier = verifiers.getOrDefault(user, "");
     Accounts accounts = context.accounts();
-    return accounts.password(user).isEmpty()
-        || Stream.of(accounts, SystemRoles.desired(accounts))
-            .map(source -> source.password(user))
-            .flatMap(Optional::stream)
-            .anyMatch(password -> isMatch(user, new Match(verifier, password)));
+    Optional<Password> current = accounts.password(user);
+    return current.isEmpty()
+        || isMatch(user, new Match(verifier, current.get()))
+        || SystemRoles.desired(accounts)
+            .password(user)
+            .filter(desired -> isMatch(user, new Match(verifier, desired)))
+            .isPresent();
   }
 
   private boolean isMatch(String user, Match match) {

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -72,7 +73,9 @@ public final class SummarizerWatch implements AutoCloseable {
   }
 
   private void check(Instance instance) {
-    try (var session = PostgresSession.openLocal(instance, agent.accounts(), QUERY_TIMEOUT)) {
+    try (var session =
+        PostgresSession.openForMonitoring(
+            PostgresLogin.administrator(instance, agent.accounts()), QUERY_TIMEOUT)) {
       Optional<SummarizerState> state = SummarizerState.read(session);
       // After a backend crashes, the summarizer restarts without the agent's preparation.
       renamePartialSegments(instance);

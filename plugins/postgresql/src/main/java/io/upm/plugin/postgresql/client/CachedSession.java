@@ -19,7 +19,7 @@ public final class CachedSession extends KeptConnection<PostgresSession, SQLExce
   @Override
   protected PostgresSession open(
       Instance instance, String user, Password password, Duration timeout) throws SQLException {
-    return PostgresSession.open(PostgresLogin.local(instance, user, password), timeout)
+    return PostgresSession.openForMonitoring(PostgresLogin.local(instance, user, password), timeout)
         .cachingPlans();
   }
 

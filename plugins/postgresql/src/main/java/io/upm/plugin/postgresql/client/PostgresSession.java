@@ -18,6 +18,7 @@ import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
+import org.postgresql.jdbc.SslMode;
 
 /**
  * A connection to one database. Booleans are read as {@code t} and {@code f}. Names are looked up
@@ -86,15 +87,29 @@ public final class PostgresSession extends SqlSession {
    * @param timeout for the login and all statements together, until {@link #within} changes it
    */
   public static PostgresSession open(PostgresLogin login, Duration timeout) throws SQLException {
+    return open(login, SslMode.PREFER, timeout);
+  }
+
+  /**
+   * Logs in over the Pod's loopback interface, with TLS only if the server demands it. TLS would
+   * cost more than a periodic check itself.
+   */
+  public static PostgresSession openForMonitoring(PostgresLogin local, Duration timeout)
+      throws SQLException {
+    return open(local, SslMode.ALLOW, timeout);
+  }
+
+  private static PostgresSession open(PostgresLogin login, SslMode tls, Duration timeout)
+      throws SQLException {
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
-      return connect(login, OPTIONS, deadline);
+      return connect(login, tls, OPTIONS, deadline);
     } catch (SQLException refusal) {
       if (!PostgresFailure.mayBeCausedByLibrary(refusal)) {
         throw refusal;
       }
       try {
-        return connect(login, SUPERUSER_OPTIONS, deadline);
+        return connect(login, tls, SUPERUSER_OPTIONS, deadline);
       } catch (SQLException secondFailure) {
         refusal.addSuppressed(secondFailure);
         throw refusal;
@@ -110,17 +125,19 @@ public final class PostgresSession extends SqlSession {
     var options = new StringBuilder(OPTIONS);
     settings.forEach((name, value) ->
         options.append(" -c ").append((name + "=" + value).replaceAll("[\\\\\\s]", "\\\\$0")));
-    connect(login, options.toString(), System.nanoTime() + timeout.toNanos()).close();
+    connect(login, SslMode.PREFER, options.toString(), System.nanoTime() + timeout.toNanos())
+        .close();
   }
 
-  private static PostgresSession connect(PostgresLogin login, String options, long deadline)
-      throws SQLException {
+  private static PostgresSession connect(
+      PostgresLogin login, SslMode tls, String options, long deadline) throws SQLException {
     var properties = new Properties();
     properties.setProperty("user", login.user());
     properties.setProperty("password", login.password().reveal());
     properties.setProperty("ApplicationName", APPLICATION);
     properties.setProperty("options", options);
     properties.setProperty("assumeMinServerVersion", "15");
+    properties.setProperty("sslmode", tls.value);
     properties.setProperty("gssEncMode", "disable");
     properties.setProperty("prepareThreshold", "0");
     properties.setProperty("preferQueryMode", "extendedCacheEverything");

@@ -86,13 +86,7 @@ final class PostgresProbe implements AutoCloseable {
       throws SQLException {
     SynchronizedStandbySlots.update(instance, session);
     new CopiedSubscriptions(PostgresLayout.of(instance).data()).disableIfMarked(session);
-    return new Health(
-        true,
-        true,
-        session.inRecovery() ? "standby" : "primary",
-        "",
-        StandbyStart.facts(session),
-        Map.of());
+    return StandbyStart.readHealth(session);
   }
 
   @Override

@@ -86,14 +86,14 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
       "EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'"
           + " AND (wait_event_type IN ('Lock', 'BufferPin') OR starts_with(wait_event, 'RecoveryConflict')))";
 
-  /** Each column that is not empty becomes a health fact. */
+  /** Each column but {@code standby} that is not empty becomes a health fact. */
   private static final String FACTS =
       """
       SELECT CASE WHEN standby AND current_setting('primary_conninfo') <> '' AND NOT %s THEN 'true' END AS deaf,
         CASE WHEN standby AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver) AND %s THEN 'true' END AS blocked,
         CASE WHEN NOT standby AND standing <> '' THEN format('synchronous_commit=%%s fsync=%%s standbys=%%s',
           current_setting('synchronous_commit'), current_setting('fsync'), current_setting('synchronous_standby_names'))
-        END AS commits, standing, split_part(current_setting('server_version'), ' ', 1) AS version
+        END AS commits, standby, standing, split_part(current_setting('server_version'), ' ', 1) AS version
       FROM (SELECT pg_is_in_recovery() AS standby, current_setting('%s', true) AS standing) server
       """
           .formatted(IS_STREAMING, REPLAY_CONFLICT, DATA_MARKER);
@@ -151,9 +151,10 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   }
 
   /**
-   * Returns the health facts. When one of them changes, the topology checks the servers at once.
+   * Returns the role and the health facts. When one of them changes, the topology checks the
+   * servers at once.
    */
-  static Map<String, String> facts(PostgresSession session) throws SQLException {
+  static Health readHealth(PostgresSession session) throws SQLException {
     Map<String, String> row = session.row(FACTS).orElseThrow();
     var facts = new HashMap<String, String>();
     Map.of(
@@ -169,7 +170,8 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
             Health.RUNNING_VERSION)
         .forEach((column, fact) -> facts.put(fact, row.getOrDefault(column, "")));
     facts.values().removeIf(String::isEmpty);
-    return facts;
+    return new Health(
+        true, true, "t".equals(row.get("standby")) ? "standby" : "primary", "", facts, Map.of());
   }
 
   /** Returns what the server waits for, if its data can't be started. */

@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +35,25 @@ public final class DerivedSettings {
   /** Writes the settings for a start. Every replicated server starts as a standby. */
   public static void writeForStart(Instance instance) throws IOException {
     write(instance, /* standby= */ true);
+  }
+
+  /** Returns the files that the settings are derived from, and their own. */
+  public static List<Path> inputs(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    var files =
+        new ArrayList<>(
+            List.of(
+                layout.configuration(),
+                layout.liveSettings(),
+                layout.derivedSettings(),
+                layout.data().resolve("postgresql.auto.conf")));
+    CertificateFiles.of(instance)
+        .ifPresent(certificate -> {
+          files.add(certificate.chain());
+          files.add(certificate.key());
+          certificate.authority().ifPresent(files::add);
+        });
+    return files;
   }
 
   /**

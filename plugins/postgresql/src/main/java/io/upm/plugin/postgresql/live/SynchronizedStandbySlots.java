@@ -30,6 +30,9 @@ public final class SynchronizedStandbySlots {
         AND NOT EXISTS (SELECT FROM pg_settings WHERE name = 'synchronized_standby_slots' AND sourcefile ~ 'auto.conf$')
       """;
 
+  private static final String CHANGED_IN_SYNC_MODE = CHANGED_VALUE.formatted(true);
+  private static final String CHANGED_IN_ASYNC_MODE = CHANGED_VALUE.formatted(false);
+
   private SynchronizedStandbySlots() {}
 
   /** Updates the setting to the current standbys. */
@@ -40,7 +43,10 @@ public final class SynchronizedStandbySlots {
     }
     var file = PostgresLayout.of(instance).synchronizedStandbySlots();
     for (Map<String, String> row :
-        session.rows(CHANGED_VALUE.formatted(instance.mode().equals(PostgresEngine.SYNC)))) {
+        session.rows(
+            instance.mode().equals(PostgresEngine.SYNC)
+                ? CHANGED_IN_SYNC_MODE
+                : CHANGED_IN_ASYNC_MODE)) {
       try {
         SettingsFile.write(
             file, Map.of("synchronized_standby_slots", row.getOrDefault("wanted", "")));

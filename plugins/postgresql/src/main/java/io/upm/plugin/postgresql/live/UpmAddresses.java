@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.live;
 
+import io.upm.plugin.kit.FileCache;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.HostRules;
 import io.upm.plugin.postgresql.config.SettingsFile;
@@ -39,6 +41,7 @@ public final class UpmAddresses implements AutoCloseable {
   private static final String UNIT = "unit";
 
   private final ProcessRunner processes;
+  private final FileCache<Boolean> limited = new FileCache<>();
   private long nextLookup = System.nanoTime();
   private @Nullable Thread worker;
   private volatile boolean reloadNeeded;
@@ -113,8 +116,11 @@ public final class UpmAddresses implements AutoCloseable {
     reloadNeeded = false;
   }
 
-  private static boolean isLimited(Instance instance) {
-    return HostRules.limitsSuperuser(PostgresLiveSettings.currentSettings(instance));
+  private boolean isLimited(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    return limited.get(
+        List.of(layout.configuration(), layout.liveSettings()),
+        () -> HostRules.limitsSuperuser(PostgresLiveSettings.currentSettings(instance)));
   }
 
   private static Optional<String> resolve(String host) {

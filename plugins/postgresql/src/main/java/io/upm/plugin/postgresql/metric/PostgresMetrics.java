@@ -122,7 +122,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
       PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
       Map<MetricQuery, List<Map<String, String>>> results;
       Map<String, String> found;
-      try (var session = PostgresSession.open(login, SESSION_TIMEOUT)) {
+      try (var session = PostgresSession.openForMonitoring(login, SESSION_TIMEOUT)) {
         results = MetricQuery.runAll(session);
         found = new HashMap<>(ReplicationWarnings.find(instance, session));
       }
@@ -139,7 +139,8 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
       advice = found;
       String database =
           databases.isEmpty() ? login.database() : databases.get(checkCount++ % databases.size());
-      try (var session = PostgresSession.open(login.withDatabase(database), SESSION_TIMEOUT)) {
+      try (var session =
+          PostgresSession.openForMonitoring(login.withDatabase(database), SESSION_TIMEOUT)) {
         session.row(MetricQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
       }
     } catch (SQLException | PluginException ignored) {

@@ -50,8 +50,8 @@ public final class RedisSizing {
   }
 
   /** Returns the lowest memory limit whose {@code maxmemory} holds this data and the backlog. */
-  public static long minimumLimit(Instance instance, long dataBytes) {
-    var persistence = new HashMap<>(ConfFile.readFrom(instance.layout().config()).settings());
+  public static long minimumLimit(Instance instance, ConfFile configuration, long dataBytes) {
+    var persistence = new HashMap<>(configuration.settings());
     persistence.keySet().retainAll(Set.of("appendonly", "save"));
     long limit = Math.max(RedisEngine.MINIMUM.memoryBytes(), dataBytes / LIMIT_STEP * LIMIT_STEP);
     while (!new RedisSizing(instance, limit, persistence).holds(dataBytes)) {

@@ -1,11 +1,16 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.kit.FileCache;
+import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisInfo;
+import io.upm.plugin.redis.config.ConfFile;
 import io.upm.plugin.redis.config.RedisSizing;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Adds facts about a server's memory to its health: a warning while it is full, and the memory
@@ -23,6 +28,7 @@ final class MemoryWatch {
   /** The reported minimum rises at once, and falls when the data needs less than this share. */
   private static final int LOWER_MINIMUM_PERCENT = 95;
 
+  private final FileCache<ConfFile> configuration = new FileCache<>();
   private boolean full;
   private long minimumLimit;
 
@@ -43,7 +49,11 @@ final class MemoryWatch {
 
   private void updateMinimumLimit(Instance instance, long dataBytes) {
     try {
-      long needed = RedisSizing.minimumLimit(instance, dataBytes);
+      Path folder = instance.layout().config();
+      ConfFile file =
+          configuration.get(
+              List.of(folder.resolve(RedisDataLayout.FILE)), () -> ConfFile.readFrom(folder));
+      long needed = RedisSizing.minimumLimit(instance, file, dataBytes);
       if (needed > minimumLimit || needed * 100 < minimumLimit * LOWER_MINIMUM_PERCENT) {
         minimumLimit = needed;
       }
