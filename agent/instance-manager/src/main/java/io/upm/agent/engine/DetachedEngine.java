@@ -230,7 +230,8 @@ public final class DetachedEngine {
   }
 
   /**
-   * Calls the listener whenever the launcher has recorded an exit, until the thread is interrupted.
+   * Calls the listener once it is watching, and whenever the launcher has recorded an exit, until
+   * the thread is interrupted.
    *
    * @throws IOException if the directory can't be watched, such as at the node's limit of inotify
    *     instances
@@ -239,6 +240,7 @@ public final class DetachedEngine {
     try (WatchService watcher = exits.getFileSystem().newWatchService()) {
       WatchKey key =
           Files.createDirectories(exits).register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+      listener.run();
       do {
         watcher.take().pollEvents();
         listener.run();

@@ -7,6 +7,7 @@ import io.upm.agent.report.StatusHolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -77,7 +78,7 @@ public final class HttpEndpoints implements AutoCloseable {
           try (exchange) {
             // Contexts also match longer paths.
             boolean known = exchange.getRequestURI().getPath().equals(path);
-            boolean isRead = exchange.getRequestMethod().matches("GET|HEAD");
+            boolean isRead = Set.of("GET", "HEAD").contains(exchange.getRequestMethod());
             send(
                 exchange,
                 !known

@@ -19,8 +19,11 @@ public final class LogFollower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
+  /** The interval after a round without new lines. */
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
+
   /** The list of files rarely changes. */
-  private static final int ROUNDS_PER_REFRESH = 20;
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
 
   private final Supplier<List<LogFile>> files;
   private final Path checkpointDirectory;
@@ -29,6 +32,7 @@ public final class LogFollower implements AutoCloseable {
   private final Map<Path, FollowedFile> followed = new HashMap<>();
   private final Map<Path, String> savedCheckpoints = new HashMap<>();
   private final Thread thread = Thread.ofVirtual().name("logs").unstarted(this::run);
+  private boolean hasAdvanced;
 
   /**
    * The destination and format of the lines.
@@ -68,14 +72,16 @@ public final class LogFollower implements AutoCloseable {
 
   private void run() {
     try {
-      List<LogFile> logFiles = List.of();
-      for (int round = 0; ; round++) {
-        if (round % ROUNDS_PER_REFRESH == 0) {
-          logFiles = files.get();
-          rotation.rotateIfNeeded(logFiles);
+      while (true) {
+        List<LogFile> logFiles = files.get();
+        rotation.rotateIfNeeded(logFiles);
+        long refreshAt = System.nanoTime() + REFRESH_INTERVAL.toNanos();
+        while (System.nanoTime() - refreshAt < 0) {
+          hasAdvanced = false;
+          copy(logFiles);
+          Thread.sleep(
+              logFiles.isEmpty() ? REFRESH_INTERVAL : hasAdvanced ? INTERVAL : IDLE_INTERVAL);
         }
-        copy(logFiles);
-        Thread.sleep(INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -124,6 +130,7 @@ public final class LogFollower implements AutoCloseable {
 
   private void saveCheckpoint(Path path, String checkpoint) throws IOException {
     if (!checkpoint.equals(savedCheckpoints.put(path, checkpoint))) {
+      hasAdvanced = true;
       Files.createDirectories(checkpointDirectory);
       Path whole = checkpointFile(path);
       Path fresh =

@@ -1,5 +1,6 @@
 package io.upm.agent.scrape;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -49,8 +50,17 @@ public final class VolumeScraper {
   private List<VolumeUsage> readUsage() throws IOException {
     var uses = new ArrayList<VolumeUsage>();
     for (Map.Entry<String, Path> volume : new TreeMap<>(volumes.get()).entrySet()) {
-      FileStore store = Files.getFileStore(volume.getValue());
-      uses.add(new VolumeUsage(volume.getKey(), store.getTotalSpace(), store.getUsableSpace()));
+      // Files.getFileStore would parse the mount table each time.
+      File mount = volume.getValue().toFile();
+      long usable = mount.getUsableSpace();
+      long total = mount.getTotalSpace();
+      if (usable == 0 || total == 0) {
+        // Only this call distinguishes a full volume from an error.
+        FileStore store = Files.getFileStore(volume.getValue());
+        usable = store.getUsableSpace();
+        total = store.getTotalSpace();
+      }
+      uses.add(new VolumeUsage(volume.getKey(), total, usable));
     }
     return uses;
   }

@@ -44,6 +44,10 @@ final class Companion {
     sinceNanos = nowNanos;
   }
 
+  boolean awaitsRestart(long nowNanos) {
+    return run == null && backoff.isDelaying(nowNanos);
+  }
+
   boolean hasEnded() {
     EngineRun current = run;
     return current != null && !process.exists(current);

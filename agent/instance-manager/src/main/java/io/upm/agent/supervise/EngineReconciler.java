@@ -145,6 +145,18 @@ final class EngineReconciler {
     return Optional.ofNullable(watched);
   }
 
+  /**
+   * Returns whether the engine is ready, no restart is waiting, and the status has all findings of
+   * the last pass.
+   */
+  boolean isSteady() {
+    Status published = dependencies.board().latest().value();
+    return published.ready()
+        && !companion.awaitsRestart(System.nanoTime())
+        && published.accounts().equals(dependencies.accounts().status())
+        && published.config().drift().equals(config.drift());
+  }
+
   /** Returns whether another pass is needed. It is cheap enough to poll between passes. */
   boolean isDue() {
     long now = System.nanoTime();
@@ -179,7 +191,7 @@ final class EngineReconciler {
       companion.reconcile(
           step,
           situation.desired(),
-          inputs.target().filter(engineTarget -> engine.starts() > 0),
+          inputs.target().filter(_ -> engine.run().isPresent() || engine.starts() > 0),
           System.nanoTime());
       return step;
     } catch (PluginDrainedException e) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,21 +36,21 @@ final class Prober {
 
   private final Supplier<Optional<ProbeTarget>> watched;
   private final StatusHolder board;
-  private final Consumer<ProbeTarget> onAnswer;
+  private final BiConsumer<ProbeTarget, Health> onResult;
   private final ProbeCrossCheck crossCheck;
 
   /**
-   * @param onAnswer called for each probe that the engine answered
+   * @param onResult called for each result that is published
    */
   Prober(
       Supplier<Optional<ProbeTarget>> watched,
       StatusHolder board,
-      Consumer<ProbeTarget> onAnswer,
+      BiConsumer<ProbeTarget, Health> onResult,
       ProbeCrossCheck crossCheck) {
     this.crossCheck = crossCheck;
     this.watched = watched;
     this.board = board;
-    this.onAnswer = onAnswer;
+    this.onResult = onResult;
   }
 
   void start() {
@@ -166,9 +166,7 @@ final class Prober {
 
   private void publishResult(ProbeTarget current, Health health, long begin) {
     var probe = new Status.Probe(health, System.currentTimeMillis(), System.nanoTime() - begin);
-    if (health.alive()) {
-      onAnswer.accept(current);
-    }
+    onResult.accept(current, health);
     board.update(
         status -> status.process().pid() == current.run().pid() ? status.withProbe(probe) : status);
     board.markInitialized();

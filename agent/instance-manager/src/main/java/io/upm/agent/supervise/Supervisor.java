@@ -5,6 +5,7 @@ import io.upm.agent.engine.EngineRun;
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
 import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.instance.Health;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,9 @@ public final class Supervisor implements EngineGate {
   /** A full pass runs after this many ticks even if nothing seems to have changed. */
   private static final int TICKS_PER_PASS = 10;
 
+  /** The interval between passes while only a task or a notified exit can need one sooner. */
+  private static final Duration STEADY_INTERVAL = Duration.ofSeconds(3);
+
   /** The launcher records an exit just before it reaps the process, so a few quick polls follow. */
   private static final int SHORT_TICKS = 10;
 
@@ -54,6 +58,8 @@ public final class Supervisor implements EngineGate {
   private final CountDownLatch finished = new CountDownLatch(1);
   private final ShutdownInterrupter interrupts = new ShutdownInterrupter();
   private int shortTicks;
+  private boolean isNotifiedOfExits;
+  private volatile boolean steady;
 
   /**
    * @param run directory for sockets and pid files
@@ -74,7 +80,7 @@ public final class Supervisor implements EngineGate {
     new Prober(
             this::watched,
             dependencies.board(),
-            this::onProbeAnswered,
+            this::onProbed,
             new ProbeCrossCheck(dependencies.probation(), dependencies.engine()::exists))
         .start();
   }
@@ -195,13 +201,24 @@ public final class Supervisor implements EngineGate {
     return reconciler.watched();
   }
 
-  private void onProbeAnswered(ProbeTarget engine) {
-    mailbox.add(() -> reconciler.onProbeAnswered(engine.run()));
+  private void onProbed(ProbeTarget engine, Health health) {
+    if (health.alive() && !steady) {
+      mailbox.add(() -> reconciler.onProbeAnswered(engine.run()));
+    } else if (!health.alive() && steady) {
+      // The launcher can't record an exit on a full disk.
+      mailbox.add(() -> shortTicks = SHORT_TICKS);
+    }
   }
 
   private void watchExits() {
     try {
-      dependencies.engine().watchExits(() -> mailbox.add(() -> shortTicks = SHORT_TICKS));
+      dependencies
+          .engine()
+          .watchExits(() ->
+              mailbox.add(() -> {
+                isNotifiedOfExits = true;
+                shortTicks = SHORT_TICKS;
+              }));
     } catch (IOException e) {
       LOG.info(
           "cannot watch for the engine's exit, which is noticed within {} ms instead: {}",
@@ -210,12 +227,20 @@ public final class Supervisor implements EngineGate {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    mailbox.add(() -> isNotifiedOfExits = false);
   }
 
   private void runLoop() {
     for (EngineStep step = EngineStep.PAUSE; step != EngineStep.FINISH; ) {
       step = reconciler.reconcileOnce();
-      if (isIdleStep(step)) {
+      if (step == EngineStep.WATCH
+          && isNotifiedOfExits
+          && shortTicks == 0
+          && reconciler.isSteady()) {
+        steady = true;
+        runQueuedTasks(STEADY_INTERVAL);
+        steady = false;
+      } else if (isIdleStep(step)) {
         awaitWork();
       }
       runQueuedTasks(Duration.ZERO);
