@@ -2,7 +2,7 @@
 # The agent's tree, laid out as agent/README.md describes, and a program that copies it to a volume.
 
 AGENT_MAIN=io.upm.agent.AgentMain
-# The agent itself is content with java.base, java.logging, jdk.httpserver and jdk.unsupported;
+# The agent itself is content with java.base, java.logging and jdk.unsupported, and has always offered plugins jdk.httpserver;
 # the others are what JDBC drivers and other clients of engines, in plugins, are built on.
 AGENT_MODULES=java.base,java.logging,jdk.httpserver,jdk.unsupported
 AGENT_MODULES+=,java.management,java.naming,java.security.jgss,java.security.sasl,java.sql

@@ -46,8 +46,6 @@ public final class AgentMain {
     Signal.handle(new Signal("TERM"), signal -> exitRequest.complete(ExitReason.STOP));
     Signal.handle(new Signal("INT"), signal -> exitRequest.complete(ExitReason.STOP));
     ExitReason exitReason = ExitReason.STOP;
-    // An HTTP request that never completes must not hold a thread forever.
-    System.setProperty("sun.net.httpserver.maxReqTime", "10");
     try {
       if (arguments.length > 0 && arguments[0].equals("--train")) {
         AgentTraining.run(Arrays.stream(arguments).skip(1).findFirst().map(Path::of), version());

@@ -173,7 +173,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
             ? throttleDelay(live, status, now)
                 .filter(_ -> notes.isEmpty())
                 .or(() -> last == null ? Optional.empty() : progressDelay(live, last, status, now))
-.or(() -> staleCacheDelay(live, status, now))
+                .or(() -> staleCacheDelay(live, status, now))
             : Optional.empty();
     if (delay.isPresent()) {
       Duration sooner = recheck.filter(one -> one.compareTo(delay.get()) < 0).orElseGet(delay::get);
@@ -207,7 +207,11 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
     S cached = live.getStatus();
     boolean becomesReady = isReady(next) && (cached == null || !isReady(cached));
     return Optional.ofNullable(written.get(live.getMetadata().getUid()))
-        .filter(last -> isThrottled() && becomesReady && last.ready() && now.isBefore(last.at().plus(MAX_CACHE_LAG)))
+        .filter(last ->
+            isThrottled()
+                && becomesReady
+                && last.ready()
+                && now.isBefore(last.at().plus(MAX_CACHE_LAG)))
         .map(_ -> CACHE_POLL_INTERVAL);
   }
 

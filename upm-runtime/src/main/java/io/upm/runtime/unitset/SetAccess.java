@@ -64,15 +64,13 @@ final class SetAccess {
 
   /** A successful check, and how far the units have got since. */
   private record Check(
-      Outcome outcome,
-      Optional<String> caVersion,
-      Instant at,
-      UnitProgress progress) {
- boolean isDue(UnitProgress current, Instant now) {
-   Duration age = Duration.between(at, now);
-   return age.compareTo(ConnectionSecrets.CHECK_INTERVAL) >= 0 || current.mayLackSecret(progress, age);
- }
-}
+      Outcome outcome, Optional<String> caVersion, Instant at, UnitProgress progress) {
+    boolean isDue(UnitProgress current, Instant now) {
+      Duration age = Duration.between(at, now);
+      return age.compareTo(ConnectionSecrets.CHECK_INTERVAL) >= 0
+          || current.mayLackSecret(progress, age);
+    }
+  }
 
   SetAccess(KubernetesClient client, InstantSource clock, String runtimeNamespace) {
     this.client = client;
@@ -93,12 +91,17 @@ final class SetAccess {
     List<Object> inputs = inputs(view, halted);
     UnitProgress progress = UnitProgress.of(view.units());
     Check previous = recent.find(set, inputs).orElse(null);
-    if (previous != null && !previous.isDue(progress, view.now()) && previous.caVersion().equals(caVersion(view))) {
+    if (previous != null
+        && !previous.isDue(progress, view.now())
+        && previous.caVersion().equals(caVersion(view))) {
       if (progress.equals(previous.progress())) {
         return previous.outcome();
       }
       if (halted || updatePasswordOwners(view)) {
-        recent.put(set, inputs, new Check(previous.outcome(), previous.caVersion(), previous.at(), progress));
+        recent.put(
+            set,
+            inputs,
+            new Check(previous.outcome(), previous.caVersion(), previous.at(), progress));
         return previous.outcome();
       }
     }
@@ -112,11 +115,7 @@ final class SetAccess {
       recent.put(
           set,
           inputs,
-          new Check(
-              outcome,
-              hasOwnCa ? caVersion(view) : groupCaVersion,
-              view.now(),
-              progress));
+          new Check(outcome, hasOwnCa ? caVersion(view) : groupCaVersion, view.now(), progress));
     }
     return outcome;
   }
@@ -124,7 +123,7 @@ final class SetAccess {
   /** The PVCs of a newly scheduled unit become owners too. Returns false if that is refused. */
   private boolean updatePasswordOwners(ObservedSet view) {
     var writes = new RefusableWrites();
-ensurePasswords(view, writes);
+    ensurePasswords(view, writes);
     return writes.failures().isEmpty();
   }
 
@@ -198,11 +197,10 @@ ensurePasswords(view, writes);
       boolean verify = DefaultsTable.of(view).has(DefaultsTable.RuntimeDefault.VERIFY_PEERS);
       writes.run(
           "the server certificate",
-          () ->
-              result.set(remember(certificates.ensure(set, verify, writes::refuse))));
+          () -> result.set(remember(certificates.ensure(set, verify, writes::refuse))));
     }
     writes.run("the NetworkPolicy", () -> reconcileNetworkPolicy(view, engine));
-Optional<Issued> issued = Optional.ofNullable(result.get());
+    Optional<Issued> issued = Optional.ofNullable(result.get());
     return new Outcome(
         writes.failures(),
         publishConnection(view, engine, issued),

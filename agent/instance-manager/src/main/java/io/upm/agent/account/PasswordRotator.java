@@ -77,6 +77,8 @@ public final class PasswordRotator {
       if (mounted.isEmpty() || mounted.equals(known.inForce()) && known.begun().isEmpty()) {
         refused = new TreeMap<>();
         discardPreviousIfDue(plugin, instance, known);
+        // No password is outdated, so the Secret needn't be read again.
+        return;
       } else if (!mounted.equals(refused) || nowNanos - retryAtNanos >= 0) {
         rotate(plugin, instance, mounted, known);
       }

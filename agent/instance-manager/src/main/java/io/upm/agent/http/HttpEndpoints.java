@@ -1,15 +1,11 @@
 package io.upm.agent.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.upm.agent.http.ProbeServer.Response;
 import io.upm.agent.report.Status;
 import io.upm.agent.report.StatusHolder;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.time.Duration;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -17,21 +13,13 @@ import java.util.function.Supplier;
  * Prometheus.
  */
 public final class HttpEndpoints implements AutoCloseable {
-  private final HttpServer server;
-  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final StatusHolder board;
-  private final Supplier<Metrics.Snapshot> facts;
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final Response OK = new Response(200, "ok\n");
 
-  private record Response(int code, String text) {}
+  private final ProbeServer server;
 
-  private interface Endpoint {
-    Response respond();
-  }
-
-  private HttpEndpoints(HttpServer server, StatusHolder board, Supplier<Metrics.Snapshot> facts) {
+  private HttpEndpoints(ProbeServer server) {
     this.server = server;
-    this.board = board;
-    this.facts = facts;
   }
 
   /**
@@ -42,60 +30,29 @@ public final class HttpEndpoints implements AutoCloseable {
    */
   public static HttpEndpoints start(StatusHolder board, int port, Supplier<Metrics.Snapshot> facts)
       throws IOException {
-    var endpoints =
-        new HttpEndpoints(HttpServer.create(new InetSocketAddress(port), 0), board, facts);
-    endpoints.serve();
-    return endpoints;
+    return new HttpEndpoints(
+        ProbeServer.start(
+            port,
+            REQUEST_TIMEOUT,
+            Map.of(
+                "/livez",
+                () -> OK,
+                "/readyz",
+                () -> readiness(board.latest().value()),
+                "/metrics",
+                () -> new Response(200, Metrics.text(facts.get())))));
   }
 
   public int port() {
-    return server.getAddress().getPort();
+    return server.port();
   }
 
   @Override
   public void close() {
-    server.stop(0);
-    executor.close();
+    server.close();
   }
 
-  private void serve() {
-    server.setExecutor(executor);
-    handle("/livez", () -> new Response(200, "ok\n"));
-    handle("/readyz", this::ready);
-    handle("/metrics", () -> new Response(200, Metrics.text(facts.get())));
-    server.start();
-  }
-
-  private Response ready() {
-    Status status = board.latest().value();
-    return status.ready() ? new Response(200, "ok\n") : new Response(503, status.reason() + "\n");
-  }
-
-  private void handle(String path, Endpoint endpoint) {
-    server.createContext(
-        path,
-        exchange -> {
-          try (exchange) {
-            // Contexts also match longer paths.
-            boolean known = exchange.getRequestURI().getPath().equals(path);
-            boolean isRead = Set.of("GET", "HEAD").contains(exchange.getRequestMethod());
-            send(
-                exchange,
-                !known
-                    ? new Response(404, "not found\n")
-                    : isRead ? endpoint.respond() : new Response(405, "GET only\n"));
-          }
-        });
-  }
-
-  private static void send(HttpExchange exchange, Response response) throws IOException {
-    byte[] body = response.text().getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-    if (exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(response.code(), -1);
-      return;
-    }
-    exchange.sendResponseHeaders(response.code(), body.length);
-    exchange.getResponseBody().write(body);
+  private static Response readiness(Status status) {
+    return status.ready() ? OK : new Response(503, status.reason() + "\n");
   }
 }

@@ -29,7 +29,9 @@ public final class ServerReader {
         @@global.read_only AS read_only, @@global.super_read_only AS super_read_only,
         @@global.gtid_mode AS gtid_mode, @@global.log_bin AS log_bin,
         @@global.gtid_executed AS executed, @@global.gtid_purged AS purged,
-        @@global.report_user AS report_user, NOW() AS clock\
+        @@global.report_user AS report_user, NOW() AS clock,
+        @@global.innodb_flush_log_at_trx_commit AS innodb_flush_log_at_trx_commit,
+        @@global.sync_binlog AS sync_binlog, @@global.default_storage_engine AS default_storage_engine\
       """;
 
   private static final String CHANNELS = "SHOW REPLICA STATUS";
@@ -127,6 +129,19 @@ public final class ServerReader {
   public static MysqlServerState read(
       MysqlSession session, Consumer<Duration> onSilence, Predicate<String> knownStall)
       throws SQLException, UnsupportedServerException {
+    return readWithVariables(session, onSilence, knownStall).state();
+  }
+
+  /**
+   * A server's state, and the global variables that were read with it, including those for
+   * durability.
+   */
+  public record StateAndVariables(MysqlServerState state, Map<String, String> variables) {}
+
+  /** Like {@link #read(MysqlSession, Consumer, Predicate)}, and saves a probe another query. */
+  public static StateAndVariables readWithVariables(
+      MysqlSession session, Consumer<Duration> onSilence, Predicate<String> knownStall)
+      throws SQLException, UnsupportedServerException {
     if (!session.hasSystemTimeZone) {
       session.run("SET SESSION time_zone = 'SYSTEM'");
       session.hasSystemTimeZone = true;
@@ -142,12 +157,14 @@ public final class ServerReader {
         defaultChannel(channels).filter(row -> field(row, "replica_io_running").equals("Yes"));
     boolean silent =
         receiving.isPresent() && isSilent(session, receiving.get(), onSilence, knownStall);
-    return state(
-        self,
-        channels,
-        silent,
-        status,
-        semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync)));
+    return new StateAndVariables(
+        state(
+            self,
+            channels,
+            silent,
+            status,
+            semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync))),
+        self);
   }
 
   /**

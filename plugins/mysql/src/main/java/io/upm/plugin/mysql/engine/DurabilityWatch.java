@@ -3,11 +3,9 @@ package io.upm.plugin.mysql.engine;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlServerState;
-import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,11 +20,6 @@ import java.util.stream.Collectors;
  * know after a crash.
  */
 final class DurabilityWatch {
-  private static final String SETTINGS =
-      "SELECT @@global.innodb_flush_log_at_trx_commit AS innodb_flush_log_at_trx_commit,"
-          + " @@global.sync_binlog AS sync_binlog,"
-          + " @@global.default_storage_engine AS default_storage_engine";
-
   /** Longer than the highest {@code innodb_flush_log_at_timeout}, which is 45 minutes. */
   private static final Duration UNTIL_FLUSHED = Duration.ofHours(1);
 
@@ -36,11 +29,6 @@ final class DurabilityWatch {
   DurabilityWatch(InstantSource clock) {
     this.clock = clock;
     this.lastRelaxed = clock.instant();
-  }
-
-  /** Reads the settings, by name. */
-  static Map<String, String> readSettings(MysqlSession session) throws SQLException {
-    return session.row(SETTINGS).orElseThrow();
   }
 
   /** Records what would make a crash of the running server unsafe. */

@@ -82,17 +82,16 @@ final class MysqlProbe implements AutoCloseable {
 
   private ProbeResult read(MysqlSession connection)
       throws SQLException, UnsupportedServerException {
-    MysqlServerState state =
-        ServerReader.read(
+    ServerReader.StateAndVariables found =
+        ServerReader.readWithVariables(
             connection,
             time -> silence = time,
             position -> progress.hasStalledAt(position, System.nanoTime()));
+    MysqlServerState state = found.state();
     boolean disconnected =
         state.channel().filter(one -> one.applier() && one.receiver() != Receiver.YES).isPresent();
     return new ProbeResult(
-        state,
-        DurabilityWatch.readSettings(connection),
-        disconnected && PartialTransaction.exists(connection));
+        state, found.variables(), disconnected && PartialTransaction.exists(connection));
   }
 
   /** A receiver that still runs may yet fetch the rest of the transaction. */

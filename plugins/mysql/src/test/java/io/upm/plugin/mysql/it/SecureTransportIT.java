@@ -77,6 +77,7 @@ class SecureTransportIT {
         MysqlUnit.running(plan.withParameters(Map.of("require_secure_transport", "ON")))) {
       assertThat(unit.value("SELECT @@GLOBAL.require_secure_transport")).isEqualTo("1");
       assertThat(unit.probe().ready()).as(unit.probe().toString()).isTrue();
+      assertThat(unit.probe().facts()).as("the probe has logged in").containsKey("serverUuid");
       for (ConfigFile file :
           new MysqlPlugin().config().render(new ConfigInput(unit.instance(), Map.of()))) {
         Files.writeString(usual.resolve(file.path()), file.content());

@@ -2,8 +2,7 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
-import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.CachedSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
@@ -45,12 +44,14 @@ public final class SummarizerWatch implements AutoCloseable {
           + " switchover if it is the primary, or take a physical-backup and restore it";
 
   private final AgentContext agent;
+  private final CachedSession session;
   private @Nullable Thread checkThread;
   private Instant nextCheck = Instant.MIN;
   private volatile int failures;
   private volatile Optional<SummarizerState> previous = Optional.empty();
 
-  public SummarizerWatch(AgentContext agent) {
+  public SummarizerWatch(AgentContext agent, CachedSession session) {
+    this.session = session;
     this.agent = agent;
   }
 
@@ -73,10 +74,9 @@ public final class SummarizerWatch implements AutoCloseable {
   }
 
   private void check(Instance instance) {
-    try (var session =
-        PostgresSession.openForMonitoring(
-            PostgresLogin.administrator(instance, agent.accounts()), QUERY_TIMEOUT)) {
-      Optional<SummarizerState> state = SummarizerState.read(session);
+    try {
+      Optional<SummarizerState> state =
+          session.use(instance, QUERY_TIMEOUT, QUERY_TIMEOUT, SummarizerState::read);
       // After a backend crashes, the summarizer restarts without the agent's preparation.
       renamePartialSegments(instance);
       boolean failing = state.filter(now -> now.isFailing(previous)).isPresent();

@@ -53,9 +53,9 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.context = context;
     this.diskSpace = new PeriodicAdvice(context.clock());
     this.archiver = new WalArchiver(context);
-    this.summarizer = new SummarizerWatch(context);
     this.probe = new PostgresProbe(context);
     this.metrics = new PostgresMetrics(context, archiver::metricValues);
+    this.summarizer = new SummarizerWatch(context, metrics.session());
     this.upkeep = new ServerMaintenance(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
     this.addresses = new UpmAddresses(context.processes());

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.metric;
 
+import io.upm.plugin.kit.client.KeptConnection.Use;
 import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -32,7 +34,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE = MetricTable.read(PostgresMetrics.class);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
-  /** The timeout for each of the two sessions of a check. */
+  /** The timeout for each step of a check. */
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
   private final AgentContext context;
@@ -120,12 +122,9 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private void check(Instance instance) {
     try {
       PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
-      Map<MetricQuery, List<Map<String, String>>> results;
-      Map<String, String> found;
-      try (var session = PostgresSession.openForMonitoring(login, SESSION_TIMEOUT)) {
-        results = MetricQuery.runAll(session);
-        found = new HashMap<>(ReplicationWarnings.find(instance, session));
-      }
+      Map<MetricQuery, List<Map<String, String>>> results = query(instance, MetricQuery::runAll);
+      Map<String, String> found =
+          new HashMap<>(query(instance, session -> ReplicationWarnings.find(instance, session)));
       List<String> databases =
           results.getOrDefault(MetricQuery.DATABASES, List.of()).stream()
               .filter(row -> "t".equals(row.get("open")))
@@ -139,13 +138,33 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
       advice = found;
       String database =
           databases.isEmpty() ? login.database() : databases.get(checkCount++ % databases.size());
-      try (var session =
-          PostgresSession.openForMonitoring(login.withDatabase(database), SESSION_TIMEOUT)) {
-        session.row(MetricQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
-      }
+      readBloat(instance, login.withDatabase(database)).ifPresent(row -> bloat.put(database, row));
     } catch (SQLException | PluginException ignored) {
       // The last results stay valid until the next check.
     }
+  }
+
+  private Optional<Map<String, String>> readBloat(Instance instance, PostgresLogin login)
+      throws SQLException {
+    if (login.database().equals(PostgresLogin.MAINTENANCE)) {
+      return query(instance, session -> session.row(MetricQuery.BLOAT));
+    }
+    try (var session = PostgresSession.openForMonitoring(login, SESSION_TIMEOUT)) {
+      return session.row(MetricQuery.BLOAT);
+    }
+  }
+
+  private <T> T query(Instance instance, Use<PostgresSession, T, SQLException, SQLException> use)
+      throws SQLException {
+    return cachedSession.use(instance, SESSION_TIMEOUT, SESSION_TIMEOUT, use);
+  }
+
+  /**
+   * The session for periodic checks. A login costs more than their queries, and the probe's session
+   * must stay free.
+   */
+  public CachedSession session() {
+    return cachedSession;
   }
 
   @Override
