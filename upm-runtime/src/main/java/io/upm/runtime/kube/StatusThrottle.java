@@ -30,8 +30,9 @@ final class StatusThrottle {
    * @param pendingSince since when its status is unwritten
    * @param reasons a hash of its conditions' reasons
    * @param lastChange when those last changed
+   * @param written whether it was written since, so that any further change is progress
    */
-  private record Progress(Instant pendingSince, int reasons, Instant lastChange) {
+  private record Progress(Instant pendingSince, int reasons, Instant lastChange, boolean written) {
     Instant due() {
       Instant stalled = lastChange.plus(STALL_TIME);
       Instant latest = pendingSince.plus(MAX_DELAY);
@@ -47,14 +48,16 @@ final class StatusThrottle {
     Progress progress =
         pending.merge(
             uid,
-            new Progress(now, reasons, now),
+            new Progress(now, reasons, now, /* written= */ false),
             (last, next) ->
-                last.reasons() == reasons ? last : new Progress(last.pendingSince(), reasons, now));
+                last.reasons() == reasons && !last.written()
+                    ? last
+                    : new Progress(last.pendingSince(), reasons, now, /* written= */ false));
     if (pending.size() <= THRESHOLD) {
       return Optional.empty();
     }
     if (!progress.due().isAfter(now)) {
-      pending.put(uid, new Progress(now, reasons, progress.lastChange()));
+      pending.put(uid, new Progress(now, reasons, now, /* written= */ true));
       return Optional.empty();
     }
     return Optional.of(Duration.between(now, progress.due()));

@@ -88,7 +88,8 @@ final class UnitReport {
         node(),
         view.placement().node().map(NodeState::ready).orElse(null),
         pod().map(pod -> pod.getStatus().getHostIP()).orElse(null),
-        view.placement().node().map(NodeState::zone).orElse(null),
+        // An empty string is not stored, so the status would never equal the stored one.
+        view.placement().node().map(node -> text(node.zone())).orElse(null),
         addresses(),
         configSync(conditions),
         claims(),

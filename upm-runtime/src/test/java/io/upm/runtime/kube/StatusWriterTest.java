@@ -149,6 +149,17 @@ class StatusWriterTest {
   }
 
   @Test
+  void aStalledObjectThatMovesAgainIsThrottledAgain() {
+    gather(true);
+    write(project, starting("a"));
+    clock.advance(Duration.ofSeconds(30));
+    assertThat(write(project, starting("a")).isPatchStatus()).isTrue();
+
+    clock.advance(Duration.ofSeconds(40));
+    assertThat(write(project, starting("b")).getScheduleDelay()).hasValue(30_000L);
+  }
+
+  @Test
   void aCrowdIsOverWhenItsMembersHaveArrived() {
     gather(true);
     write(named("other-0"), ready());
