@@ -90,6 +90,7 @@ final class SetAccess {
     boolean halted = !decision.problems().isEmpty() || !decision.haltReason().isEmpty();
     List<Object> inputs = inputs(view, halted);
     UnitProgress progress = UnitProgress.of(view.units());
+    boolean hasOwnCa = view.defaults().certificateSecret() != null;
     Check previous = recent.find(set, inputs).orElse(null);
     if (previous != null
         && !previous.isDue(progress, view.now())
@@ -97,7 +98,8 @@ final class SetAccess {
       if (progress.equals(previous.progress())) {
         return previous.outcome();
       }
-      if (halted || updatePasswordOwners(view)) {
+      // Another issuer's CA, which the connection Secret needs, may appear while the units start.
+      if (halted || (hasOwnCa && updatePasswordOwners(view))) {
         recent.put(
             set,
             inputs,
@@ -106,7 +108,6 @@ final class SetAccess {
       }
     }
     // A check reads the set's own CA itself. A group's CA may change after the check has read it.
-    boolean hasOwnCa = view.defaults().certificateSecret() != null;
     Optional<String> groupCaVersion = hasOwnCa ? Optional.empty() : caVersion(view);
     recent.remove(set);
     Outcome outcome =

@@ -79,11 +79,12 @@ public final class MysqlSession extends SqlSession {
       source.setSslMode("DISABLED");
       return open(source, local, deadline);
     } catch (SQLException e) {
-      if (!MysqlFailure.isServerError(e)) {
+      // The driver may fail too, such as with a password that is too long for RSA.
+      if (MysqlFailure.isTimeout(e)) {
         throw e;
       }
       MysqlSession session = open(dataSource(local, timeout), local, deadline);
-      localServerNeedsTls = true;
+      localServerNeedsTls = MysqlFailure.isServerError(e);
       return session;
     }
   }
