@@ -34,7 +34,10 @@ import org.slf4j.LoggerFactory;
  * Carries out what {@link DecideRecovery} decides. A running Recovery polls its objects, so the
  * runtime watches nothing more for this rare kind. A finalizer holds it until it has cleaned up.
  */
-@ControllerConfiguration(name = "recovery", fieldManager = RecoveryReconciler.FIELD_MANAGER)
+@ControllerConfiguration(
+    name = "recovery",
+    fieldManager = RecoveryReconciler.FIELD_MANAGER,
+    triggerReconcilerOnAllEvents = true)
 public final class RecoveryReconciler implements Reconciler<Recovery> {
   static final String FIELD_MANAGER = "upm-recovery";
 
