@@ -177,6 +177,7 @@
         <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version>
         <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
+      <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>2.0.3</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <!-- Of the oldest series that is served, whose requests all later ones understand. -->
       <dependency>

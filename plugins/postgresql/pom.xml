@@ -18,6 +18,8 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
+    <!-- For the page images of wal_compression = lz4 or zstd. It has no native code. -->
+    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.wal;
 
+import io.airlift.compress.lz4.Lz4Decompressor;
+import io.airlift.compress.zstd.ZstdDecompressor;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -24,7 +26,8 @@ record PageImage(ByteBuffer stored, int holeOffset, int flags) {
     ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES).order(ByteOrder.nativeOrder());
     switch (flags & COMPRESSED) {
       case PGLZ -> expandPglz(stored.duplicate(), page);
-      case LZ4, ZSTD -> page.position(PAGE_BYTES);
+      case LZ4 -> new Lz4Decompressor().decompress(stored.duplicate(), page);
+      case ZSTD -> new ZstdDecompressor().decompress(stored.duplicate(), page);
       default -> page.put(stored.duplicate());
     }
     int afterHole = page.position() - holeOffset;
