@@ -53,9 +53,6 @@ final class DecideRecovery {
 
   private static final int FLUSH_ATTEMPTS = 3;
 
-  /** A Pod's start passes through states that look like problems, and are none. */
-  private static final Duration LASTING_WAIT = Duration.ofSeconds(30);
-
   private static final String LOAD_STEP = "load";
 
   private final RecoveryObservation observed;
@@ -227,15 +224,14 @@ final class DecideRecovery {
     return temporary.restores().stream()
         .filter(call ->
             call.getStatus() != null && call.getStatus().phase() == GrpcCallStatus.Phase.RUNNING)
-        .map(StepAttempts::progressOf)
+        .map(call -> StepAttempts.progressOf(call, observed.now()))
         .findFirst()
         .or(() ->
             temporary
                 .unit()
                 .map(unit -> unit.getStatus())
                 .map(UnitStatus::waitingFor)
-                .filter(
-                    wait -> Instant.parse(wait.since()).plus(LASTING_WAIT).isBefore(observed.now()))
+                .filter(wait -> StepAttempts.hasLasted(wait, observed.now()))
                 .map(wait ->
                     "waiting until %s; upm status %s says more"
                         .formatted(wait.predicate(), objects.setName())))

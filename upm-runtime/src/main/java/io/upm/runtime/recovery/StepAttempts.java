@@ -3,10 +3,12 @@ package io.upm.runtime.recovery;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
+import io.upm.api.UnitStatus;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.runtime.recovery.RecoveryDecision.Verb;
 import io.upm.runtime.recovery.RecoveryDecision.Write;
 import io.upm.view.operation.ActionCall;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,12 @@ import java.util.stream.IntStream;
  * own, because the next one may have to run on a new primary. Has no side effects.
  */
 record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) {
+  /** A failover or a Pod's start passes through states that look like problems, and are none. */
+  private static final Duration LASTING_WAIT = Duration.ofSeconds(30);
+
+  /** A failover explains this many failed attempts, so the progress doesn't show them. */
+  private static final int QUIET_ATTEMPTS = 2;
+
   /** The state of the step. */
   sealed interface State {}
 
@@ -62,7 +70,7 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
         desired.filter(next -> !next.targetUnit().equals(last.getSpec().targetUnit())).isPresent();
     return hasMoved
         ? new Running("the primary has changed", List.of(new Write(Verb.CANCEL, last)))
-        : new Running(progressOf(last), List.of());
+        : new Running(progressOf(last, observed.now()), List.of());
   }
 
   private State afterAttempt(int attempt, GrpcCallStatus status, Optional<GrpcCallSpec> desired) {
@@ -85,11 +93,14 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
             || !Instant.parse(status.completionTime())
                 .plusSeconds(1L << attempt)
                 .isAfter(observed.now());
-    return isDue
-        ? start(attempt + 1, desired)
-        : new Running(
-            "attempt %d of %d has failed: %s".formatted(attempt, maxAttempts, status.message()),
-            List.of());
+    if (isDue) {
+      return start(attempt + 1, desired);
+    }
+    return new Running(
+        attempt <= QUIET_ATTEMPTS
+            ? ""
+            : "attempt %d of %d has failed: %s".formatted(attempt, maxAttempts, status.message()),
+        List.of());
   }
 
   private State start(int attempt, Optional<GrpcCallSpec> desired) {
@@ -118,13 +129,20 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
         .findFirst();
   }
 
-  /** Returns a call's progress or what it waits for, and nothing while it merely starts. */
-  static String progressOf(GrpcCall call) {
+  /** Returns a call's progress or a wait that has lasted, and otherwise nothing. */
+  static String progressOf(GrpcCall call, Instant now) {
     GrpcCallStatus status = call.getStatus();
-    if (status == null || (status.waitingFor() == null && status.progress() == null)) {
+    if (status == null) {
       return "";
     }
-    return (status.waitingFor() == null ? "" : "waiting until ")
-        + ActionCall.checkProgress(call).message();
+    String message = ActionCall.checkProgress(call).message();
+    if (status.waitingFor() != null) {
+      return hasLasted(status.waitingFor(), now) ? "waiting until " + message : "";
+    }
+    return status.progress() == null ? "" : message;
+  }
+
+  static boolean hasLasted(UnitStatus.WaitingFor wait, Instant now) {
+    return Instant.parse(wait.since()).plus(LASTING_WAIT).isBefore(now);
   }
 }
