@@ -89,7 +89,8 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [MysqlAwkwardRestoreIT]=plugins/mysql/src/test/resources/awkward [PostgresAwkwardRestoreIT]=plugins/postgresql/src/test/resources/awkward
   [MysqlScenariosIT]=plugins/mysql/src/test/resources/awkward [PostgresScenariosIT]=plugins/postgresql/src/test/resources/awkward
   [JobQueuesIT]="docs/operate/databases.md docs/redis/clients.md" [RedisWorkersIT]="docs/operate/databases.md docs/redis/clients.md"
-  [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward
+  [MysqlRecoverCommandIT]=plugins/mysql/src/test/resources/awkward [PostgresRecoverCommandIT]=plugins/postgresql/src/test/resources/awkward
+  [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward [TutorialIT]=docs/tutorial.md [BackupCatalogIT]=acceptance/released/bucket
   [BucketAuthenticationIT]="acceptance/released/bucket plugins/mysql/src/main plugins/postgresql/src/main"
   [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md
   [KafkaDeclaredToolsIT]="docs/kafka/topics.md docs/kafka/mirroring.md")
