@@ -137,7 +137,9 @@ public final class RecoverCommand extends BaseCommand {
                 Optional.of(database),
                 Optional.ofNullable(table),
                 Optional.ofNullable(before));
-        recover(runner, planner.beforeAccident(search, search.run(client, progress())));
+        recover(
+            runner,
+            planner.beforeAccident(search, search.runWithWholeTransaction(client, progress())));
       }
       return ExitCodes.OK;
     }

@@ -233,8 +233,7 @@ final class DecideRecovery {
                 .map(UnitStatus::waitingFor)
                 .filter(wait -> StepAttempts.hasLasted(wait, observed.now()))
                 .map(wait ->
-                    "waiting until %s; upm status %s says more"
-                        .formatted(wait.predicate(), objects.setName())))
+                    "%s; upm status %s says more".formatted(wait.predicate(), objects.setName())))
         .orElse(temporary.endedRestore().isPresent() ? "starting its server" : "");
   }
 

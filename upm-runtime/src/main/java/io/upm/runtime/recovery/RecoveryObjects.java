@@ -37,6 +37,10 @@ record RecoveryObjects(Recovery recovery) {
     return "recovery-" + id();
   }
 
+  String logBackupName() {
+    return "logs-" + id();
+  }
+
   String unitName() {
     return Names.unit(setName(), 0);
   }
@@ -114,7 +118,7 @@ record RecoveryObjects(Recovery recovery) {
   /** It is part of the set's archive, so the Recovery doesn't own it. */
   Backup logBackup(BackupSchedule schedule, String primary) {
     Backup backup = LogFlush.logBackup(schedule, primary);
-    backup.getMetadata().setName(setName());
+    backup.getMetadata().setName(logBackupName());
     return backup;
   }
 

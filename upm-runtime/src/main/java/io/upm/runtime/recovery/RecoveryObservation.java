@@ -64,7 +64,7 @@ record RecoveryObservation(
                 .find(BackupSchedule.class, Names.logSchedule(set))
                 .filter(one -> !Retention.isSuperseded(one))
             : Optional.empty(),
-        archives ? cluster.find(Backup.class, objects.setName()) : Optional.empty(),
+        archives ? cluster.find(Backup.class, objects.logBackupName()) : Optional.empty(),
         status.phase() == RecoveryStatus.Phase.PENDING
             ? cluster.list(Recovery.class, Map.of()).stream()
                 .filter(other -> other.getSpec().unitSet().equals(set) && !other.ended())

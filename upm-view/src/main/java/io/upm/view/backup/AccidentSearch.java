@@ -19,6 +19,7 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.view.ViewException;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -127,6 +128,20 @@ public record AccidentSearch(
                       call, call.getStatus() != null && call.getStatus().ended(), searching);
                 })
             .value());
+  }
+
+  /** Like {@link #run}, and adds the other tables of the likeliest accident's transaction. */
+  public AccidentList runWithWholeTransaction(KubernetesClient client, PrintWriter progress)
+      throws InterruptedException {
+    AccidentList own = run(client, progress);
+    if (table.isEmpty() || transaction.isPresent()) {
+      return own;
+    }
+    AccidentList whole =
+        forTransaction(set, matches(own).getFirst().transaction())
+            .run(client, new PrintWriter(Writer.nullWriter()));
+    return new AccidentList(
+        Stream.concat(own.accidents().stream(), whole.accidents().stream()).toList(), own.notes());
   }
 
   /**

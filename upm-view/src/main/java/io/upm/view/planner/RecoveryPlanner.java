@@ -35,6 +35,7 @@ import java.util.function.Supplier;
 /** Plans a Recovery, which brings one table or database back into a running set. */
 public final class RecoveryPlanner {
   private static final int MAX_PREFIX_LENGTH = 50;
+  private static final int MAX_NAMED_TABLES = 10;
 
   /**
    * A planned recovery.
@@ -166,6 +167,9 @@ public final class RecoveryPlanner {
             choice,
             "just before " + AccidentSearch.describe(accident));
     checkWindow(planned.plan(), backups, choice, accident.time());
+    if (table.isPresent()) {
+      warnOfOtherTables(planned.plan(), accident, list);
+    }
     matches.stream()
         .filter(other -> !other.transaction().equals(accident.transaction()))
         .findFirst()
@@ -182,6 +186,26 @@ public final class RecoveryPlanner {
             "Database %s was dropped. Create it first, or recover the whole database."
                 .formatted(database));
     return planned;
+  }
+
+  /** CASCADE reaches tables that the user may not think of. */
+  private static void warnOfOtherTables(OperationPlan plan, Accident accident, AccidentList list) {
+    List<String> others =
+        list.accidents().stream()
+            .filter(other ->
+                other.target().equals(accident.target())
+                    && !other.equals(accident)
+                    && other.hasName())
+            .map(other -> other.table().toString())
+            .toList();
+    plan.warnIf(
+        !others.isEmpty(),
+        "That transaction also dropped or truncated %s%s. Recover each that is no partition of this table too, or recover the database."
+            .formatted(
+                String.join(", ", others.stream().limit(MAX_NAMED_TABLES).toList()),
+                others.size() > MAX_NAMED_TABLES
+                    ? " and %d more".formatted(others.size() - MAX_NAMED_TABLES)
+                    : ""));
   }
 
   /** Plans the recovery of a table or database, as it was at a time that the user has typed. */

@@ -58,6 +58,17 @@ class RecoveryPlannerTest {
   }
 
   @Test
+  void namesTheOtherTablesOfTheTransaction() {
+    Accident cascaded = accident("03:00", Kind.TRUNCATE, "public", "payments", "700");
+
+    assertThat(recover("shop", "items", null, TRUNCATION, cascaded).warnings())
+        .singleElement()
+        .asString()
+        .contains("also dropped or truncated public.payments.");
+    assertThat(recover("shop", null, null, TRUNCATION, cascaded).warnings()).isEmpty();
+  }
+
+  @Test
   void goesBackToANamedTransaction() {
     assertThat(specOf(recover("shop", "items", " 700", TRUNCATION, DROP)))
         .extracting(RecoverySpec::until, RecoverySpec::backup)

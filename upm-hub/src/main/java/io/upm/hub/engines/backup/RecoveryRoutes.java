@@ -156,7 +156,7 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
                 "until", () -> planner.atTime(database, table, fields.requiredText("until")));
     // The requester has described the accident, so an approver must also see what takes effect.
     String target =
-        accident.map(one -> " The logs are replayed up to %s.".formatted(one.target())).orElse("");
+        accident.map(one -> " Its target in the logs is %s.".formatted(one.target())).orElse("");
     return set.change(RESTORE_ACTION)
         .following(planned.plan())
         .takingTime()
