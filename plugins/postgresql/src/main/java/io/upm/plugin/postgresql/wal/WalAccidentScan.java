@@ -151,7 +151,13 @@ public final class WalAccidentScan {
     if (lost.tables().containsValue(Accident.Kind.TRUNCATE)) {
       reportPartitionedTables(commit, work);
     }
-    lost.tables().forEach((row, kind) -> reportTable(commit, kind, Optional.of(row)));
+    // The server drops partitions before their parent, but users are offered the first entry.
+    List.copyOf(lost.tables().entrySet()).reversed().stream()
+        .filter(table -> table.getKey().isPartitionedTable(majorVersion))
+        .forEach(table -> reportTable(commit, table.getValue(), Optional.of(table.getKey())));
+    lost.tables().entrySet().stream()
+        .filter(table -> !table.getKey().isPartitionedTable(majorVersion))
+        .forEach(table -> reportTable(commit, table.getValue(), Optional.of(table.getKey())));
     lost.unknown().forEach(kind -> reportTable(commit, kind, Optional.empty()));
     if (!end.droppedFiles().isEmpty() && (work.isIncomplete || !work.hasChangedCatalog)) {
       reportTable(commit, Accident.Kind.DROP_TABLE, Optional.empty());

@@ -91,6 +91,15 @@ class WalAccidentScanIT {
         "CREATE TABLE s.p (n int PRIMARY KEY) PARTITION BY LIST (n); CREATE TABLE s.p1 PARTITION OF s.p DEFAULT; TRUNCATE s.p1",
         "TRUNCATE postgres s.p1");
     expect("TRUNCATE s.p", "TRUNCATE postgres s.p", "TRUNCATE postgres s.p1");
+    checks
+        .assertThat(
+            expect(
+                "CREATE TABLE q1 (n int); CREATE TABLE q (n int) PARTITION BY LIST (n); ALTER TABLE q ATTACH PARTITION q1 DEFAULT; DROP TABLE q",
+                "DROP_TABLE postgres public.q",
+                "DROP_TABLE postgres public.q1"))
+        .as("The first entry is the one that users are offered.")
+        .extracting(one -> one.accident().table().name())
+        .startsWith("q");
     expect(
         "ALTER SCHEMA s RENAME TO r; DROP SCHEMA r CASCADE; VACUUM pg_namespace; CHECKPOINT",
         "DROP_TABLE postgres r.old",
@@ -148,7 +157,8 @@ class WalAccidentScanIT {
             SEGMENT_BYTES);
   }
 
-  private void expect(String script, String... accidents) throws IOException {
+  private List<WalAccidentScan.Found> expect(String script, String... accidents)
+      throws IOException {
     unit.sql(script.split(";", -1));
     long flushed = BasePoint.lsn(unit.value("SELECT pg_current_wal_flush_lsn()"));
     var found = new ArrayList<WalAccidentScan.Found>();
@@ -163,5 +173,6 @@ class WalAccidentScanIT {
         .extracting(WalAccidentScan.Found::accident)
         .extracting(one -> (one.kind() + " " + one.database() + " " + one.table()).strip())
         .containsExactlyInAnyOrder(accidents);
+    return found;
   }
 }
