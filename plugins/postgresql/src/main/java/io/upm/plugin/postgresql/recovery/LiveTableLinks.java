@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Restores the foreign keys and parents of visible tables, and validates their constraints. It
@@ -82,6 +83,25 @@ final class LiveTableLinks {
       }
     }
     return notes;
+  }
+
+  /**
+   * Returns notes about the keys that other tables have lost, if the original was dropped and
+   * created again.
+   */
+  List<String> describeLostKeys(List<Link> links, Set<TableName> copied) throws SQLException {
+    var lost = new ArrayList<String>();
+    for (Link link : links) {
+      String table = quote(link.table());
+      if (link.kind() == LinkKind.FOREIGN_KEY
+          && !copied.contains(link.table())
+          && !hasKey(link, table)) {
+        lost.add(
+            "The %s is missing. When %s has its rows again, run: ALTER TABLE %s %s;"
+                .formatted(link.object(), link.other(), table, link.action()));
+      }
+    }
+    return lost;
   }
 
   /**

@@ -56,11 +56,7 @@ record MissingPrerequisites(RecoveryStaging staging, PostgresRecoveryPlan plan) 
           "REVOKE CREATE ON SCHEMA %s FROM %s".formatted(schema, staging.loader().quotedName()));
     }
     var outcomes = new StepOutcomes();
-    outcomes.run(
-        plan.steps(Phase.PREREQUISITE).stream()
-            .filter(step -> step.object().equals(one.object()))
-            .toList(),
-        session::attemptNested);
+    outcomes.run(plan.stepsOf(one.object(), Phase.PREREQUISITE), session::attemptNested);
     String note =
         one.schema().isEmpty()
             ? "The %s was missing, and was recreated with only what the table needs, and without default privileges."

@@ -1,7 +1,9 @@
 package io.upm.plugin.postgresql.recovery;
 
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.recovery.RecoveryEngine;
 import io.upm.plugin.postgresql.backup.StagedDatabase;
+import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
@@ -50,15 +52,23 @@ record PostgresDatabaseLoad(
             ? PostgresCopyNames.firstUnused(database, this::exists, session)
             : database;
     if (!name.equals(database)) {
-      notes.addFirst(
-          "The name of database %s is taken, so the copy is database %s."
-              .formatted(database, name));
+      notes.addFirst(describeCopy(name));
     }
     session.commit(() -> {
       staged.reveal(dump, name);
       staging.addNotes(notes);
       staging.addToMarker(List.of(new SectionRow(VISIBLE, Map.of("name", name))));
     });
+  }
+
+  /**
+   * UPM recreates a declared database that is missing, so both names must change in one
+   * transaction.
+   */
+  private String describeCopy(String copy) {
+    String replaced = staging.schema().replace(RecoveryEngine.STAGING_PREFIX, "replaced_");
+    return "The name of database %1$s is taken, so the copy is database %2$s. To use the copy instead, disconnect the clients of both, connect to another database as the administrator, and run: BEGIN; ALTER DATABASE %3$s RENAME TO %4$s; ALTER DATABASE %5$s RENAME TO %3$s; COMMIT;"
+        .formatted(database, copy, Quoted.identifier(database), replaced, Quoted.identifier(copy));
   }
 
   private boolean exists(String name) throws SQLException {

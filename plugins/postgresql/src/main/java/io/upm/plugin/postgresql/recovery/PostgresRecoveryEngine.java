@@ -60,8 +60,7 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
       return session
           .sql()
           .rows(
-              "SELECT schemaname, tablename FROM pg_tables WHERE schemaname !~ '^(pg_|information_schema$)' AND NOT starts_with(schemaname, ?)",
-              STAGING_PREFIX)
+              "SELECT schemaname, tablename FROM pg_tables WHERE schemaname !~ '^(pg_|information_schema$)'")
           .stream()
           .map(row ->
               new TableName(row.getOrDefault("schemaname", ""), row.getOrDefault("tablename", "")))

@@ -89,7 +89,7 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
             "SELECT set_config('upm.relation', ?, true), set_config('upm.prefix', ?, true), set_config('upm.staging', ?, true), set_config('upm.loader', ?, true)",
             relation,
             RecoveryEngine.STAGING_PREFIX,
-            staging.schema(),
+            staging.tableSchema(),
             staging.loader().name());
     for (String script : subject.table().isPresent() ? TABLE_SCRIPTS : DATABASE_SCRIPTS) {
       session.run(readScript(script));

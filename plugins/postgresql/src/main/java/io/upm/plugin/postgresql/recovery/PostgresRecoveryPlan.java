@@ -22,14 +22,15 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
   private static final String OBJECT = "plan.txt";
   private static final String FOLDER_PREFIX = ".recovery-plan-";
 
-  /** When a step runs. The superuser runs the first and the last phase. */
+  /** When a step runs. The superuser runs PREREQUISITE, HANDOVER and VIEW. */
   enum Phase {
     PREREQUISITE,
     BEFORE_ROWS,
     AFTER_ROWS,
     RESTRICTIVE_POLICIES,
     PERMISSIVE_POLICIES,
-    HANDOVER
+    HANDOVER,
+    VIEW
   }
 
   enum OnFailure {
@@ -80,7 +81,21 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
   record Prerequisite(
       String object, String probe, String schema, boolean needsSuperuser, String statement) {}
 
-  /** An object that needs the tables, and that is not restored. */
+  /**
+   * A view or materialized view that needs the tables.
+   *
+   * @param grants the statements that let the loading role create it
+   * @param refresh the statement that fills it; empty if it stored no rows
+   */
+  record DependentView(
+      String object,
+      String probe,
+      String schema,
+      String grants,
+      String statement,
+      String refresh) {}
+
+  /** Any other object that needs the tables. It is named if it is still missing in the end. */
   record Dependent(String object, String probe) {}
 
   /**
@@ -184,6 +199,24 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
                     row.text("aspect"),
                     row.text("statement")));
     return all.stream().filter(step -> step.phase() == phase).toList();
+  }
+
+  List<Step> stepsOf(String object, Phase phase) {
+    return steps(phase).stream().filter(step -> step.object().equals(object)).toList();
+  }
+
+  List<DependentView> views() {
+    return SectionRow.select(
+        rows,
+        "view",
+        row ->
+            new DependentView(
+                row.text("object"),
+                row.text("probe"),
+                row.text("schema"),
+                row.text("grants"),
+                row.text("statement"),
+                row.text("refresh")));
   }
 
   List<Prerequisite> prerequisites() {

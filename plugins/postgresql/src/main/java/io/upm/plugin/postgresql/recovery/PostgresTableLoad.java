@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * Loads a table with its partitions and children into a live database.
  *
  * <p>The tables are built in the staging schema. One transaction then gives them their owners and
- * names, and records those in the marker. It locks no live table. The {@link LiveTableLinks}
- * follow. An attempt that finds no names in the marker starts over, and one that does repeats only
- * the links.
+ * names, and records those in the marker. It locks no live table. The {@link LiveTableLinks} and
+ * {@link MissingViews} follow. An attempt that finds no names in the marker starts over, and one
+ * that does repeats only those two.
  */
 record PostgresTableLoad(
     RecoveryStaging staging, PostgresRecoveryPlan plan, String database, ActionContext context) {
@@ -58,13 +58,21 @@ record PostgresTableLoad(
     context.progress(new Progress(dump.bytes(), dump.bytes(), "validating constraints"));
     if (table.equals(original)) {
       notes.addAll(links.restore(plan.links()));
-      notes.addAll(missingDependents());
+      notes.addAll(new MissingViews(staging, plan).create());
     } else {
       notes.add(
           "The name of table %s%s is taken, so the rows are in %s. That copy can't affect live tables: it has no foreign keys, triggers, rules or shared sequences, and no live parent."
               .formatted(original, names.size() > 1 ? ", or of a partition or child," : "", table));
       notes.addAll(links.validateChecksOfCopy(plan.links(), names));
+      notes.addAll(insertTriggerNotes(original));
+      notes.addAll(links.describeLostKeys(plan.links(), names.keySet()));
+      notes.addAll(
+          describeMissing(
+              plan.views().stream()
+                  .map(view -> new Dependent(view.object(), view.probe()))
+                  .toList()));
     }
+    notes.addAll(describeMissing(plan.dependents()));
     notes.addAll(staging.notes());
     notes.addAll(replicationNotes(table));
     return new RecoveredData(
@@ -120,7 +128,7 @@ record PostgresTableLoad(
   }
 
   private String withOriginalNames(String message) {
-    String text = message.replace(staging.schema() + ".", "");
+    String text = message.replace(staging.tableSchema() + ".", "");
     for (NamedPart part : plan.namedParts()) {
       text = text.replace(part.staged() + '"', part.original().name() + '"');
     }
@@ -152,13 +160,13 @@ record PostgresTableLoad(
     for (NamedPart part : plan.namedParts()) {
       if (part.isTable()
           || (part.isStatistics()
-              && session.hasRow(STATISTICS_EXIST, staging.schema(), part.staged()))) {
+              && session.hasRow(STATISTICS_EXIST, staging.tableSchema(), part.staged()))) {
         session.pinSchema(part.original().schema());
         session.run(
             "ALTER %s %s.%s SET SCHEMA %s"
                 .formatted(
                     part.kind(),
-                    staging.schema(),
+                    staging.tableSchema(),
                     part.staged(),
                     Quoted.identifier(part.original().schema())));
       }
@@ -203,9 +211,22 @@ record PostgresTableLoad(
     staging.addToMarker(visible);
   }
 
-  private List<String> missingDependents() throws SQLException {
+  /** The next step is usually INSERT ... SELECT, in which a trigger may replace the old values. */
+  private List<String> insertTriggerNotes(TableName live) throws SQLException {
+    return staging
+        .session()
+        .column(
+            """
+            SELECT format('If you insert the rows into %s, these triggers can change them or other tables: %s.', live, string_agg(DISTINCT quote_ident(tgname), ', '))
+            FROM to_regclass(?) live JOIN pg_trigger ON tgrelid IN (SELECT live UNION SELECT relid FROM pg_partition_tree(live))
+            WHERE NOT tgisinternal AND tgenabled IN ('O', 'A') AND tgtype & 4 <> 0 GROUP BY live
+            """,
+            PostgresRecoverySession.quote(live));
+  }
+
+  private List<String> describeMissing(List<Dependent> dependents) throws SQLException {
     var notes = new ArrayList<String>();
-    for (Dependent dependent : plan.dependents()) {
+    for (Dependent dependent : dependents) {
       if (staging.session().isMissing(dependent.probe())) {
         notes.add(
             "The %s depended on the table, and was not restored.".formatted(dependent.object()));

@@ -21,6 +21,7 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
   private static final String CREATE =
       """
       CREATE SCHEMA %1$s;
+      SET LOCAL allow_system_table_mods = on; CREATE SCHEMA %2$s; SET LOCAL allow_system_table_mods = off;
       CREATE FUNCTION %1$s.run(statement text, path text) RETURNS boolean LANGUAGE plpgsql
         AS $$BEGIN PERFORM set_config('search_path', path, true); EXECUTE statement; RETURN false; END$$;
       GRANT EXECUTE ON FUNCTION %1$s.run TO PUBLIC
@@ -29,7 +30,7 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
   private static final String REVOKE_DEFAULT_PRIVILEGES =
       """
       SELECT format('REVOKE ALL ON SCHEMA %%I FROM %%s', nspname, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
-      FROM pg_namespace, aclexplode(nspacl) WHERE nspname = '%s' AND grantee <> nspowner
+      FROM pg_namespace, aclexplode(nspacl) WHERE nspname IN ('%s', '%s') AND grantee <> nspowner
       """;
 
   /**
@@ -46,6 +47,14 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
     return new RecoveryStaging(session, RecoveryEngine.STAGING_PREFIX + id);
   }
 
+  /**
+   * Returns the schema for the unfinished tables. pg_dump skips a schema with this prefix, and
+   * would otherwise fail on tables that its user may not read.
+   */
+  String tableSchema() {
+    return "pg_" + schema;
+  }
+
   RestrictedRole loader() {
     return new RestrictedRole(session.sql(), schema);
   }
@@ -57,8 +66,10 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
     if (!exists()) {
       // This fails if a user has created a schema with that name.
       session.commit(() -> {
-        session.run(CREATE.formatted(schema));
-        session.run(PostgresSession.executeEach(REVOKE_DEFAULT_PRIVILEGES.formatted(schema)));
+        session.run(CREATE.formatted(schema, tableSchema()));
+        session.run(
+            PostgresSession.executeEach(
+                REVOKE_DEFAULT_PRIVILEGES.formatted(schema, tableSchema())));
       });
     }
   }
@@ -147,7 +158,7 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
     if (exists()) {
       silenceEventTriggers();
       dropLoader();
-      session.run("DROP SCHEMA %s CASCADE".formatted(schema));
+      session.run("DROP SCHEMA IF EXISTS %s, %s CASCADE".formatted(schema, tableSchema()));
     }
   }
 }

@@ -114,6 +114,6 @@ record StagedRows(
   }
 
   private String stagedName(NamedPart table) {
-    return staging.schema() + "." + table.staged();
+    return staging.tableSchema() + "." + table.staged();
   }
 }

@@ -78,9 +78,9 @@ final class StagedTables {
    */
   void handOver() throws SQLException {
     // Grantors must be able to name the tables.
-    session.run("GRANT USAGE ON SCHEMA %s TO PUBLIC".formatted(staging.schema()));
+    session.run("GRANT USAGE ON SCHEMA %s TO PUBLIC".formatted(staging.tableSchema()));
     outcomes.run(plan.steps(Phase.HANDOVER), session::attemptNested);
-    session.run("REVOKE USAGE ON SCHEMA %s FROM PUBLIC".formatted(staging.schema()));
+    session.run("REVOKE USAGE ON SCHEMA %s FROM PUBLIC".formatted(staging.tableSchema()));
   }
 
   /** Names what could not be restored so far. */
@@ -98,7 +98,7 @@ final class StagedTables {
               "ALTER ROLE %s NOBYPASSRLS PASSWORD %s".formatted(role, Quoted.literal(verifier))));
       session.run(
           "GRANT CONNECT ON DATABASE %2$s TO %1$s; GRANT ALL ON SCHEMA %3$s TO %1$s"
-              .formatted(role, Quoted.identifier(database), staging.schema()));
+              .formatted(role, Quoted.identifier(database), staging.tableSchema()));
       if (staging.hasEventTriggers()) {
         session.run("ALTER ROLE %s SET session_replication_role = replica".formatted(role));
       }

@@ -41,14 +41,14 @@ record UncheckedDomains(RecoveryStaging staging, String table, String checks, St
   static Optional<UncheckedDomains> divertRows(
       String table, RecoveryStaging staging, PostgresRecoverySession loader) throws SQLException {
     Map<String, String> found =
-        staging.session().sql().rows(FIND, staging.schema() + "." + table).getFirst();
+        staging.session().sql().rows(FIND, staging.tableSchema() + "." + table).getFirst();
     String checks = found.getOrDefault("checks", "");
     if (checks.isEmpty()) {
       return Optional.empty();
     }
     loader.run(
         "ALTER TABLE %1$s.%2$s RENAME TO %2$s_typed; CREATE UNLOGGED TABLE %1$s.%2$s AS SELECT %3$s FROM %1$s.%2$s_typed WITH NO DATA; ALTER TABLE %1$s.%2$s ENABLE ROW LEVEL SECURITY"
-            .formatted(staging.schema(), table, found.get("columns")));
+            .formatted(staging.tableSchema(), table, found.get("columns")));
     return Optional.of(
         new UncheckedDomains(staging, table, checks, found.getOrDefault("insertion", "")));
   }
@@ -61,11 +61,11 @@ record UncheckedDomains(RecoveryStaging staging, String table, String checks, St
           staging.loader().name(),
           session.usersSearchPath(),
           "INSERT INTO %1$s.%2$s_typed %3$s FROM %1$s.%2$s"
-              .formatted(staging.schema(), table, insertion));
+              .formatted(staging.tableSchema(), table, insertion));
       session.run(SET_TYPE.formatted("c", checks));
       session.run(
           "DROP TABLE %1$s.%2$s; ALTER TABLE %1$s.%2$s_typed RENAME TO %2$s"
-              .formatted(staging.schema(), table));
+              .formatted(staging.tableSchema(), table));
     });
   }
 }

@@ -6,9 +6,6 @@ CREATE TEMP VIEW tables AS SELECT c.tableoid AS class, id, id::regclass AS name,
 CREATE TEMP VIEW indexes AS SELECT c.tableoid AS class, c.oid AS id, name, c.reloptions, c.relname, c.relkind, i.*
   FROM tables JOIN pg_index i ON indrelid = id JOIN pg_class c ON c.oid = indexrelid WHERE indisvalid;
 
-CREATE FUNCTION pg_temp.options(options text[], prefix text = '') RETURNS text LANGUAGE sql AS $$
-  SELECT string_agg(format('%s%I = %L', prefix, option_name, option_value), ', ') FROM pg_options_to_table(options) $$;
-
 -- From version 18, NOT NULL is a constraint with a name.
 CREATE FUNCTION pg_temp.columns(relation oid) RETURNS text LANGUAGE sql AS $$
   SELECT string_agg(concat_ws(' ', quote_ident(attname), format_type(atttypid, atttypmod), 'COLLATE ' || nullif(attcollation, typcollation)::regcollation,

@@ -1,11 +1,12 @@
--- Prints the owners, privileges and comments of the parts and the prerequisites. These statements evaluate nothing, so the superuser runs them.
+-- Prints the owners, privileges and comments of the parts, prerequisites and views. These statements evaluate nothing, so the superuser runs them.
 CREATE TEMP TABLE restored AS
 SELECT r.*, identity, CASE type WHEN 'table constraint' THEN 'constraint' WHEN 'statistics object' THEN 'statistics' ELSE type END AS kind
-FROM (SELECT 'HANDOVER' AS phase, class, id, object, is_active FROM part UNION ALL SELECT 'PREREQUISITE', class, id, object, is_active FROM plan_prerequisite) r,
-  pg_identify_object(class, id, 0);
+FROM (SELECT 'HANDOVER' AS phase, class, id, object, is_active FROM part UNION ALL SELECT 'PREREQUISITE', class, id, object, is_active FROM plan_prerequisite
+  UNION ALL SELECT 'VIEW', class, id, object, true FROM plan_view) r, pg_identify_object(class, id, 0);
 
-CREATE TEMP TABLE owned AS SELECT * FROM restored, LATERAL (
-  SELECT relowner, relacl FROM pg_class WHERE (tableoid, oid) = (class, id) AND relkind IN ('r', 'p', 'S')
+-- GRANT calls a view a table.
+CREATE TEMP TABLE owned AS SELECT phase, class, id, identity, CASE phase WHEN 'VIEW' THEN 'table' ELSE kind END AS kind, o.* FROM restored, LATERAL (
+  SELECT relowner, relacl FROM pg_class WHERE (tableoid, oid) = (class, id) AND relkind IN ('r', 'p', 'S', 'v', 'm')
   UNION ALL SELECT nspowner, nspacl FROM pg_namespace WHERE (tableoid, oid) = (class, id)
   UNION ALL SELECT typowner, typacl FROM pg_type WHERE (tableoid, oid) = (class, id) AND (phase = 'PREREQUISITE' OR typacl IS NOT NULL)
   UNION ALL SELECT proowner, proacl FROM pg_proc WHERE (tableoid, oid) = (class, id)

@@ -42,11 +42,42 @@ WITH RECURSIVE found(class, id, sub) AS (
   UNION SELECT next.* FROM found, LATERAL (
     SELECT classid, objid, objsubid FROM pg_depend WHERE (refclassid, refobjid) = (class, id) AND sub IN (0, refobjsubid)
     UNION ALL SELECT 'pg_class'::regclass, ev_class, 0 FROM pg_rewrite r WHERE (r.tableoid, r.oid) = (class, id) AND ev_type = '1') next)
-SELECT pg_describe_object(class, id, sub) AS object, pg_temp.probe(class, id, sub) AS probe FROM found
+SELECT class, id, pg_describe_object(class, id, sub) AS object, pg_temp.probe(class, id, sub) AS probe FROM found
 WHERE (class, id) NOT IN (SELECT class, id FROM part UNION ALL SELECT tableoid, oid FROM pg_constraint WHERE contype = 'f')
   AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, objsubid) = (class, id, 0) AND deptype = 'i')
   AND (pg_identify_object(class, id, sub)).identity !~ '^pg_(toast|temp)' AND (sub = 0 OR (class, id, 0) NOT IN (TABLE found))
-ORDER BY 1;
+ORDER BY object;
+
+CREATE FUNCTION pg_temp.options(options text[], prefix text = '') RETURNS text LANGUAGE sql AS $$
+  SELECT string_agg(format('%s%I = %L', prefix, option_name, option_value), ', ') FROM pg_options_to_table(options) $$;
+
+-- A view returns together with its triggers and rules, because writes would otherwise go straight to its table.
+CREATE TEMP TABLE plan_view AS
+SELECT class, id, object, probe, nspname AS schema,
+  (SELECT string_agg(format('GRANT %s TO %I', privilege, current_setting('upm.loader')), '; ') FROM (
+    SELECT format('CREATE ON SCHEMA %I', nspname)
+    UNION SELECT 'EXECUTE ON FUNCTION ' || tgfoid::regprocedure FROM pg_trigger WHERE tgrelid = id
+    UNION SELECT 'USAGE ON SCHEMA ' || used.schema FROM pg_depend own JOIN pg_depend d USING (classid, objid), pg_identify_object(d.refclassid, d.refobjid, 0) used
+      WHERE (own.refclassid, own.refobjid) = (class, id) AND own.deptype IN ('a', 'i') AND used.schema !~ '^pg_') p(privilege)) AS grants,
+  concat_ws(' ', 'CREATE', CASE relkind WHEN 'm' THEN 'MATERIALIZED' END, 'VIEW', id::regclass, 'WITH (' || pg_temp.options(reloptions) || ')',
+    'AS', rtrim(pg_get_viewdef(id), ';'), CASE relkind WHEN 'm' THEN 'WITH NO DATA' END,
+    (SELECT string_agg(concat('; ', definition, format('; COMMENT ON %s %s IS ', type, identity) || quote_literal(obj_description(oid, catalog::regclass::name))), '') FROM (
+      SELECT tableoid, oid, pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = id
+      UNION ALL SELECT tableoid, oid, pg_get_ruledef(oid) FROM pg_rewrite WHERE ev_class = id AND ev_type <> '1'
+      UNION ALL SELECT class, indexrelid, pg_get_indexdef(indexrelid) FROM pg_index WHERE indrelid = id AND indisvalid
+      UNION ALL SELECT d.tableoid, oid, format('ALTER VIEW %s ALTER %I SET DEFAULT %s', id::regclass, attname, pg_get_expr(adbin, id))
+        FROM pg_attrdef d JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) WHERE adrelid = id) parts(catalog, oid, definition),
+      pg_identify_object(catalog, oid, 0))) AS statement,
+  CASE WHEN relkind = 'm' AND relispopulated THEN format('REFRESH MATERIALIZED VIEW %s', id::regclass) ELSE '' END AS refresh
+FROM plan_dependent JOIN pg_class c ON (c.tableoid, c.oid) = (class, id) JOIN pg_namespace n ON n.oid = relnamespace
+WHERE relkind IN ('v', 'm') AND object = pg_describe_object(class, id, 0)
+  AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid) = (class, id) AND deptype = 'e')
+  -- Creating such an index, default or rule can run users' code, which could change the view before its owner gets it.
+  AND NOT EXISTS (SELECT FROM pg_depend own JOIN pg_depend d USING (classid, objid) WHERE (own.refclassid, own.refobjid, own.deptype) = (class, id, 'a')
+    AND (d.refclassid = 'pg_type'::regclass OR classid = class AND d.refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass)))
+ORDER BY id;
+
+DELETE FROM plan_dependent WHERE object IN (SELECT object FROM plan_view);
 
 INSERT INTO plan_note
 SELECT format('The %s was not restored, because it was invalid.', object) FROM part JOIN pg_index ON (class, id) = ('pg_class'::regclass, indexrelid) WHERE NOT indisvalid
@@ -101,6 +132,7 @@ JOIN pg_namespace n ON n.oid = space WHERE nspname <> 'pg_toast' ORDER BY kind <
 DO $$
 DECLARE one record;
 BEGIN
+  SET LOCAL allow_system_table_mods = on;
   EXECUTE format('CREATE SCHEMA %I', current_setting('upm.staging'));
   FOR one IN TABLE plan_name LOOP
     EXECUTE format('ALTER %s %I.%I RENAME TO %I', one.kind, one.schema, one.name, one.staged);

@@ -96,7 +96,7 @@ class PostgresTableRecoveryIT {
             "\"all \"\"types\"\"?\"", "history", "sales", "keyless", "watched", "folded", "split");
     List<PostgresRecoveryCalls> recoveries = tables.stream().map(this::export).toList();
     asSuperuser(
-        "DROP VIEW visible; DROP MATERIALIZED VIEW monthly, watching; DROP PUBLICATION some_rows; DROP TABLE closed.größe, closed.typed CASCADE; DROP CAST (vote AS int)");
+        "DROP PUBLICATION some_rows; DROP TABLE closed.größe, closed.typed CASCADE; DROP CAST (vote AS int)");
     String before = dump();
     asSuperuser(
         "DROP TABLE %s CASCADE; DROP TYPE vote, pair, span; DROP COLLATION bytewise; DROP FUNCTION doubled, noting"
@@ -105,10 +105,10 @@ class PostgresTableRecoveryIT {
     List<String> notes =
         recoveries.stream().flatMap(one -> one.loadAndDiscard().notes().stream()).toList();
 
+    asSuperuser("REFRESH MATERIALIZED VIEW monthly; REFRESH MATERIALIZED VIEW watching");
     assertDump(before, notes);
     assertThat(String.join("\n", notes))
         .contains(
-            "view \"Odd schema\".visible depended",
             "monthly",
             "publication some_rows",
             "größe_name_fkey",
@@ -139,6 +139,71 @@ class PostgresTableRecoveryIT {
     for (String table : List.of("payment_old", "rental", "payment")) {
       assertReturnsUnchanged(table);
     }
+  }
+
+  @Test
+  void viewsReturnWithTheirOwnersPrivilegesAndTriggers() throws Exception {
+    createRentals();
+    asOwner(
+        """
+        CREATE SCHEMA reports; CREATE VIEW reports."Top?" AS SELECT 1 AS id;
+        CREATE VIEW mine WITH (security_invoker) AS SELECT * FROM rental WHERE clerk = current_user WITH CHECK OPTION;
+        CREATE OR REPLACE VIEW reports."Top?" AS SELECT mine.id, title FROM mine JOIN film ON film.id = mine.film;
+        ALTER VIEW mine ALTER film SET DEFAULT 1; GRANT SELECT, UPDATE (film) ON mine TO clerk;
+        CREATE TRIGGER touch INSTEAD OF INSERT ON mine FOR EACH ROW EXECUTE FUNCTION touch(); CREATE RULE keep AS ON DELETE TO mine DO INSTEAD NOTHING;
+        COMMENT ON VIEW mine IS 'A view.'; COMMENT ON COLUMN mine.id IS 'A column.'; COMMENT ON TRIGGER touch ON mine IS 'A trigger.'
+        """);
+    asSuperuser(
+        "CREATE VIEW audit AS TABLE reports.\"Top?\"; ALTER DEFAULT PRIVILEGES FOR ROLE postgres, shopkeeper GRANT ALL ON TABLES TO PUBLIC");
+    assertReturnsUnchanged("rental");
+  }
+
+  @Test
+  void viewsOverwriteNothingAndWaitForAllTheirTables() throws Exception {
+    asOwner(
+        """
+        CREATE TABLE a AS SELECT 1 AS id; CREATE TABLE b AS TABLE a; CREATE VIEW replaced AS TABLE a;
+        CREATE MATERIALIZED VIEW joined AS SELECT * FROM a NATURAL JOIN b; CREATE UNIQUE INDEX ON joined (id)
+        """);
+    PostgresRecoveryCalls first = export("a");
+    PostgresRecoveryCalls second = export("b");
+    asOwner("CREATE OR REPLACE VIEW replaced AS SELECT 2 AS id");
+    String before = dump();
+    asOwner("DROP TABLE a, b CASCADE");
+
+    assertThat(first.loadAndDiscard().notes())
+        .filteredOn(note -> note.contains("view"))
+        .containsExactly(
+            "The materialized view public.joined was not restored: relation \"public.b\" does not exist.");
+    List<String> notes = second.load().notes();
+    assertThat(second.loadAndDiscard().notes()).hasSize(1).isEqualTo(notes);
+    asOwner(notes.getFirst().substring(notes.getFirst().indexOf("REFRESH")));
+    assertDump(before, notes);
+  }
+
+  @Test
+  void viewWhoseIndexCallsAUsersFunctionIsOnlyNamed() throws Exception {
+    asOwner(GATED);
+    asSuperuser("CREATE MATERIALIZED VIEW kept AS TABLE items; CREATE INDEX ON kept (gate(id))");
+    assertThat(recover("items", "DROP TABLE items CASCADE").notes())
+        .contains("The materialized view public.kept depended on the table, and was not restored.");
+  }
+
+  @Test
+  void ownerCanDumpTheDatabaseDuringALoad() throws Exception {
+    asOwner(GATED);
+    PostgresRecoveryCalls recovery = export("items");
+    asOwner("DROP TABLE items CASCADE");
+    try (PostgresSession holder = unit.session(database)) {
+      holder.run("SELECT pg_advisory_lock(1)");
+      CompletableFuture<RecoveredData> load = loadUntilGate(recovery);
+      assertThat(dump("--role=shopkeeper")).containsOnlyOnce("CREATE TABLE");
+      holder.run("SELECT pg_advisory_unlock(1)");
+      assertThat(load).succeedsWithin(PostgresUnit.PATIENCE);
+    } finally {
+      recovery.discard();
+    }
+    assertThat(value("SELECT nspname FROM pg_namespace WHERE nspname ~ 'upm_recovery'")).isEmpty();
   }
 
   @Test
@@ -184,6 +249,29 @@ class PostgresTableRecoveryIT {
             value(
                 "SELECT count(*) FROM public.payment_recovered p JOIN public.rental_recovered r ON r.id = rental"))
         .isEqualTo("2");
+  }
+
+  @Test
+  void copyNamesWhatARecreatedTableLacksAndWarnsOfItsTriggers() throws Exception {
+    createRentals();
+    asOwner("CREATE VIEW titles AS SELECT title FROM film");
+    List<String> notes =
+        recover(
+                "film",
+                "DROP TABLE film CASCADE; CREATE TABLE film (id int PRIMARY KEY, changed date); CREATE TRIGGER stamp BEFORE INSERT ON film FOR EACH ROW EXECUTE FUNCTION touch()")
+            .notes();
+    assertThat(String.join("\n", notes))
+        .contains(
+            "view public.titles", "rental_film_fkey", "can change them or other tables: stamp.");
+
+    String key =
+        notes.stream().filter(note -> note.contains("ALTER TABLE")).findFirst().orElseThrow();
+    asSuperuser(
+        "INSERT INTO film SELECT id FROM film_recovered; "
+            + key.substring(key.indexOf("ALTER TABLE")));
+    assertThat(
+            value("SELECT convalidated::int FROM pg_constraint WHERE conname = 'rental_film_fkey'"))
+        .isEqualTo("1");
   }
 
   @Test
@@ -292,7 +380,7 @@ class PostgresTableRecoveryIT {
     RecoveredData copy = whole.loadAndDiscard();
     assertThat(copy.notes()).anyMatch(note -> note.contains("division by zero"));
     assertThat(copy.database()).isEqualTo(database + "_recovered");
-    database = copy.database();
+    unit.sql(copy.notes().getFirst().split("run: ", -1)[1]);
     assertThat(value("SELECT count(*) FROM public.t")).isEqualTo("2");
   }
 
@@ -404,11 +492,12 @@ class PostgresTableRecoveryIT {
   }
 
   /** pg_dump has no part in a table's recovery, so it is an independent judge. */
-  private String dump() {
+  private String dump(String... options) {
     ProcessRunner.Result result =
         unit.box()
             .run(
-                PostgresClient.superuser(unit.context()).spec("pg_dump", database, List.of()),
+                PostgresClient.superuser(unit.context())
+                    .spec("pg_dump", database, List.of(options)),
                 new byte[0],
                 PostgresUnit.PATIENCE);
     assertThat(result.succeeded()).as(result.output()).isTrue();
