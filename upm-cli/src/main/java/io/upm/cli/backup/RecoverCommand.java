@@ -61,7 +61,7 @@ import picocli.CommandLine.Parameters;
       "  upm recover demo --database shop --until 2026-11-22T14:03:59Z"
     })
 public final class RecoverCommand extends BaseCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();

@@ -46,11 +46,11 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
   /** HTTP status codes that a retry will not change. */
   private static final Set<Integer> PERMANENT_ERRORS = Set.of(400, 403, 422);
 
-  private static final long MIN_POLL_MILLIS = 300;
+  private static final long MIN_POLL_MILLIS = 120;
   private static final long MAX_POLL_MILLIS = 10_000;
 
   /** Polling prolongs a phase by at most one part in this many. */
-  private static final int POLLS_PER_PHASE_AGE = 20;
+  private static final int POLLS_PER_PHASE_AGE = 40;
 
   private final ReconcilerEnvironment environment;
   private final KubernetesClient client;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus.Phase;
@@ -13,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +33,10 @@ public abstract class RecoveryFaultScenario {
   private static final Duration OFTEN = Duration.ofMillis(50);
 
   private final String engine;
+
+  /** A watch completes these, because polling would miss a short phase. */
+  private final Map<List<?>, CompletableFuture<Recovery>> phasesSeen = new ConcurrentHashMap<>();
+
   private RecoverableSet set;
   private Cluster cluster;
   private String manifest;
@@ -46,6 +53,27 @@ public abstract class RecoveryFaultScenario {
     set.createTable("items", ROWS);
     set.sql("shop", "DROP TABLE items");
     manifest = set.recoverTable("items", "--dry-run").expect(0).out();
+    set.recoveries()
+        .inform(
+            new ResourceEventHandler<>() {
+              @Override
+              public void onAdd(Recovery added) {}
+
+              @Override
+              public void onUpdate(Recovery previous, Recovery current) {
+                if (current.getStatus() != null) {
+                  whenSeen(current, current.getStatus().phase()).complete(current);
+                }
+              }
+
+              @Override
+              public void onDelete(Recovery deleted, boolean finalStateUnknown) {}
+            });
+  }
+
+  private CompletableFuture<Recovery> whenSeen(Recovery recovery, Phase phase) {
+    return phasesSeen.computeIfAbsent(
+        List.of(recovery.getMetadata().getUid(), phase), _ -> new CompletableFuture<>());
   }
 
   @AfterEach
@@ -118,12 +146,9 @@ public abstract class RecoveryFaultScenario {
 
   /** In the phase Loading, it also waits until the primary has begun the load. */
   private void awaitPhase(Resource<Recovery> recovery, Phase phase) {
-    Recovery seen =
-        recovery.waitUntilCondition(
-            one -> one.getStatus() != null && one.getStatus().phase().compareTo(phase) >= 0,
-            Cluster.PATIENCE.toSeconds(),
-            TimeUnit.SECONDS);
-    assertThat(seen.getStatus().phase()).as(seen.getStatus().toString()).isEqualTo(phase);
+    assertThat(whenSeen(recovery.require(), phase))
+        .as(() -> phase + " after " + recovery.require().getStatus())
+        .succeedsWithin(Cluster.PATIENCE);
     if (phase == Phase.LOADING) {
       cluster.await(
           "the load has begun",
