@@ -10,6 +10,7 @@ import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -195,6 +196,9 @@ final class MysqlRecoveryLoad {
                 "The name %s is taken, so the copy is called %s. No trigger or foreign key connects it to live tables, and privileges on the original name don't apply to it."
                     .formatted(
                         subject.table().map(TableName::name).orElse(subject.database()), copy)));
+    if (destination.isTableCopy()) {
+      describeInsertTriggers(subject.table().orElseThrow().name()).ifPresent(notes::add);
+    }
     notes.addAll(journal.read(EntryKind.NOTE));
     notes.addAll(new RecoveredPrograms(schema, destination, session).finish());
     notes.addAll(new RecoveredKeys(schema, destination, session).finish());
@@ -209,6 +213,20 @@ final class MysqlRecoveryLoad {
                 new RecoveredData.Table(new TableName("", destination.nameOf(table)), table.rows()))
             .toList(),
         notes);
+  }
+
+  /** The next step is usually INSERT ... SELECT, in which a trigger may replace the old values. */
+  private Optional<String> describeInsertTriggers(String liveTable) throws SQLException {
+    List<String> triggers =
+        catalog.names(
+            "SELECT trigger_name AS name FROM information_schema.triggers WHERE event_object_schema = ? AND event_object_table = ? AND event_manipulation = 'INSERT' ORDER BY 1",
+            subject.database(),
+            liveTable);
+    return triggers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "If you insert the rows into %s, these triggers can change them or other tables: %s."
+                .formatted(liveTable, String.join(", ", triggers)));
   }
 
   /**

@@ -151,7 +151,8 @@ class MysqlTableRecoveryIT {
 
     assertThat(data.tables()).containsExactly(table("rental_recovered_2", 3));
     assertThat(String.join("\n", data.notes()))
-        .contains("audited", "paid", "renewal", "rental_ibfk_1", "rental_chk_1_recovered");
+        .contains("audited", "paid", "renewal", "rental_ibfk_1", "rental_chk_1_recovered")
+        .contains("into rental, these triggers can change them or other tables: audited.");
     rentals.run(
         "DELETE FROM rentals.customer WHERE id = 3",
         "INSERT INTO rentals.rental_recovered_2 (customer) VALUES (9)");
