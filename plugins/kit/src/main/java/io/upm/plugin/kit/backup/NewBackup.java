@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.backup;
 
-import io.upm.spi.engine.EngineDescriptor;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -8,6 +7,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Feed;
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 /**
  * A backup in progress, started by a {@link BackupAction}. Put its objects, then publish it.
  * Closing it unpublished deletes its objects. If that fails, a backup of the same unit deletes them
- * a day later. Not thread-safe.
+ * a day later. Several threads may put objects, but must have finished before any other call.
  */
 public final class NewBackup implements AutoCloseable {
   /** The maximum number of backups of one unit that can start in the same second. */
@@ -79,8 +79,14 @@ public final class NewBackup implements AutoCloseable {
    * @param folder a folder below the destination, and outside the set's backup folder
    */
   public static NewBackup temporary(
-      EngineDescriptor engine, String method, Place folder, BackupParameters parameters, InstantSource clock, ActionContext context) {
-    return new NewBackup(new Origin(engine.engine(), method, clock), _ -> folder, parameters, context);
+      EngineDescriptor engine,
+      String method,
+      Place folder,
+      BackupParameters parameters,
+      InstantSource clock,
+      ActionContext context) {
+    return new NewBackup(
+        new Origin(engine.engine(), method, clock), _ -> folder, parameters, context);
   }
 
   /** Returns the objects that were put so far. */
@@ -183,7 +189,7 @@ public final class NewBackup implements AutoCloseable {
     add(store.pack(place.prefix() + name, encoding.of(name), directory, progress).at(name));
   }
 
-  private void add(StoredObject object) {
+  private synchronized void add(StoredObject object) {
     objects.add(object);
     unfinished = true;
   }

@@ -38,7 +38,7 @@ public final class DumpScripts implements AutoCloseable {
       SET @length = 0;
       SELECT 'DO 0';
       SELECT IF((@length := IF(@length > 500000, 0, @length) + %1$s) = %1$s, %2$s, ','),
-        IFNULL(CONCAT('(', %3$s, ')'), EXP(RAND() + 1000 * LENGTH(%4$s))) FROM %5$s;
+        IFNULL(CONCAT('(', %3$s, ')'), EXP(RAND() + 1000 * LENGTH(%4$s))) FROM %5$s%6$s;
       SELECT ';';
       ROLLBACK TO SAVEPOINT unlocked;
       """;
@@ -98,7 +98,7 @@ public final class DumpScripts implements AutoCloseable {
       head.write(definition.statement());
       addToHead(";\n");
       print(LOAD_SETTINGS);
-      tail.write(rowsQuery(table, table.name(), definition.storedColumns()));
+      tail.write(rowsQuery(table, table.name(), definition.storedColumns(), /* where= */ ""));
     }
   }
 
@@ -168,12 +168,16 @@ public final class DumpScripts implements AutoCloseable {
     return ExactDump.SNAPSHOT + "SELECT %s;\n".formatted(Sql.literal(LOAD_SETTINGS));
   }
 
-  /** Returns a client's script that prints a table's rows as INSERTs into another table. */
-  public static String rowsScript(DumpedTable table, TableDefinition definition, String target) {
-    return rowsQuery(table, target, definition.storedColumns());
+  /**
+   * Returns a client's script that prints a table's matching rows as INSERTs into another table.
+   */
+  public static String rowsScript(
+      DumpedTable table, TableDefinition definition, String target, String condition) {
+    return rowsQuery(table, target, definition.storedColumns(), " WHERE " + condition);
   }
 
-  private static String rowsQuery(DumpedTable table, String target, List<DumpedColumn> columns) {
+  private static String rowsQuery(
+      DumpedTable table, String target, List<DumpedColumn> columns, String where) {
     String insert =
         ";INSERT INTO %s (%s) VALUES"
             .formatted(
@@ -192,7 +196,8 @@ public final class DumpScripts implements AutoCloseable {
             : columns.stream().map(DumpedColumn::literal).collect(Collectors.joining(", ',', ")),
         "'A row of %s exceeds max_allowed_packet. Raise that variable.'"
             .formatted(table.name().replaceAll("\\W", "_")),
-        table.qualifiedName() + " t" + Sql.NOT_A_VIEW);
+        table.qualifiedName() + " t" + Sql.NOT_A_VIEW,
+        where);
   }
 
   private StoredProgram.Script scriptOf(StoredProgram program, SeparatePrograms part)

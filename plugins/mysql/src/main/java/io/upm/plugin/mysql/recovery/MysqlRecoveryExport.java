@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,13 @@ final class MysqlRecoveryExport {
   private static final String STORAGE =
       "SELECT engine, COALESCE(data_length + index_length, 0) AS bytes FROM information_schema.tables WHERE table_schema = ? AND table_name = ?";
 
+  private static final String INTEGER_KEY =
+      """
+      SELECT column_name AS name FROM information_schema.columns WHERE table_schema = ? AND table_name = ? AND data_type IN ('mediumint', 'int', 'bigint')
+        AND CAST(column_name AS BINARY) IN (SELECT CAST(column_name AS BINARY) FROM information_schema.statistics
+          WHERE table_schema = ? AND table_name = ? AND index_name = 'PRIMARY' AND seq_in_index = 1)
+      """;
+
   private final Subject subject;
   private final String database;
   private final MysqlSession server;
@@ -36,7 +44,10 @@ final class MysqlRecoveryExport {
   private final List<ExportedSchema.Table> tables = new ArrayList<>();
   private final List<ExportedSchema.Program> programs = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private final StringBuilder rowsScript = new StringBuilder(DumpScripts.startOfRowsScript());
+  private final List<StringBuilder> rowsScripts =
+      RecoveryTransfer.PARTS.stream()
+          .map(_ -> new StringBuilder(DumpScripts.startOfRowsScript()))
+          .toList();
   private long diskBytes;
 
   MysqlRecoveryExport(Subject subject, MysqlSession server) {
@@ -75,7 +86,7 @@ final class MysqlRecoveryExport {
             catalog.privileges(database, this::includes),
             notes),
         dump);
-    transfer.putRows(rowsScript.toString(), diskBytes, dump);
+    transfer.putRows(rowsScripts.stream().map(StringBuilder::toString).toList(), diskBytes, dump);
     // Stale statistics must not hide a large table. Binary values are twice as long in the dump.
     long dumpBytes = dump.objects().stream().mapToLong(StoredObject::bytes).sum();
     return new RecoveryEngine.Export(Map.of(), Math.max(diskBytes, dumpBytes / 2));
@@ -111,8 +122,31 @@ final class MysqlRecoveryExport {
             stagedName,
             new String(definition.statement(), StandardCharsets.ISO_8859_1),
             catalog.countRows(database, name)));
-    rowsScript.append(DumpScripts.rowsScript(table, definition, stagedName));
+    String isInFirstPart = selectLowerHalf(name).orElse(tables.size() % 2 == 1 ? "TRUE" : "FALSE");
+    rowsScripts
+        .getFirst()
+        .append(DumpScripts.rowsScript(table, definition, stagedName, isInFirstPart));
+    rowsScripts
+        .getLast()
+        .append(
+            DumpScripts.rowsScript(
+                table, definition, stagedName, "NOT (%s)".formatted(isInFirstPart)));
     diskBytes += Long.parseLong(storage.getOrDefault("bytes", "0"));
+  }
+
+  /** Returns a condition that is never NULL, if the table's primary key starts with an integer. */
+  private Optional<String> selectLowerHalf(String table) throws SQLException {
+    List<String> keys = catalog.names(INTEGER_KEY, database, table, database, table);
+    if (keys.isEmpty()) {
+      return Optional.empty();
+    }
+    String key = Sql.quoted(keys.getFirst());
+    return Optional.of(
+        key
+            + " <= "
+            + server.value(
+                "SELECT IFNULL(MIN(%1$s) DIV 2 + MAX(%1$s) DIV 2, 0) FROM %2$s"
+                    .formatted(key, Sql.quoted(database, table) + Sql.NOT_A_VIEW)));
   }
 
   private void addPrograms(List<StoredProgram> found) throws SQLException {

@@ -77,7 +77,9 @@ final class RecoverySession implements AutoCloseable {
 
   private void prepare() throws SQLException {
     endHolderOf(staging.ddlLock());
-    endHolderOf(staging.rowsLock());
+    for (int part : RecoveryTransfer.PARTS) {
+      endHolderOf(staging.rowsLock(part));
+    }
     reader.within(TOTAL_TIMEOUT);
     reader.run("SET lock_wait_timeout = 60, wait_timeout = " + TOTAL_TIMEOUT.toSeconds());
     writer.setTimeout(STATEMENT_TIMEOUT);

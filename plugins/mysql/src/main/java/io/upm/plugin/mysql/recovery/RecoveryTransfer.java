@@ -4,6 +4,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.backup.ClientOptions;
@@ -17,11 +18,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
 
 /** Moves a recovery's dump to and from the object store. No row passes through the agent. */
 final class RecoveryTransfer implements AutoCloseable {
+  /**
+   * The rows move in two streams, so that one uses the CPU while the other waits for its commit.
+   */
+  static final List<Integer> PARTS = List.of(0, 1);
+
   private static final String SCHEMA = "schema.txt";
-  private static final String ROWS = "rows.sql";
+  private static final String ROWS = "rows-%d.sql";
   private static final String FILE_FAILURE = "the recovery's temporary files can't be used";
 
   private final ActionContext context;
@@ -46,34 +55,65 @@ final class RecoveryTransfer implements AutoCloseable {
   }
 
   /**
-   * Stores what a client's script prints. The script is in a file, because it grows with the
-   * schema.
+   * Stores what each part's script prints. A script is in a file, because it grows with the schema.
    */
-  void putRows(String script, long estimate, NewBackup dump) {
-    FileWork.run(FILE_FAILURE, () -> Files.writeString(file(ROWS), script));
-    var command =
-        new ArrayList<>(List.of("bash", "-c", "exec \"$@\" <\"$0\"", file(ROWS).toString()));
-    command.addAll(client("--batch", "--raw", "--quick", "--skip-column-names"));
-    dump.put(
-        ROWS,
-        new Feed(new ProcessSpec(command, Map.of(), folder.path()), new byte[0], estimate),
-        bytes ->
-            context.progress(
-                new ActionContext.Progress(bytes, Math.max(bytes, estimate), "dumping")));
+  void putRows(List<String> scripts, long estimate, NewBackup dump) {
+    List<String> client = client("--batch", "--raw", "--quick", "--skip-column-names");
+    transferParts(
+        "dumping",
+        estimate,
+        (progress, part) -> {
+          Path script = file(ROWS.formatted(part));
+          FileWork.run(FILE_FAILURE, () -> Files.writeString(script, scripts.get(part)));
+          var command =
+              new ArrayList<>(List.of("bash", "-c", "exec \"$@\" <\"$0\"", script.toString()));
+          command.addAll(client);
+          dump.put(
+              ROWS.formatted(part),
+              new Feed(new ProcessSpec(command, Map.of(), folder.path()), new byte[0], estimate),
+              progress);
+        });
   }
 
   /** Each INSERT has about 500 kB and commits by itself, so no replica gets a large transaction. */
   void loadRows(FoundBackup dump, StagingDatabase staging) {
-    List<String> command =
-        client(
-            "--database=" + staging.name(),
-            "--init-command=%s, @locked = GET_LOCK('%s', 0)"
-                .formatted(LoadRules.initCommand(context.instance()), staging.rowsLock()));
+    List<String> client = client("--database=" + staging.name());
     try (SessionDefaults packets = SessionDefaults.forLoad(context)) {
-      dump.get(
-          ROWS,
-          Feed.of(new ProcessSpec(command, Map.of(), folder.path())),
-          bytes -> context.progress(new ActionContext.Progress(bytes, dump.bytes(), "loading")));
+      transferParts(
+          "loading",
+          dump.bytes(),
+          (progress, part) -> {
+            var command = new ArrayList<>(client);
+            command.add(
+                "--init-command=%s, @locked = GET_LOCK('%s', 0)"
+                    .formatted(LoadRules.initCommand(context.instance()), staging.rowsLock(part)));
+            dump.get(
+                ROWS.formatted(part),
+                Feed.of(new ProcessSpec(command, Map.of(), folder.path())),
+                progress);
+          });
+    }
+  }
+
+  /** Runs all parts at once, and reports the sum of their bytes. */
+  private void transferParts(String activity, long total, ObjIntConsumer<LongConsumer> transfer) {
+    var bytesByPart = new AtomicLongArray(PARTS.size());
+    try (var transfers =
+        new ParallelTransfers<>(
+            PARTS.iterator(),
+            PARTS.size(),
+            part -> {
+              transfer.accept(
+                  bytes -> {
+                    bytesByPart.set(part, bytes);
+                    long done = PARTS.stream().mapToLong(bytesByPart::get).sum();
+                    context.progress(
+                        new ActionContext.Progress(done, Math.max(done, total), activity));
+                  },
+                  part);
+              return part;
+            })) {
+      PARTS.forEach(_ -> transfers.next());
     }
   }
 

@@ -16,7 +16,7 @@ record StagingDatabase(String id) {
     return name() + ".ddl";
   }
 
-  String rowsLock() {
-    return name() + ".rows";
+  String rowsLock(int part) {
+    return name() + ".rows" + part;
   }
 }

@@ -297,7 +297,7 @@ class MysqlTableRecoveryIT {
                 () -> !unit.rows("SHOW FUNCTION STATUS WHERE db = 'rentals_recovered'").isEmpty()))
         .hasMessageContaining("cancelled");
     try (MysqlSession leftover = unit.admin()) {
-      leftover.run("DO GET_LOCK(?, 0)", recovery.staging() + ".rows");
+      leftover.run("DO GET_LOCK(?, 0)", recovery.staging() + ".rows1");
       leftover.run("LOCK TABLES %s.pending WRITE".formatted(recovery.staging()));
       recovery.discard(unit);
     }
