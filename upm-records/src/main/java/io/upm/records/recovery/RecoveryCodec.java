@@ -125,7 +125,11 @@ public final class RecoveryCodec {
 
   private static <T> List<T> items(
       Map<String, String> values, String key, Function<List<String>, T> reader) {
-    return values.getOrDefault(key, "").lines().flatMap(line -> item(line, reader).stream()).toList();
+    return values
+        .getOrDefault(key, "")
+        .lines()
+        .flatMap(line -> item(line, reader).stream())
+        .toList();
   }
 
   private static <T> Optional<T> item(String line, Function<List<String>, T> reader) {

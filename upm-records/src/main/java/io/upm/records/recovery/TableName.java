@@ -52,7 +52,8 @@ public record TableName(String schema, String name) {
         .map(QUALIFIED::matcher)
         .filter(Matcher::matches)
         .filter(parts -> parts.group(1) != null && equal.test(name, unquote(parts.group(2))))
-        .anyMatch(parts -> equal.test(schema.isEmpty() ? database : schema, unquote(parts.group(1))));
+        .anyMatch(
+            parts -> equal.test(schema.isEmpty() ? database : schema, unquote(parts.group(1))));
   }
 
   private static String unquote(String typed) {

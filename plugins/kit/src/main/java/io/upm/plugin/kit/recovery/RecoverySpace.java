@@ -31,7 +31,8 @@ final class RecoverySpace {
     if (free < withReserve) {
       throw PluginException.user(
           "The %s volume of %s has %d MiB free, but the recovery needs at least %d MiB. Expand the volumes of UnitSet %s or free some disk space, and then repeat the recovery."
-              .formatted(volume, unit.unit(), free >> 20, Math.ceilDiv(withReserve, 1 << 20), unit.set()));
+              .formatted(
+                  volume, unit.unit(), free >> 20, Math.ceilDiv(withReserve, 1 << 20), unit.set()));
     }
   }
 }

@@ -217,7 +217,8 @@ public final class RecoverySteps {
       requireWritable(context);
       engine.discard(parameters.id(), parameters.database(), context);
     } catch (SQLException e) {
-      throw PluginException.retryable("The staging objects can't be dropped: " + engine.describe(e), e);
+      throw PluginException.retryable(
+          "The staging objects can't be dropped: " + engine.describe(e), e);
     } finally {
       Place folder = parameters.dumpFolder(context);
       parameters.forReading(folder.toString()).store(context).remove(folder.prefix());
@@ -249,7 +250,8 @@ public final class RecoverySteps {
           .writableRunId(context)
           .orElseThrow(() -> PluginException.retryable("%s is read-only.".formatted(unit), null));
     } catch (SQLException e) {
-      throw PluginException.retryable("%s doesn't answer: %s".formatted(unit, engine.describe(e)), e);
+      throw PluginException.retryable(
+          "%s doesn't answer: %s".formatted(unit, engine.describe(e)), e);
     }
   }
 
