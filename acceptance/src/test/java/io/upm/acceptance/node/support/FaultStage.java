@@ -46,6 +46,7 @@ final class FaultStage implements AutoCloseable {
   private SmallVolumes volumes;
   private NumberedWriter writer;
   private DirectClients direct;
+  private long epochBeforeFault;
   private Instant since = Instant.now();
 
   FaultStage(Replicated engine) {
@@ -139,7 +140,7 @@ final class FaultStage implements AutoCloseable {
     Map<String, Long> phases = Map.of();
     try {
       awaitRows(20);
-      long epoch = epoch();
+      epochBeforeFault = epoch();
       String previous = set.source();
       countFromNow();
       try {
@@ -158,7 +159,7 @@ final class FaultStage implements AutoCloseable {
       if (lost.isEmpty()) {
         set.awaitRowsOnCopies(acknowledged);
       }
-      phases = phases(epoch);
+      phases = phases(epochBeforeFault);
       contradictions.addAll(direct.contradictions());
     } catch (IOException | SQLException | RuntimeException | AssertionError failure) {
       if (lost.isEmpty()) {
@@ -295,6 +296,14 @@ final class FaultStage implements AutoCloseable {
   /** Waits until writes have paused and then resumed. */
   void awaitPause() {
     awaitStandstill();
+    awaitRows(20);
+  }
+
+  /** A fast failover is over before a pause can be observed. */
+  void awaitPauseOrFailover() {
+    cluster.await(
+        "a pause or a failover",
+        () -> writer.pausesFor(Duration.ofMillis(300)) || epoch() > epochBeforeFault);
     awaitRows(20);
   }
 

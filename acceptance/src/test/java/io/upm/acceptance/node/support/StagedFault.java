@@ -29,7 +29,7 @@ public enum StagedFault {
     @Override
     void happen(FaultStage stage, int round) {
       stage.pods().kill(stage.source());
-      stage.awaitPause();
+      stage.awaitPauseOrFailover();
     }
   },
 
