@@ -1,9 +1,9 @@
 package io.upm.plugin.mysql.account;
 
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.MonitoringLogins;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
-import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
@@ -25,6 +25,7 @@ public final class LoginWatch {
   private static final int REFUSALS_TO_REPORT = 2;
 
   private final Accounts accounts;
+  private final MonitoringLogins logins = new MonitoringLogins();
   private final InstantSource clock;
   private Instant due;
   private int refusals;
@@ -56,7 +57,7 @@ public final class LoginWatch {
 
   private void tryLogin(MysqlLogin login) {
     try {
-      MysqlSession.openForMonitoring(login, LOGIN_TIMEOUT).close();
+      logins.open(login, LOGIN_TIMEOUT).close();
       refusals = 0;
     } catch (SQLException e) {
       if (MysqlFailure.isAccessDenied(e)) {

@@ -38,9 +38,6 @@ public final class MysqlSession extends SqlSession {
   /** The errors for a missing table privilege and a missing PROCESS privilege. */
   private static final Set<Integer> MISSING_PRIVILEGE = Set.of(1142, 1227);
 
-  /** Keeps the server from counting a refused login for each check. */
-  private static volatile boolean localServerNeedsTls;
-
   /** Whether {@link ServerReader} has set the session's time zone. */
   boolean hasSystemTimeZone;
 
@@ -63,33 +60,7 @@ public final class MysqlSession extends SqlSession {
     return open(dataSource(login, timeout), login, System.nanoTime() + timeout.toNanos());
   }
 
-  /**
-   * Logs in over the Pod's loopback interface, with TLS only if the server or an account demands
-   * it. TLS would cost more than a periodic check itself. Don't use it for statements with
-   * passwords.
-   */
-  public static MysqlSession openForMonitoring(MysqlLogin local, Duration timeout)
-      throws SQLException {
-    if (localServerNeedsTls) {
-      return open(local, timeout);
-    }
-    long deadline = System.nanoTime() + timeout.toNanos();
-    try {
-      MysqlDataSource source = dataSource(local, timeout);
-      source.setSslMode("DISABLED");
-      return open(source, local, deadline);
-    } catch (SQLException e) {
-      // The driver may fail too, such as with a password that is too long for RSA.
-      if (MysqlFailure.isTimeout(e)) {
-        throw e;
-      }
-      MysqlSession session = open(dataSource(local, timeout), local, deadline);
-      localServerNeedsTls = MysqlFailure.isServerError(e);
-      return session;
-    }
-  }
-
-  private static MysqlSession open(MysqlDataSource source, MysqlLogin login, long deadline)
+  static MysqlSession open(MysqlDataSource source, MysqlLogin login, long deadline)
       throws SQLException {
     var session = new MysqlSession(connect(source, login.cas(), deadline), deadline);
     try {

@@ -12,6 +12,8 @@ import java.util.List;
 
 /** A persistent connection to the local server, for reading its state repeatedly. */
 public final class PersistentSession extends KeptConnection<MysqlSession, SQLException> {
+  private final MonitoringLogins logins = new MonitoringLogins();
+
   /** The accounts to try, least privileged first. */
   private static final List<Account> READERS =
       List.of(MysqlEngine.MONITOR, MysqlEngine.REPLICATION, MysqlEngine.ADMIN);
@@ -41,7 +43,7 @@ public final class PersistentSession extends KeptConnection<MysqlSession, SQLExc
   @Override
   protected MysqlSession open(Instance instance, String user, Password password, Duration timeout)
       throws SQLException {
-    return MysqlSession.openForMonitoring(MysqlLogin.local(instance, user, password), timeout);
+    return logins.open(MysqlLogin.local(instance, user, password), timeout);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.clone;
 
 import io.upm.plugin.mysql.client.LocalMysql;
+import io.upm.plugin.mysql.client.MonitoringLogins;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -64,10 +65,10 @@ public final class ClonePrecheck {
   }
 
   /** Returns a health warning about a table that prevents clones. Only a writable server warns. */
-  public static Map<String, String> advice(Instance instance, Accounts accounts) {
+  public static Map<String, String> advice(
+      Instance instance, Accounts accounts, MonitoringLogins logins) {
     try (MysqlSession session =
-        MysqlSession.openForMonitoring(
-            MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT)) {
+        logins.open(MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT)) {
       if (!session.isWritable()) {
         return Map.of();
       }

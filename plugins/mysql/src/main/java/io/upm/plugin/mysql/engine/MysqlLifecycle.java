@@ -13,6 +13,7 @@ import io.upm.plugin.mysql.account.MysqlLivePasswords;
 import io.upm.plugin.mysql.account.SuperuserWatch;
 import io.upm.plugin.mysql.activity.MysqlActivity;
 import io.upm.plugin.mysql.client.BlockingWriters;
+import io.upm.plugin.mysql.client.MonitoringLogins;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -67,6 +68,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final PeriodicAdvice diskSpace;
   private final PeriodicAdvice tableEngines;
   private final LoginWatch logins;
+  private final MonitoringLogins adviceLogins = new MonitoringLogins();
   private final StandbyAgent standby;
   private final SuperuserWatch superuser;
 
@@ -226,7 +228,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
     health = metrics.onProbe(instance, health);
     if (instance.peers().size() > 1 && MysqlEngine.sharesData(instance.mode())) {
       health = diskSpace.addTo(health, MysqlDataLayout.of(instance).exchange()::recloneAdvice);
-      health = tableEngines.addTo(health, () -> ClonePrecheck.advice(instance, accounts));
+      health =
+          tableEngines.addTo(health, () -> ClonePrecheck.advice(instance, accounts, adviceLogins));
     }
     Health refreshed = superuser.reconcile(instance, certificate.refresh(instance, health));
     return logins

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.live;
 
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.plugin.kit.config.UnlistedSettings;
+import io.upm.plugin.mysql.client.MonitoringLogins;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -32,6 +33,7 @@ public final class LiveVariables implements LiveParameters {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
   private final Accounts accounts;
+  private final MonitoringLogins logins = new MonitoringLogins();
 
   public LiveVariables(Accounts accounts) {
     this.accounts = accounts;
@@ -95,8 +97,7 @@ public final class LiveVariables implements LiveParameters {
             OptionFile.in(configuration),
             AppliedValues.of(instance));
     try (MysqlSession session =
-        MysqlSession.openForMonitoring(
-            MysqlLogin.administrator(instance, accounts), READ_TIMEOUT)) {
+        logins.open(MysqlLogin.administrator(instance, accounts), READ_TIMEOUT)) {
       return drift.describe(session.rows(Drift.CHANGED), session.pairs(Drift.PERSISTED));
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
