@@ -5,7 +5,7 @@
 
   <groupId>io.upm</groupId>
   <artifactId>upm-parent</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>UPM</name>
   <description>Databases on Kubernetes: one small runtime, one plugin per engine.</description>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.upm</groupId><artifactId>upm-parent</artifactId><version>0.3.0</version></parent>
+  <parent><groupId>io.upm</groupId><artifactId>upm-parent</artifactId><version>0.4.0</version></parent>
   <artifactId>upm-scenarios</artifactId>
   <name>UPM scenario suite</name>
   <description>The part of the test kit that needs a Kubernetes cluster: the scenarios that every engine must pass.</description>

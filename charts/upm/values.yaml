@@ -1,11 +1,11 @@
 # The runtime's image. There is no public one yet: `./upm up` builds and sets it.
 image:
-  reference: upm.local/upm-runtime:0.3.0
+  reference: upm.local/upm-runtime:0.4.0
   pullPolicy: IfNotPresent
 
 # Image with the agent, which an init container copies into each database Pod.
 agentImage:
-  reference: upm.local/upm-agent:0.3.0
+  reference: upm.local/upm-agent:0.4.0
   # How existing Pods get a new agent. InPlace: an ephemeral container installs it and the running agent restarts from it, so no Pod is
   # replaced and no database is restarted. WithPod: only when the Pod is replaced for another reason.
   changes: InPlace
@@ -148,7 +148,7 @@ hub:
   # The hub needs a volume, and its service account may impersonate any user, so it is installed only on request.
   enabled: false
   image:
-    reference: upm.local/upm-hub:0.3.0
+    reference: upm.local/upm-hub:0.4.0
     pullPolicy: IfNotPresent
   # The name of this cluster in the console and in the API's paths.
   clusterName: local

@@ -8,7 +8,7 @@
   <description>etcd 3.5 and 3.6: clusters, parameters, snapshots.</description>
 
   <properties>
-    <upm.version>0.3.0</upm.version>
+    <upm.version>0.4.0</upm.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same zip, and so the same digest. -->

@@ -12,7 +12,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same zip, so a digest identifies a build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <upm.version>0.3.0</upm.version>
+    <upm.version>0.4.0</upm.version>
     <!-- The JDK's caches hold soft references to classes. Clear them at once, so that tests see an unloaded plugin collected. -->
     <argLine>-XX:SoftRefLRUPolicyMSPerMB=0</argLine>
   </properties>

@@ -18,7 +18,7 @@ final class PluginVersions {
   private static final Logger LOG = LoggerFactory.getLogger(PluginVersions.class);
 
   /** The versions of the plugins that previous releases of UPM bundled. */
-  private static final List<String> PREVIOUSLY_BUNDLED = List.of("0.1.0", "0.2.0");
+  private static final List<String> PREVIOUSLY_BUNDLED = List.of("0.1.0", "0.2.0", "0.3.0");
 
   private final PluginHost host;
   private final ImageOverrides images;

@@ -55,10 +55,11 @@ final class PluginDirectoryTest {
 
   @Test
   void aPinOnAPreviousReleaseFollowsTheBundledPluginUnlessThatVersionExists() throws Exception {
-    new ToyZip("toy", "0.3.0").write(zip("new.zip"));
+    new ToyZip("toy", "0.4.0").write(zip("new.zip"));
     try (var plugins = open()) {
-      assertThat(plugins.find("toy", "0.1.0").orElseThrow().plugin().version()).isEqualTo("0.3.0");
-      assertThat(plugins.find("toy", "0.2.0").orElseThrow().plugin().version()).isEqualTo("0.3.0");
+      assertThat(plugins.find("toy", "0.1.0").orElseThrow().plugin().version()).isEqualTo("0.4.0");
+      assertThat(plugins.find("toy", "0.2.0").orElseThrow().plugin().version()).isEqualTo("0.4.0");
+      assertThat(plugins.find("toy", "0.3.0").orElseThrow().plugin().version()).isEqualTo("0.4.0");
       assertThat(plugins.find("toy", "0.1.1")).isEmpty();
 
       new ToyZip("toy", "0.1.0").write(zip("old.zip"));
