@@ -1,6 +1,7 @@
 package io.upm.cli.selftest;
 
 import io.upm.cli.support.ExitCodes;
+import io.upm.view.ShellWords;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -56,8 +57,7 @@ record NestedCommands(CommandLine.ParseResult selfTest, String namespace, SelfTe
   String cleanupCommand() {
     return given(List.of("--store", "--endpoint", "--namespace", "--context", "--kubeconfig"))
         .stream()
-        .map(word ->
-            word.matches("[\\w=:/.@-]+") ? " " + word : " '" + word.replace("'", "'\\''") + "'")
+        .map(word -> " " + ShellWords.quoteIfNeeded(word))
         .collect(Collectors.joining("", "upm selftest --cleanup " + namespace, ""));
   }
 

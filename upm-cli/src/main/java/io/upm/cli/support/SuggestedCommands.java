@@ -1,5 +1,6 @@
 package io.upm.cli.support;
 
+import io.upm.view.ShellWords;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -12,7 +13,6 @@ import picocli.CommandLine.ParseResult;
 public final class SuggestedCommands {
   private static final Pattern NAMESPACE_OPTION =
       Pattern.compile("(?<=\\s)-n\\s+[a-z0-9]([a-z0-9-]*[a-z0-9])?");
-  private static final Pattern SHELL_WORD = Pattern.compile("[\\w@:/.-]+");
 
   private SuggestedCommands() {}
 
@@ -25,9 +25,7 @@ public final class SuggestedCommands {
         || options.hasMatchedOption("--to-kubeconfig")) {
       return text;
     }
-    String context = options.matchedOptionValue("--context", "");
-    String word =
-        SHELL_WORD.matcher(context).matches() ? context : "'" + context.replace("'", "'\\''") + "'";
+    String word = ShellWords.quoteIfNeeded(options.matchedOptionValue("--context", ""));
     return NAMESPACE_OPTION
         .matcher(text)
         .replaceAll("$0 --context " + Matcher.quoteReplacement(word));

@@ -1,5 +1,7 @@
 package io.upm.cli.text;
 
+import static io.upm.view.ShellWords.quoteIfNeeded;
+
 import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus;
 import io.upm.api.UnitSet;
@@ -73,15 +75,11 @@ public final class RecoveryText {
     boolean isTable = newest.kind() != Accident.Kind.DROP_DATABASE;
     return "To recover the newest, run: "
         + command
-        + (newest.database().isEmpty() ? "DATABASE" : shellWord(newest.database()))
+        + (newest.database().isEmpty() ? "DATABASE" : quoteIfNeeded(newest.database()))
         + (isTable
-            ? " --table " + (newest.hasName() ? shellWord(newest.table().toString()) : "TABLE")
+            ? " --table " + (newest.hasName() ? quoteIfNeeded(newest.table().toString()) : "TABLE")
             : "")
-        + (newest.hasName() ? "" : " --before " + shellWord(newest.transaction()));
-  }
-
-  private static String shellWord(String text) {
-    return text.matches("[\\w.:-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        + (newest.hasName() ? "" : " --before " + quoteIfNeeded(newest.transaction()));
   }
 
   /** Returns the state of the newest Recoveries, for a user whose terminal was closed. */

@@ -1,6 +1,7 @@
 package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.view.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,10 +63,7 @@ public final class ShellCommand {
 
   @Override
   public String toString() {
-    return words.stream()
-            .map(word ->
-                word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-            .collect(Collectors.joining(" "))
+    return words.stream().map(ShellWords::quoteIfNeeded).collect(Collectors.joining(" "))
         + followers.stream().map(next -> " && " + next).collect(Collectors.joining());
   }
 }
