@@ -20,6 +20,7 @@ chooses_only() { diff <(chosen_by "$1") <(echo "$2"); }
 listed() { echo " $(suites "find_test_tools() { :; }; read_costs() { :; }; describe_cost() { :; }; run_test --list $*" 2>&1 | tr '\n' ' ')"; }
 
 # changes_one_engine ENGINE: a change in its plugin chooses every test with that engine's servers, and none with another engine's.
+# A proxy's tests in containers start those servers without their plugin, so they count as another engine's.
 changes_one_engine() {
   local source
   source=$(cd "$TREE" && find "plugins/$1/src/main/java" -name '*Plugin.java' -print -quit)
@@ -27,7 +28,7 @@ changes_one_engine() {
     read_catalogue; chosen=' $(chosen_by "$source") '; found=0
     for target in \"\${TARGETS[@]}\"; do
       images=\$(images_of \$target)
-      if [[ \$images == *$1* ]]; then
+      if [[ \$images == *$1* && ! \$target =~ ^(pgbouncer|proxysql)/ ]]; then
         found=1
         [[ \$chosen == *\" \$target \"* ]] || die \"\$target is missing\"
       elif [[ -n \$images && \$chosen == *\" \$target \"* ]]; then
