@@ -46,6 +46,12 @@ acceptance_test() {
   [[ -s $RESULTS ]] || die "$class was skipped. Its report in acceptance/target/failsafe-reports says why."
 }
 
+# use_s3_server: builds the object store that a test on nodes starts.
+use_s3_server() {
+  "$REPO/hack/cluster/cluster" build s3
+  export UPM_S3_SERVER=$UPM_CACHE/bin/versitygw-$S3_VERSION/versitygw
+}
+
 # fetch_driver ENGINE FOLDER: copies its JDBC driver there.
 fetch_driver() {
   local -A drivers=([postgresql]=org.postgresql:postgresql:42.7.13 [mysql]=com.mysql:mysql-connector-j:9.5.0)

@@ -35,6 +35,8 @@ final class FaultStage implements AutoCloseable {
   private final Cluster cluster =
       Cluster.inNamespace(System.getProperty("upm.failover.namespace", "acceptance-fail"));
   private final Replicated engine;
+  private final int units;
+  private final FaultBackups backups = new FaultBackups();
   private final ReplicatedSet set;
   private final PodFaults pods;
   private final NodeFaults nodes = NodeFaults.ofClusterUnderTest();
@@ -51,6 +53,7 @@ final class FaultStage implements AutoCloseable {
 
   FaultStage(Replicated engine) {
     this.engine = engine;
+    this.units = Integer.getInteger("upm.failover.units", engine.units());
     this.set = new ReplicatedSet(cluster, SET, engine);
     this.pods = new PodFaults(engine.server());
     try {
@@ -73,24 +76,25 @@ final class FaultStage implements AutoCloseable {
   void start(Setup setup) {
     String manifest =
         engine
-            .manifest(SET, engine.units())
+            .manifest(SET, units)
             .replace("\nspec:\n", "\nspec:\n  podAntiAffinityPreset: soft\n");
     if (setup == Setup.POSTGRES_LOAD) {
       manifest =
           manifest.replace("\nspec:\n", "\nspec:\n  parameters: " + PostgresLoad.PARAMETERS + "\n");
     }
     if (setup == Setup.SMALL_VOLUMES) {
-      volumes = new SmallVolumes(cluster, nodes, engine.units());
+      volumes = new SmallVolumes(cluster, nodes, units);
       open.add(volumes);
       manifest =
           manifest.replace(
               "size: 2Gi}", "size: 2Gi, storageClassName: " + SmallVolumes.STORAGE_CLASS + "}");
     }
-    cluster.apply(manifest);
-    cluster.awaitReady(SET, engine.units());
+    cluster.apply(backups.addTo(cluster, manifest));
+    cluster.awaitReady(SET, units);
+    backups.awaitFirst(cluster, SET);
     writer = NumberedWriter.start(set.ledger(), PATIENCE_MILLIS);
     open.add(writer);
-    direct = DirectClients.start(set, engine.units(), writer);
+    direct = DirectClients.start(set, units, writer);
     open.add(direct);
     awaitRecovery();
   }
@@ -228,7 +232,7 @@ final class FaultStage implements AutoCloseable {
   }
 
   boolean isReady() {
-    return cluster.isReady(SET, engine.units())
+    return cluster.isReady(SET, units)
         && Cluster.observed(topology())
         && Boolean.TRUE.equals(Cluster.at(topology(), "status", "ready"));
   }
@@ -250,7 +254,7 @@ final class FaultStage implements AutoCloseable {
 
   List<String> replicaNames() {
     String source = set.source();
-    return IntStream.range(0, engine.units())
+    return IntStream.range(0, units)
         .mapToObj(set::unitName)
         .filter(unit -> !unit.equals(source))
         .toList();
@@ -267,7 +271,7 @@ final class FaultStage implements AutoCloseable {
       return;
     }
     String wanted =
-        IntStream.range(0, engine.units())
+        IntStream.range(0, units)
             .mapToObj(set::unitName)
             .filter(unit -> cluster.nodeOf(unit).equals(leader) == withLeader)
             .findFirst()
@@ -370,7 +374,9 @@ final class FaultStage implements AutoCloseable {
     for (AutoCloseable one : open.reversed()) {
       one.close();
     }
-    cluster.close();
+    try (backups) {
+      cluster.close();
+    }
   }
 
   private void heal() {

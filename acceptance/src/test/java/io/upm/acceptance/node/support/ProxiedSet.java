@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -82,9 +83,15 @@ public final class ProxiedSet implements AutoCloseable {
 
   public static ProxiedSet create(Kind kind, String purpose, UnaryOperator<String> change)
       throws Exception {
+    return create(kind, purpose, (_, manifest) -> change.apply(manifest));
+  }
+
+  static ProxiedSet create(Kind kind, String purpose, BiFunction<Cluster, String, String> change)
+      throws Exception {
     var set = new ProxiedSet(kind, "acceptance-%s-%s".formatted(kind.engine, purpose));
     try {
-      set.start(change.apply(ExampleManifests.withKnownPasswords(kind.engine + ".yaml")));
+      String example = ExampleManifests.withKnownPasswords(kind.engine + ".yaml");
+      set.start(change.apply(set.cluster, example));
       return set;
     } catch (Exception | AssertionError e) {
       set.close();

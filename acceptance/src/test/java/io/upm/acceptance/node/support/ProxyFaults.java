@@ -29,7 +29,9 @@ public abstract class ProxyFaults {
   public void noRowIsLostOrDoubledAndOnlyAFailureIsNoticed() throws Exception {
     String chosen = System.getProperty("upm.failover.faults", "all");
     String results = System.getProperty("upm.failover.results", "");
-    try (ProxiedSet set = ProxiedSet.create(kind(), "faults")) {
+    try (var backups = new FaultBackups();
+        ProxiedSet set = ProxiedSet.create(kind(), "faults", backups::addTo)) {
+      backups.awaitFirst(set.cluster, set.name);
       String latency = results.isEmpty() ? "" : latency(set);
       try (var clients = new KeptClients(set)) {
         for (int round = 1; round <= Integer.getInteger("upm.failover.rounds", 1); round++) {
