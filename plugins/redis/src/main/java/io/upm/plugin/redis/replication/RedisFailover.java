@@ -159,7 +159,7 @@ public final class RedisFailover {
           situation.at().plus(RECHECK_INTERVAL),
           "check the network between the runtime and " + source);
     }
-    boolean ended = situation.observation().ended().contains(source);
+    boolean ended = failover.hasSourceEnded();
     if (!ended && situation.facts().requiredAcks() == 0) {
       return situation.waitFor(
           "source %s is reachable again".formatted(source),
@@ -170,6 +170,10 @@ public final class RedisFailover {
       return failover.awaitInSyncReplicas();
     }
     return ended ? failover.promote("has stopped") : failover.startFailover();
+  }
+
+  private boolean hasSourceEnded() {
+    return situation.observation().ended().contains(source);
   }
 
   private Decision detach(List<ReachableServer> attached) {
@@ -230,6 +234,9 @@ public final class RedisFailover {
     if (!quorumHasAllWrites()) {
       return new Decision.WaitFor(
           describeMissingReplicas(), intent.deadline(), "bring the missing replicas back");
+    }
+    if (hasSourceEnded()) {
+      return promote("has stopped");
     }
     if (detachedAt.isEmpty()) {
       return recordDetach(intent, detachNotes());

@@ -387,10 +387,14 @@ public final class RedisObserve {
     }
   }
 
-  /** The agent's report may be stale, so the server's port must also refuse connections. */
+  /**
+   * The agent's report may be stale, so the server's port must also refuse connections. An agent
+   * doesn't probe a crashed server, so only its process phase shows that.
+   */
   private boolean hasProcessEnded(Node node) {
     return connectionRefused.contains(node.name())
-        && agentReports(node, RedisHealthFacts.LISTENING, "no");
+        && (node.process() == Node.ProcessPhase.ENDED
+            || agentReports(node, RedisHealthFacts.LISTENING, "no"));
   }
 
   private static boolean isSentinel(Node node) {

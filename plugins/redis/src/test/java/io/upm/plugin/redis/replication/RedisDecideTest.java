@@ -57,6 +57,29 @@ class RedisDecideTest {
     assertThat(model.server("a").data).containsExactly(1);
   }
 
+  /** UPM can see a crash before the agent has reported it. */
+  @Test
+  void aFailoverSkipsTheFencingDelayOnceTheSourceHasEnded() {
+    running();
+    RedisModel.Server old = model.server("a");
+    model.write(old, List.of(model.server("c")));
+    old.up = false;
+    old.unseen = true;
+    model.turn();
+    assertThat(model.memory.intent()).isPresent();
+    var began = model.now;
+
+    old.unseen = false;
+    while (model.memory.source().equals(Optional.of("a"))) {
+      model.turn();
+      model.pass(Duration.ofMillis(100));
+    }
+
+    assertThat(model.now).isBefore(began.plusSeconds(1));
+    model.settle();
+    assertThat(model.writable()).containsExactly("c");
+  }
+
   @Test
   void aSourceThatIsCutOffLosesItsReplicasAndIsWaitedOutBeforeAnotherTakesWrites() {
     running();
