@@ -18,16 +18,17 @@ log = logging.getLogger("mkdocs.hooks")
 
 
 def on_config(config):
-    """Builds the navigation from the index: a tab for each heading, and a section for each list item."""
-    tab = ["README.md", "concepts.md", "engines.md"]
+    """Builds the navigation from the index: a tab for its introduction and each heading, and a section for each list item."""
+    tab = ["README.md"]
     config.nav = [{"Home": tab}]
     for line in (DOCS / "README.md").read_text().splitlines():
         if line.startswith("## "):
             tab = []
             config.nav.append({line.removeprefix("## "): tab})
-        elif section := re.match(r"\* \*\*(.+?):\*\*", line):
-            links = re.findall(r"\[(.+?)]\((.+?)\)", line)
-            tab.append({section[1]: [{title: path.removeprefix("../")} for title, path in links]})
+            continue
+        pages = [{title: path.removeprefix("../")} for title, path in re.findall(r"\[(.+?)]\((.+?)\)", line)]
+        section = re.match(r"\* \*\*(.+?):\*\*", line)
+        tab.extend([{section[1]: pages}] if section else pages)
 
 
 def on_files(files, config):

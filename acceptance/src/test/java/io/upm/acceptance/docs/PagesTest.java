@@ -62,6 +62,21 @@ class PagesTest {
     assertThat(dead).isEmpty();
   }
 
+  /** The site gets its navigation from the index, and its build fails if a page is missing. */
+  @Test
+  void areAllInTheIndex() {
+    Path index = Pages.README.resolveSibling("docs/README.md");
+    List<Path> listed =
+        LINK.matcher(Pages.read(index))
+            .results()
+            .map(link -> index.resolveSibling(link.group(1)))
+            .toList();
+
+    assertThat(listed)
+        .containsAll(
+            pages().stream().filter(page -> !Set.of(index, Pages.README).contains(page)).toList());
+  }
+
   @ParameterizedTest
   @MethodSource("pages")
   void nameCommandsThatThereAre(Path page) {
