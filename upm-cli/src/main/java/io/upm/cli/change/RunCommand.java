@@ -1,6 +1,7 @@
 package io.upm.cli.change;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.cli.command.LocalPlugins;
@@ -89,12 +90,16 @@ public final class RunCommand extends BaseCommand {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
       String unit = planned.getSpec().targetUnit();
-      OperationPlan plan =
-          LifecyclePlanner.runAction(
-              target, planned, mayLoseData(client, planned.getSpec().type()));
+      Optional<List<EngineSpec.Action>> known = findAction(client, planned.getSpec().type());
+      // Without the plugin, any action may lose data.
+      boolean destructive =
+          known.map(found -> found.stream().anyMatch(EngineSpec.Action::destructive)).orElse(true);
+      OperationPlan plan = LifecyclePlanner.runAction(target, planned, destructive);
       if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();
+        // The plan's risk is the same for all actions, so only this says what is at stake.
+        known.orElse(List.of()).forEach(one -> change.print(action + ": " + one.description()));
         change.runner().present(plan);
         confirmation.require(unit);
       }
@@ -114,14 +119,12 @@ public final class RunCommand extends BaseCommand {
     }
   }
 
-  /** Without the plugin, any action may. */
-  private boolean mayLoseData(KubernetesClient client, String type) {
+  /** Returns the engine's actions with the requested name, or empty if its plugin is unknown. */
+  private Optional<List<EngineSpec.Action>> findAction(KubernetesClient client, String type) {
     return plugins
         .describe(client, type, /* pluginVersion= */ "")
         .map(engine ->
-            engine.spec().actions().stream()
-                .anyMatch(one -> one.name().equals(action) && one.destructive()))
-        .orElse(true);
+            engine.spec().actions().stream().filter(one -> one.name().equals(action)).toList());
   }
 
   private int report(SetChange change, GrpcCallStatus status) {
