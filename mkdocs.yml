@@ -33,6 +33,7 @@ markdown_extensions:
       # The same anchors as on GitHub.
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
   - pymdownx.highlight:
+      pygments_lang_class: true
       extend_pygments_lang: [{name: yml, lang: yaml}]
   - pymdownx.superfences:
       custom_fences:

@@ -57,6 +57,12 @@ class PostgresDisasterRecoveryIT extends DisasterRecovery {
         () -> sql("orders", "orders-admin-connection", done).equals("1"));
   }
 
+  /** MySQL's test restores without the set's manifests, so this one uses them. */
+  @Override
+  public List<String> latestRestore() {
+    return List.of("upm restore orders -f", "kubectl apply -f shop.yaml");
+  }
+
   /** The next test runs the command again, as its message advises. */
   @Test
   @Order(6)

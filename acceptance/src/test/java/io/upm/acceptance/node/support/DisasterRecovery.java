@@ -58,6 +58,11 @@ public abstract class DisasterRecovery {
     return manifest;
   }
 
+  /** Returns how the page's commands begin that restore the latest state. */
+  public List<String> latestRestore() {
+    return List.of("upm restore orders --continue-backups");
+  }
+
   @BeforeAll
   public void open(@TempDir Path temporary) throws IOException {
     directory = temporary;
@@ -171,8 +176,9 @@ public abstract class DisasterRecovery {
   @Test
   @Order(7)
   public void theLatestStateIsRestoredWithNewPasswords() {
-    follow("upm restore orders -f");
-    follow("kubectl apply -f shop.yaml");
+    latestRestore().forEach(this::follow);
+    assertThat(follow("upm run orders-0 take-over-backup-folder"))
+        .contains("A set in another cluster with the same folder stops archiving");
 
     awaitOwner("SELECT sum(n) FROM t", "15");
     write("INSERT INTO t VALUES (6)");
