@@ -49,7 +49,7 @@ acceptance_test() {
 # use_s3_server: builds the object store that a test on nodes starts.
 use_s3_server() {
   "$REPO/hack/cluster/cluster" build s3
-  export UPM_S3_SERVER=$UPM_CACHE/bin/versitygw-$S3_VERSION/versitygw
+  export UPM_S3_SERVER=$S3_DIR/versitygw
 }
 
 # fetch_driver ENGINE FOLDER: copies its JDBC driver there.
