@@ -36,14 +36,14 @@ final class FullMemoryIT {
           .hasMessageContaining("maxmemory would be 50 MiB");
 
       unit.reconfigure(Map.of("maxmemory", "140mb"));
-      assertHealed(unit);
+      awaitHealed(unit);
       fill(unit);
       IntStream.range(0, 10).forEach(key -> unit.call("DEL", "key" + key));
-      assertHealed(unit);
+      awaitHealed(unit);
       unit.reconfigure(Map.of("maxmemory", "140mb", "maxmemory-policy", "volatile-lru"));
       fill(unit);
       unit.reconfigure(Map.of("maxmemory", "20mb", "maxmemory-policy", "allkeys-lru"));
-      assertHealed(unit);
+      awaitHealed(unit);
       await()
           .untilAsserted(
               () -> assertThat(unit.probe().facts()).doesNotContainKey(Health.MINIMUM_MEMORY));
@@ -58,8 +58,13 @@ final class FullMemoryIT {
     assertThat(unit.probe().facts()).containsKey(ADVICE);
   }
 
-  private static void assertHealed(RedisUnit unit) {
-    assertThat(unit.call("SET", "small", "1")).isEqualTo("OK");
-    assertThat(unit.probe().facts()).doesNotContainKey(ADVICE);
+  /** A server may free deleted and evicted keys in the background, and refuses writes until then. */
+  private static void awaitHealed(RedisUnit unit) {
+    await()
+        .ignoreExceptionsInstanceOf(IllegalStateException.class)
+        .untilAsserted(() -> {
+          assertThat(unit.call("SET", "small", "1")).isEqualTo("OK");
+          assertThat(unit.probe().facts()).doesNotContainKey(ADVICE);
+        });
   }
 }
