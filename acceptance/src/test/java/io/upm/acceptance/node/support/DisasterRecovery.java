@@ -42,6 +42,7 @@ public abstract class DisasterRecovery {
   public String lostNamespace;
   public Instant target;
   public String backupBeforeTarget;
+  private String backupAfterTarget;
 
   public DisasterRecovery(String engine) {
     this.engine = engine;
@@ -106,7 +107,7 @@ public abstract class DisasterRecovery {
     write("INSERT INTO t VALUES (2)");
     target = Instant.now();
     write("INSERT INTO t VALUES (3)");
-    backUp();
+    backupAfterTarget = backUp();
     write("INSERT INTO t VALUES (4)");
 
     assertThat(upm("restore", "orders").expect(1).err()).contains("already exists");
@@ -185,6 +186,22 @@ public abstract class DisasterRecovery {
     awaitFirstBackup();
   }
 
+  /** The empty database archives into the folder of the lost one. */
+  @Test
+  @Order(9)
+  public void theDataReturnsAfterAnEmptyDatabaseWasCreatedByMistake() {
+    cluster.close();
+    cluster = Cluster.inNamespace(lostNamespace);
+    List.of("store.yaml", "orders.yaml").forEach(this::apply);
+    awaitFirstBackup();
+
+    upm("delete", "orders", "--delete-volumes", "--yes").expect(0);
+    assertThat(follow("upm backups")).contains(backupAfterTarget);
+    follow("upm restore orders --continue-backups --from");
+
+    awaitOwner("SELECT sum(n) FROM t", "15");
+  }
+
   /** Runs the page's command that starts with these words, and returns its output. */
   private String follow(String start) {
     List<String> words =
@@ -197,14 +214,19 @@ public abstract class DisasterRecovery {
       return "";
     }
     String[] arguments =
-        words.stream()
-            .skip(2)
-            .map(word ->
-                word.endsWith(".yaml")
-                    ? directory.resolve(word).toString()
-                    : word.startsWith("2026-") ? target.toString() : word)
-            .toArray(String[]::new);
+words.stream().skip(2).map(this::withOwnValue).toArray(String[]::new);
     return upm(words.get(1), arguments).expect(0).out();
+  }
+
+  private String withOwnValue(String word) {
+    if (word.endsWith(".yaml")) {
+      return directory.resolve(word).toString();
+    }
+    return switch (word) {
+      case "default/orders" -> lostNamespace + "/orders";
+      case "BACKUP" -> backupAfterTarget;
+      default -> word.startsWith("2026-") ? target.toString() : word;
+    };
   }
 
   public Tool.Result upm(String command, String... arguments) {
