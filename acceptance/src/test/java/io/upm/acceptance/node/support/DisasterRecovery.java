@@ -213,8 +213,7 @@ public abstract class DisasterRecovery {
       apply(words.getLast());
       return "";
     }
-    String[] arguments =
-words.stream().skip(2).map(this::withOwnValue).toArray(String[]::new);
+    String[] arguments = words.stream().skip(2).map(this::withOwnValue).toArray(String[]::new);
     return upm(words.get(1), arguments).expect(0).out();
   }
 

@@ -58,7 +58,9 @@ final class FullMemoryIT {
     assertThat(unit.probe().facts()).containsKey(ADVICE);
   }
 
-  /** A server may free deleted and evicted keys in the background, and refuses writes until then. */
+  /**
+   * A server may free deleted and evicted keys in the background, and refuses writes until then.
+   */
   private static void awaitHealed(RedisUnit unit) {
     await()
         .ignoreExceptionsInstanceOf(IllegalStateException.class)
