@@ -173,6 +173,19 @@ class RecoveryWindowTest {
   }
 
   @Test
+  void mergesGapsThatOverlapButNotThoseThatTouch() {
+    String report =
+        "now %s/%s %s/%s %s/%s"
+            .formatted(hour(3), hour(6), hour(4), hour(5), hour(6), hour(7));
+    Backup logs = logs(5, ", logGap: 'true', recoverableFrom: '%s'".formatted(hour(4)));
+
+    assertThat(describe(primary(report), FULL, logs(2, ""), logs))
+        .endsWith(
+            "to now, except between %s and %s, except between %s and %s."
+                .formatted(hour(2), hour(6), hour(6), hour(7)));
+  }
+
+  @Test
   void omitsAGapOfLessThanASecond() {
     assertThat(describe(primary("now %s/2026-11-22T02:00:00.4Z".formatted(hour(2))), FULL))
         .endsWith("to now.");

@@ -82,15 +82,29 @@ public record RecoveryWindow(
         from,
         logsEnd == null ? null : later(logsEnd, newest.time()),
         failing,
-        gaps.stream()
-            .map(gap -> new Gap(later(gap.from(), from), gap.until()))
-            // Times are shown in seconds, and some are recorded only that precisely.
-            .filter(gap -> Duration.between(gap.from(), gap.until()).toSeconds() >= 1)
-            .distinct()
-            .sorted(Comparator.comparing(Gap::from))
-            .toList(),
+        mergeOverlapping(
+            gaps.stream()
+                .map(gap -> new Gap(later(gap.from(), from), gap.until()))
+                // Times are shown in seconds, and some are recorded only that precisely.
+                .filter(gap -> Duration.between(gap.from(), gap.until()).toSeconds() >= 1)
+                .sorted(Comparator.comparing(Gap::from))
+                .toList()),
         observed != null || archive.state() == State.UNKNOWN,
         observed);
+  }
+
+  /** Gaps that only touch stay apart, because the backup between them can be restored. */
+  private static List<Gap> mergeOverlapping(List<Gap> sorted) {
+    var merged = new ArrayList<Gap>();
+    for (Gap gap : sorted) {
+      if (!merged.isEmpty() && gap.from().isBefore(merged.getLast().until())) {
+        Gap previous = merged.removeLast();
+        merged.add(new Gap(previous.from(), later(previous.until(), gap.until())));
+      } else {
+        merged.add(gap);
+      }
+    }
+    return List.copyOf(merged);
   }
 
   /** An outdated report says nothing about the logs around later backups. */
