@@ -90,16 +90,17 @@ public final class RunCommand extends BaseCommand {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
       String unit = planned.getSpec().targetUnit();
-      Optional<List<EngineSpec.Action>> known = findAction(client, planned.getSpec().type());
+      var engine = plugins.describe(client, planned.getSpec().type(), /* pluginVersion= */ "");
+      Optional<EngineSpec.Action> known = engine.flatMap(found -> findAction(found.spec()));
       // Without the plugin, any action may lose data.
       boolean destructive =
-          known.map(found -> found.stream().anyMatch(EngineSpec.Action::destructive)).orElse(true);
+          engine.isEmpty() || known.filter(EngineSpec.Action::destructive).isPresent();
       OperationPlan plan = LifecyclePlanner.runAction(target, planned, destructive);
       if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();
         // The plan's risk is the same for all actions, so only this says what is at stake.
-        known.orElse(List.of()).forEach(one -> change.print(action + ": " + one.description()));
+        known.ifPresent(one -> change.print(action + ": " + one.description()));
         change.runner().present(plan);
         confirmation.require(unit);
       }
@@ -119,12 +120,8 @@ public final class RunCommand extends BaseCommand {
     }
   }
 
-  /** Returns the engine's actions with the requested name, or empty if its plugin is unknown. */
-  private Optional<List<EngineSpec.Action>> findAction(KubernetesClient client, String type) {
-    return plugins
-        .describe(client, type, /* pluginVersion= */ "")
-        .map(engine ->
-            engine.spec().actions().stream().filter(one -> one.name().equals(action)).toList());
+  private Optional<EngineSpec.Action> findAction(EngineSpec engine) {
+    return engine.actions().stream().filter(one -> one.name().equals(action)).findFirst();
   }
 
   private int report(SetChange change, GrpcCallStatus status) {
