@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.TestManifests;
 import io.upm.cli.text.BackupText;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
@@ -219,11 +220,47 @@ class RestoreChoiceTest {
     assertThat(manifest.at("/spec/edition").asText()).isEqualTo(edition);
   }
 
+  /** Scheduled log backups record a gap in the first form, and a continuous archive in the second. */
+  @ParameterizedTest
+  @CsvSource({"logGap, true", "gaps, 2026-11-22T03:00:00Z/2026-11-22T12:00:00Z"})
+  void theLatestStateOfALostDatabaseEndsBeforeTheLogsOfARecreatedSet(String key, String value) {
+    Function<String, StoredSet> createdAt =
+        time ->
+            new StoredSet(
+                "shop",
+                "orders",
+                List.of(
+                    backup("lost", Content.FULL, "02:00"),
+                    backup("lost-logs", Content.LOGS, "03:00"),
+                    backup("empty", Content.FULL, "12:00", "",
+                        Map.of(BackupDescriptor.DEFINITION, "{\"created\": \"2026-11-22T%s:00Z\"}".formatted(time))),
+                    backup("empty-logs", Content.LOGS, "13:00", "",
+                        Map.of(key, value, "recoverableFrom", "2026-11-22T12:00:00Z"))),
+                false);
+    StoredSet recreated = createdAt.apply("11:59");
+    StoredSet same = createdAt.apply("01:00");
+
+    assertThat(RestoreChoice.of(recreated, "lost", "latest", NOW).until())
+        .isEqualTo("2026-11-22T03:00:00Z");
+    assertThat(RestoreChoice.of(recreated, "", "", NOW).until()).isEqualTo("2026-11-22T13:00:00Z");
+    assertThat(BackupText.lines(List.of(recreated)))
+        .anyMatch(line -> line.endsWith("--backup lost --until latest"));
+    // The later data of the same database must not be left out silently.
+    assertThat(RestoreChoice.of(same, "lost", "latest", NOW).until())
+        .isEqualTo("2026-11-22T13:00:00Z");
+    assertThat(same.previousGenerationWarning(same.bases().getLast())).isEmpty();
+  }
+
   private static StoredBackup backup(String id, Content content, String time) {
     return backup(id, content, time, "");
   }
 
   private static StoredBackup backup(String id, Content content, String time, String generation) {
+    return backup(id, content, time, generation, Map.of());
+  }
+
+  private static StoredBackup backup(
+      String id, Content content, String time, String generation, Map<String, String> position) {
     long bytes = content == Content.FULL ? 5L << 30 : 1;
     return new StoredBackup(
         id,
@@ -237,7 +274,7 @@ class RestoreChoiceTest {
         1,
         "",
         generation,
-        Map.of(),
+        position,
         NOW,
         false);
   }

@@ -60,7 +60,8 @@ public record ArchiveReport(
 
   /** A period that the set's logs don't cover. */
   public record Gap(Instant from, Instant until) {
-    private boolean covers(Instant time) {
+    /** Whether a time is inside it. Both of its ends can be restored. */
+    public boolean covers(Instant time) {
       return time.isAfter(from) && time.isBefore(until);
     }
   }

@@ -14,6 +14,7 @@ import io.upm.api.Names;
 import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.operation.DeclaredName;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -40,8 +41,6 @@ public record SetDefinition(JsonNode tree) {
 
   /** Lists the fields that a replacement lacks. 0.3.0 stored neither this nor the policies. */
   private static final String NOT_KEPT = "notKept";
-
-  private static final String CREATED = "created";
 
   private static final Pattern SECRET_NAME =
       Pattern.compile(
@@ -90,7 +89,7 @@ public record SetDefinition(JsonNode tree) {
 
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
-    tree.put(CREATED, set.getMetadata().getCreationTimestamp());
+    tree.put(CatalogCodec.SET_CREATED, set.getMetadata().getCreationTimestamp());
     SpecFields.lostByReplacement(written).forEach(tree.putArray(NOT_KEPT)::add);
     for (HasMetadata object : declared) {
       JsonNode declaration = JSON.valueToTree(object).path("spec");
@@ -202,7 +201,7 @@ public record SetDefinition(JsonNode tree) {
 
   /** Whether the set is known to be newer than this time. 0.3.0 didn't record that. */
   public boolean wasCreatedAfter(Instant time) {
-    return ArchiveReportCodec.time(tree.path(CREATED).asText()).filter(time::isBefore).isPresent();
+    return ArchiveReportCodec.time(tree.path(CatalogCodec.SET_CREATED).asText()).filter(time::isBefore).isPresent();
   }
 
   /** Returns the fields of the spec for a restored set. */

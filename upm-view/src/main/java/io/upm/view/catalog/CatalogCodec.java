@@ -17,6 +17,7 @@ import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.catalog.StoredBackup.Content;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * of the host knows their keys. Has no side effects.
  */
 public final class CatalogCodec {
+  /** The field of a {@link BackupDescriptor#DEFINITION} with the time of the set's creation. */
+  public static final String SET_CREATED = "created";
+
   /** Jackson would otherwise keep the field names of all manifests, which the bucket chooses. */
   private static final JsonMapper JSON =
       new JsonMapper(
@@ -181,6 +185,12 @@ public final class CatalogCodec {
   public static Optional<Instant> endOfLogFile(StoredBackup file) {
     boolean keptUp = file.position().getOrDefault(CatalogKeys.BACKLOG, "0").equals("0");
     return logsUntil(file.position()).or(() -> Optional.of(file.time()).filter(_ -> keptUp));
+  }
+
+  /** Returns when the set that took a backup was created. 0.3.0 didn't record that. */
+  static Optional<Instant> creationOfSet(StoredBackup backup) {
+    String definition = backup.position().getOrDefault(BackupDescriptor.DEFINITION, "{}");
+    return time(parse(definition.getBytes(StandardCharsets.UTF_8)).path(SET_CREATED).asText());
   }
 
   /** Returns the gaps that a set's log backups and the head of its logs record. */

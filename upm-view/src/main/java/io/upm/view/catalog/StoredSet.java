@@ -97,6 +97,23 @@ public record StoredSet(
   }
 
   /**
+   * Returns where the log backups after a backup end, if a recreated set has replaced its database.
+   * That set's logs follow a gap, during which it was created.
+   */
+  public Optional<Instant> logsUntilRecreation(StoredBackup base) {
+    List<Instant> creations =
+        bases().stream()
+            .filter(later -> later.folder().equals(base.folder()))
+            .flatMap(later -> CatalogCodec.creationOfSet(later).stream())
+            .filter(base.time()::isBefore)
+            .toList();
+    return CatalogCodec.recordedGaps(this).stream()
+        .filter(gap -> creations.stream().anyMatch(gap::covers))
+        .map(ArchiveReport.Gap::from)
+        .min(Comparator.naturalOrder());
+  }
+
+  /**
    * Returns the last backup of the database that had this name before the one of {@code backup}. An
    * empty set that was recreated after a disaster has the newest backup, which is the wrong one to
    * restore.
@@ -104,9 +121,17 @@ public record StoredSet(
   public Optional<StoredBackup> lastOfPreviousGeneration(StoredBackup backup) {
     return bases().reversed().stream()
         .filter(other -> other.time().isBefore(backup.time()) && leadsTo(backup.time(), other))
-        .filter(other -> !other.generation().isEmpty() && !backup.generation().isEmpty())
-        .filter(other -> !other.generation().equals(backup.generation()))
+        .filter(other -> isOfPreviousDatabase(other, backup))
         .findFirst();
+  }
+
+  /** Not every engine records a generation, so the time of the set's creation stands in for it. */
+  private static boolean isOfPreviousDatabase(StoredBackup earlier, StoredBackup later) {
+    if (earlier.generation().isEmpty() || later.generation().isEmpty()) {
+      return earlier.folder().equals(later.folder())
+          && CatalogCodec.creationOfSet(later).filter(earlier.time()::isBefore).isPresent();
+    }
+    return !earlier.generation().equals(later.generation());
   }
 
   /** Returns the name as {@code --from} takes it. */

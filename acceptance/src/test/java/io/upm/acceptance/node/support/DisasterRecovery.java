@@ -196,7 +196,7 @@ public abstract class DisasterRecovery {
     awaitFirstBackup();
 
     upm("delete", "orders", "--delete-volumes", "--yes").expect(0);
-    assertThat(follow("upm backups")).contains(backupAfterTarget);
+    assertThat(follow("upm backups")).contains("except between", "To restore the earlier database");
     follow("upm restore orders --continue-backups --from");
 
     awaitOwner("SELECT sum(n) FROM t", "15");

@@ -140,11 +140,24 @@ public final class BackupArchive {
    * Whether transactions are missing between the previous backups and logs that start after these.
    */
   boolean hasGapBefore(GtidSet start, ArchivedBackup newest) {
+    return gtidsBeforeFull(newest).filter(previous -> !previous.contains(start)).isPresent();
+  }
+
+  /**
+   * Whether the previous backups have transactions that the source lacks, as after the set was
+   * recreated, or restored to an earlier time.
+   */
+  boolean hasDivergedFrom(GtidSet source, ArchivedBackup newest) {
+    return gtidsBeforeFull(newest).filter(previous -> !source.contains(previous)).isPresent();
+  }
+
+  /** Returns how far the backups before a full one reach, and empty for a binary log backup. */
+  private Optional<GtidSet> gtidsBeforeFull(ArchivedBackup newest) {
     return newest.isFull()
-        && lastBefore(newest, ArchivedBackup::isBinlogBackup)
+        ? lastBefore(newest, ArchivedBackup::isBinlogBackup)
             .or(() -> lastBefore(newest, ArchivedBackup::isFull))
-            .filter(previous -> !previous.gtids().contains(start))
-            .isPresent();
+            .map(ArchivedBackup::gtids)
+        : Optional.empty();
   }
 
   /** A refused backup can't be restored, so it counts as missing. */

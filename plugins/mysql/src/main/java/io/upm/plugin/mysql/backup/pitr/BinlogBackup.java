@@ -97,7 +97,10 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
                       session,
                       MysqlDataLayout.of(context.instance()).binaryLogs()));
       Map<String, String> position = position(base, pending, upload(backup, pending, context));
-      if (archive.hasGapBefore(pending.since(), base)) {
+      // Only the source advances the time. A replica may lack transactions because it lags.
+      boolean isSource = pending.until().isAfter(base.until());
+      if (archive.hasGapBefore(pending.since(), base)
+          || (isSource && archive.hasDivergedFrom(pending.reached(), base))) {
         position.put(BackupDescriptor.LOG_GAP, "true");
       }
       var stored = new HashMap<>(position);

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.client.FakeSessions;
+import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.records.standby.SetHistory;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -130,6 +131,16 @@ class RefusedBinlogsTest extends BinlogArchiveFixture implements AgentContext {
 
     assertThat(backups.archivedGtids(newest)).isEqualTo(first.gtids());
     assertThat(backups.hasGapBefore(newest.gtids(), newest)).isTrue();
+  }
+
+  @Test
+  void theLogsOfARecreatedSetDoNotContinueThoseOfTheLostOne() {
+    store.publish(SET.below("20261101").prefix(), manifest(BinlogBackup.NAME, 2));
+    ArchivedBackup newest = full(3);
+    BackupArchive backups = BackupArchive.open(SET, store);
+
+    assertThat(backups.hasDivergedFrom(GtidSet.parse(""), newest)).isTrue();
+    assertThat(backups.hasDivergedFrom(newest.gtids(), newest)).isFalse();
   }
 
   @ParameterizedTest
