@@ -175,8 +175,7 @@ class RecoveryWindowTest {
   @Test
   void mergesGapsThatOverlapButNotThoseThatTouch() {
     String report =
-        "now %s/%s %s/%s %s/%s"
-            .formatted(hour(3), hour(6), hour(4), hour(5), hour(6), hour(7));
+        "now %s/%s %s/%s %s/%s".formatted(hour(3), hour(6), hour(4), hour(5), hour(6), hour(7));
     Backup logs = logs(5, ", logGap: 'true', recoverableFrom: '%s'".formatted(hour(4)));
 
     assertThat(describe(primary(report), FULL, logs(2, ""), logs))

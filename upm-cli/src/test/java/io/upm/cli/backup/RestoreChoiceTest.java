@@ -220,7 +220,9 @@ class RestoreChoiceTest {
     assertThat(manifest.at("/spec/edition").asText()).isEqualTo(edition);
   }
 
-  /** Scheduled log backups record a gap in the first form, and a continuous archive in the second. */
+  /**
+   * Scheduled log backups record a gap in the first form, and a continuous archive in the second.
+   */
   @ParameterizedTest
   @CsvSource({"logGap, true", "gaps, 2026-11-22T03:00:00Z/2026-11-22T12:00:00Z"})
   void theLatestStateOfALostDatabaseEndsBeforeTheLogsOfARecreatedSet(String key, String value) {
@@ -232,9 +234,19 @@ class RestoreChoiceTest {
                 List.of(
                     backup("lost", Content.FULL, "02:00"),
                     backup("lost-logs", Content.LOGS, "03:00"),
-                    backup("empty", Content.FULL, "12:00", "",
-                        Map.of(BackupDescriptor.DEFINITION, "{\"created\": \"2026-11-22T%s:00Z\"}".formatted(time))),
-                    backup("empty-logs", Content.LOGS, "13:00", "",
+                    backup(
+                        "empty",
+                        Content.FULL,
+                        "12:00",
+                        "",
+                        Map.of(
+                            BackupDescriptor.DEFINITION,
+                            "{\"created\": \"2026-11-22T%s:00Z\"}".formatted(time))),
+                    backup(
+                        "empty-logs",
+                        Content.LOGS,
+                        "13:00",
+                        "",
                         Map.of(key, value, "recoverableFrom", "2026-11-22T12:00:00Z"))),
                 false);
     StoredSet recreated = createdAt.apply("11:59");

@@ -168,7 +168,11 @@ public record RestoreChoice(StoredBackup base, String until) {
         base,
         set.logArchive()
             ? LATEST
-            : set.logsUntilRecreation(base).or(set::logsUntil).filter(base.time()::isBefore).map(Instant::toString).orElse(""));
+            : set.logsUntilRecreation(base)
+                .or(set::logsUntil)
+                .filter(base.time()::isBefore)
+                .map(Instant::toString)
+                .orElse(""));
   }
 
   /** Only the latest state needs the head. The plugin finds a time in the archive's index. */

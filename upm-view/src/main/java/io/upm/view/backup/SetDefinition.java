@@ -201,7 +201,9 @@ public record SetDefinition(JsonNode tree) {
 
   /** Whether the set is known to be newer than this time. 0.3.0 didn't record that. */
   public boolean wasCreatedAfter(Instant time) {
-    return ArchiveReportCodec.time(tree.path(CatalogCodec.SET_CREATED).asText()).filter(time::isBefore).isPresent();
+    return ArchiveReportCodec.time(tree.path(CatalogCodec.SET_CREATED).asText())
+        .filter(time::isBefore)
+        .isPresent();
   }
 
   /** Returns the fields of the spec for a restored set. */
