@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,9 @@ public abstract class DisasterRecovery {
     write("CREATE TABLE t (n int PRIMARY KEY)");
     write("INSERT INTO t VALUES (1)");
     backupBeforeTarget = backUp();
+    // MySQL rounds the end of a backup up to a second, and the target must be after that.
+    Instant backupEnd = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+    cluster.await("the backup's last second has ended", () -> Instant.now().isAfter(backupEnd));
     write("INSERT INTO t VALUES (2)");
     target = Instant.now();
     write("INSERT INTO t VALUES (3)");

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.pitr.BackupArchive;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
@@ -48,9 +51,13 @@ class PointInTimeIT {
           .hasMessageContaining("take a logical-backup or physical-backup first");
       unit.run("CREATE DATABASE shop");
       unit.run("CREATE TABLE shop.t (n INT PRIMARY KEY, what LONGTEXT)");
+      // The first log backup reaches back to the second of these three full backups.
+      backUp();
       write(1, 2);
       String full = backUp();
-      write(3, 4);
+      write(3, 3);
+      String newest = backUp();
+      write(4, 4);
       ActionResult first = archive();
       write(5, 6);
       String between = unit.value(GTIDS);
@@ -71,11 +78,14 @@ class PointInTimeIT {
       ActionResult last = archive();
       ActionResult nothingNew = archive();
 
-      assertThat(first.values()).containsEntry("base", full).containsKey("recoverableFrom");
+      assertThat(first.values()).containsEntry("base", newest).containsKey("recoverableFrom");
+      assertThat(ArchiveReportCodec.parseGaps(first.values().getOrDefault(CatalogKeys.GAPS, "")))
+          .map(gap -> gap.until().toString())
+          .containsExactly(store.manifest(Place.of("backup", full).prefix()).orElseThrow().ended());
       assertThat(last.message()).startsWith("4 transactions are archived");
       assertThat(nothingNew.message()).startsWith("0 transactions are archived");
       refusals(full);
-      assertThatThrownBy(() -> discard(full))
+      assertThatThrownBy(() -> discard(newest))
           .hasMessageContaining(first.values().get("backup") + " depends on this backup");
 
       restore(full, moment);

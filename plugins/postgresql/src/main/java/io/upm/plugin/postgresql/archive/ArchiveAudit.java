@@ -65,7 +65,7 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
             .or(() -> released.missingAfter(replayPath).map(ArchiveAudit::adviceForEarlyEnd));
     RecordedGaps gaps = new WalArchive(setLocation, generation, store).recordedGaps();
     if (!history.endsInOtherSet()) {
-      checkSwitchovers(history, backups, store);
+      checkEarlierBackups(history, backups, store);
       if (gap.isPresent()) {
         gaps.mark(newest.get());
       } else {
@@ -89,14 +89,19 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
         .orElse(ArchiveReport.Start.NONE);
   }
 
-  /** Either set's retention may delete the WAL between the backups around a switchover. */
-  private static void checkSwitchovers(
+  /**
+   * Checks the WAL after the backups where it is in doubt. Archiving may have been off, and either
+   * set's retention may delete the WAL between the backups around a switchover.
+   */
+  private static void checkEarlierBackups(
       SetHistory history, List<BaseBackups.Entry> backups, ObjectStore store) {
-    for (int index = 1; history.crossesFolders() && index < backups.size(); index++) {
+    for (int index = 1; index < backups.size(); index++) {
       BaseBackups.Entry earlier = backups.get(index - 1);
       BasePoint next = backups.get(index).point();
+      boolean isBeforeSwitchover =
+          history.crossesFolders() && !history.termAt(earlier.point().time()).includes(next.time());
       if (earlier.point().generation().equals(next.generation())
-          && !history.termAt(earlier.point().time()).includes(next.time())) {
+          && (isBeforeSwitchover || earlier.wasTakenWithoutArchive())) {
         RecordedGaps gaps = recordedGaps(history.set(), next.generation(), store);
         if (new WalHistory(history, next.generation(), store).connects(earlier.point(), next)) {
           gaps.unmark(earlier);

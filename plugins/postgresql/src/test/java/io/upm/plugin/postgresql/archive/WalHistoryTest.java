@@ -14,6 +14,7 @@ import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,18 @@ class WalHistoryTest extends WalBucketFixture {
   }
 
   @Test
+  void theAuditReportsTheTimeBeforeArchivingWasTurnedOn() {
+    objects.clear();
+    var unarchived = Map.of(BaseBackups.ARCHIVE, BaseBackups.NO_ARCHIVE);
+    backUp(OWN, new BasePoint("0", 1, SEGMENT_BYTES, minute(1), SEGMENT_BYTES), unarchived);
+    backUp(OWN, new BasePoint("0", 1, 3 * SEGMENT_BYTES, minute(3), SEGMENT_BYTES), unarchived);
+    backUp(OWN, "0", 1, 5, minute(5));
+    IntStream.rangeClosed(3, 5).forEach(segment -> archiveSegment(OWN, 1, segment));
+
+    assertThat(audit().earlierGaps()).map(Gap::until).containsExactly(minute(3));
+  }
+
+  @Test
   void anAuditBeforeTheSetsOwnClaimRecordsNoGap() {
     objects.keySet().removeIf(key -> key.contains(name(1, 4)));
     publish(PrimaryClaim.withoutHandover(2, OLD.toString()), StandbyReply.NONE);
@@ -116,10 +129,16 @@ class WalHistoryTest extends WalBucketFixture {
 
   private BasePoint backUp(Place set, String generation, int timeline, long segment, Instant time) {
     var point = new BasePoint(generation, timeline, segment * SEGMENT_BYTES, time, SEGMENT_BYTES);
-    String prefix = set.below(time.toString()).prefix();
-    objects.put(prefix + "data.tar", Optional.empty());
-    bucket().publish(prefix, manifest(BaseBackups.METHOD, point.position(), "", "data.tar"));
+    backUp(set, point, Map.of());
     return point;
+  }
+
+  private void backUp(Place set, BasePoint point, Map<String, String> values) {
+    var position = new HashMap<>(point.position());
+    position.putAll(values);
+    String prefix = set.below(point.time().toString()).prefix();
+    objects.put(prefix + "data.tar", Optional.empty());
+    bucket().publish(prefix, manifest(BaseBackups.METHOD, position, "", "data.tar"));
   }
 
   private void startTimeline(Place set, int timeline, int segment, Instant time) {

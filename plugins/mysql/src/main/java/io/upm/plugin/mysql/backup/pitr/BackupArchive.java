@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -149,6 +150,24 @@ public final class BackupArchive {
    */
   boolean hasDivergedFrom(GtidSet source, ArchivedBackup newest) {
     return gtidsBeforeFull(newest).filter(previous -> !source.contains(previous)).isPresent();
+  }
+
+  /**
+   * Returns the period that no logs cover if archiving starts with the transactions after {@code
+   * start}. It is empty unless earlier backups lack some of them.
+   */
+  List<Gap> gapBeforeArchiving(GtidSet start) {
+    return newestBinlogBackup()
+        .or(() -> usableFulls().findFirst())
+        .filter(covered -> !covered.gtids().contains(start))
+        .flatMap(covered ->
+            usableFulls()
+                .filter(full -> !full.until().isBefore(covered.until()))
+                .filter(full -> full.gtids().contains(start))
+                .findFirst()
+                .map(full -> new Gap(covered.until(), full.until())))
+        .stream()
+        .toList();
   }
 
   /** Returns how far the backups before a full one reach, and empty for a binary log backup. */

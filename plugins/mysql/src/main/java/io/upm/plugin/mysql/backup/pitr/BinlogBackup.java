@@ -14,6 +14,8 @@ import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.records.catalog.ArchiveReport.Gap;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -97,12 +99,7 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
                       session,
                       MysqlDataLayout.of(context.instance()).binaryLogs()));
       Map<String, String> position = position(base, pending, upload(backup, pending, context));
-      // Only the source advances the time. A replica may lack transactions because it lags.
-      boolean isSource = pending.until().isAfter(base.until());
-      if (archive.hasGapBefore(pending.since(), base)
-          || (isSource && archive.hasDivergedFrom(pending.reached(), base))) {
-        position.put(BackupDescriptor.LOG_GAP, "true");
-      }
+      position.putAll(describeGap(archive, base, pending));
       var stored = new HashMap<>(position);
       String keyId =
           WantedEncoding.of(parameters.compression(), parameters.encryption(), context).keyId();
@@ -123,6 +120,24 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
                   position.get(CatalogKeys.UNTIL)),
           position);
     }
+  }
+
+  /** Returns the position values that report the logs which are missing before this backup. */
+  private static Map<String, String> describeGap(
+      BackupArchive archive, ArchivedBackup base, Pending pending) {
+    if (!base.isFull()) {
+      return Map.of();
+    }
+    // Only the source advances the time. A replica may lack transactions because it lags.
+    boolean isSource = pending.until().isAfter(base.until());
+    if (archive.hasGapBefore(pending.since(), base)
+        || (isSource && archive.hasDivergedFrom(pending.reached(), base))) {
+      return Map.of(BackupDescriptor.LOG_GAP, "true");
+    }
+    List<Gap> gaps = archive.gapBeforeArchiving(pending.since());
+    return gaps.isEmpty()
+        ? Map.of()
+        : Map.of(CatalogKeys.GAPS, ArchiveReportCodec.formatGaps(gaps));
   }
 
   private Map<String, String> recordAccidents(

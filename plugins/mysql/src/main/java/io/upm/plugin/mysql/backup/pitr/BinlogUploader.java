@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.BackupDescriptor;
@@ -182,8 +183,8 @@ final class BinlogUploader {
 
   private Optional<ArchivedBackup> startGeneration(
       Optional<ArchivedBackup> previous, ServerLogs logs) throws SQLException {
-    Optional<ArchivedBackup> found =
-        BackupArchive.open(archive.set(), archive.store()).newestFull();
+    BackupArchive backups = BackupArchive.open(archive.set(), archive.store());
+    Optional<ArchivedBackup> found = backups.newestFull();
     if (found.isEmpty()) {
       return found;
     }
@@ -199,7 +200,11 @@ final class BinlogUploader {
         full.until().isAfter(previousEnd)
             ? full.until()
             : later(clock.instant(), previousEnd.plusSeconds(1)).truncatedTo(ChronoUnit.SECONDS);
-    String gaps = previous.map(head -> BinlogArchive.withGap(head, start)).orElse("");
+    String gaps =
+        previous
+            .map(head -> BinlogArchive.withGap(head, start))
+            .orElseGet(
+                () -> ArchiveReportCodec.formatGaps(backups.gapBeforeArchiving(full.gtids())));
     Map<String, String> position =
         Map.of(
             BinlogBackup.BASE,

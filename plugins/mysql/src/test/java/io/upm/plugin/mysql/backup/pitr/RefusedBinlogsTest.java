@@ -8,6 +8,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.client.FakeSessions;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.standby.SetHistory;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -119,6 +120,22 @@ class RefusedBinlogsTest extends BinlogArchiveFixture implements AgentContext {
     assertThat(head.position(BinlogArchive.GENERATION))
         .isEqualTo(BinlogArchive.generationFrom(full.until()));
     assertThat(head.gaps()).hasSize(1);
+  }
+
+  @Test
+  void aNewArchiveReportsTheTimeSinceTheOldestBackupAsAGap() {
+    ArchivedBackup oldest = full(0);
+    full(1);
+    ArchivedBackup newest = full(2);
+    var globals = Map.of("super_read_only", "0", "gtid_executed", newest.gtids().toString());
+
+    try (var archiver =
+        new BinlogArchiver(this, _ -> new ServerLogs(FakeSessions.withGlobals(globals)))) {
+      archiver.runRound(settings(/* required= */ false));
+    }
+
+    assertThat(archive.head().orElseThrow().gaps())
+        .containsExactly(new Gap(oldest.until(), newest.until()));
   }
 
   @Test
