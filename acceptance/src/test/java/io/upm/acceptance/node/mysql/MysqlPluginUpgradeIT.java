@@ -16,6 +16,7 @@ import io.upm.acceptance.node.support.RuntimePods;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,7 +96,14 @@ class MysqlPluginUpgradeIT {
       exchange.underWrites(OLD, NEW);
 
       assertThat(description()).contains("As of " + NEW);
-      assertThat(Cluster.at(calls.find("running"), "status", "phase")).isEqualTo("Running");
+      // A backup outlasts the ten seconds after which an agent's round gives up on the bucket.
+      Instant start =
+          Instant.parse(String.valueOf(Cluster.at(calls.find("running"), "status", "startTime")));
+      cluster.await("a long outage", () -> Instant.now().isAfter(start.plusSeconds(15)));
+      GenericKubernetesResource waiting = calls.find("running");
+      assertThat(Cluster.at(waiting, "status", "phase"))
+          .as("%s", Cluster.at(waiting, "status", "message"))
+          .isEqualTo("Running");
       store.thaw();
       GenericKubernetesResource running = calls.awaitEnd("running");
       assertThat(Cluster.at(running, "status", "phase"))

@@ -44,7 +44,8 @@ public final class FolderGuard {
       return;
     }
     Place folder = settings.backupLocation();
-    RegisteredSets sets = read(folder, settings.store(agent), settings.mountedSecret(agent));
+    var records = new StandbyRecords(folder, settings.store(agent));
+    RegisteredSets sets = read(records, settings.mountedSecret(agent));
     if (!sets.mayWrite()) {
       throw PluginException.user("this set doesn't own the backup folder " + folder);
     }
@@ -60,11 +61,11 @@ public final class FolderGuard {
    */
   void awaitBackup(
       Place folder, Supplier<ObjectStore> bucket, ActionContext context, InstantSource clock) {
-    ObjectStore store = bucket.get();
+    var records = StandbyRecords.forAction(folder, bucket.get());
     Instant deadline = clock.instant().plus(DecideOwnership.ANSWER_TIMEOUT.multipliedBy(2));
-    for (RegisteredSets sets = read(folder, store, context);
+    for (RegisteredSets sets = read(records, context);
         !sets.mayWrite();
-        sets = read(folder, store, context)) {
+        sets = read(records, context)) {
       String advice = new FolderAdvice(folder, context.instance().identity()).forNonOwner(sets);
       if (sets.is(State.COPY)
           || context.cancelled()
@@ -96,7 +97,8 @@ public final class FolderGuard {
   }
 
   private void checkDeletionIn(Place folder, ObjectStore store, ActionContext context) {
-    RegisteredSets sets = read(folder, store, context);
+    var records = StandbyRecords.forAction(folder, store);
+    RegisteredSets sets = read(records, context);
     if (!sets.mayDelete()) {
       var unit = context.instance().identity();
       if (sets.mayWrite()
@@ -105,15 +107,14 @@ public final class FolderGuard {
       }
       throw PluginException.user(
           "Nothing is deleted in %s, because it belongs to a set in another cluster. Delete only the Backup object. If no set uses that folder any more, you can instead delete %s in the bucket."
-              .formatted(folder, new StandbyRecords(folder, store).registrationsFolder()));
+              .formatted(folder, records.registrationsFolder()));
     }
   }
 
-  private synchronized RegisteredSets read(Place folder, ObjectStore store, ActionContext secret) {
-    var records = new StandbyRecords(folder, store);
+  private synchronized RegisteredSets read(StandbyRecords records, ActionContext secret) {
     return reader
         .read(records, records.listRegistrations(), secret)
-        .withRemembered(remembered(folder, secret).flatMap(RegistrationFile::own));
+        .withRemembered(remembered(records.set(), secret).flatMap(RegistrationFile::own));
   }
 
   /** Whether the unit's {@link OwnershipRounds} keep it registered in a folder. */

@@ -30,7 +30,7 @@ public abstract class GuardedBackupAction<P extends Record> extends BackupAction
     if (FolderGuard.isRegisteredByAgent(set, context)) {
       new FolderGuard().awaitBackup(set, store, context, clock());
     } else if (RegistrationReader.siteOf(context.instance()).isPresent()) {
-      var records = new StandbyRecords(set, store.get());
+      var records = StandbyRecords.forAction(set, store.get());
       new ScheduledRegistration(records, engine, context, clock().instant())
           .requireOwnership(isLogBackup());
     }

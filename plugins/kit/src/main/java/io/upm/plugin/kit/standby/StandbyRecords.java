@@ -28,8 +28,9 @@ import java.util.function.Function;
  * Different claims never share a key, so the object store needs no conditional writes.
  *
  * @param set the location of the set's backups
+ * @param timeout the time limit of each request
  */
-public record StandbyRecords(Place set, ObjectStore store) {
+public record StandbyRecords(Place set, ObjectStore store, Duration timeout) {
   /** Retention no longer keeps logs for a standby that is further behind. */
   static final Duration MAX_LAG = Duration.ofDays(14);
 
@@ -39,6 +40,18 @@ public record StandbyRecords(Place set, ObjectStore store) {
 
   /** The store retries for much longer, and a promotion must not wait for a lost bucket. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** This is longer than the store's own retries take. */
+  private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(15);
+
+  public StandbyRecords(Place set, ObjectStore store) {
+    this(set, store, TIMEOUT);
+  }
+
+  /** Unlike an agent's round, an action is not repeated, so it must outlast a short outage. */
+  static StandbyRecords forAction(Place set, ObjectStore store) {
+    return new StandbyRecords(set, store, ACTION_TIMEOUT);
+  }
 
   /**
    * The result of one listing.
@@ -214,7 +227,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
     var task = new FutureTask<>(request);
     Thread.ofVirtual().name("standby-records").start(task);
     try {
-      return Futures.await("a request to the bucket", task, TIMEOUT);
+      return Futures.await("a request to the bucket", task, timeout);
     } catch (TimeoutException e) {
       throw PluginException.retryable(
           "The bucket %s doesn't answer. Check the BackupStore's status and the network."
@@ -236,7 +249,7 @@ public record StandbyRecords(Place set, ObjectStore store) {
       try {
         while (true) {
           try {
-            return Futures.await("following the source", task, TIMEOUT);
+            return Futures.await("following the source", task, timeout);
           } catch (TimeoutException stillRunning) {
             var _ = bounded(() -> store.list(reportFolder().prefix()));
           }
