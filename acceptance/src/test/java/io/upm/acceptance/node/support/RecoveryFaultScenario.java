@@ -162,6 +162,8 @@ public abstract class RecoveryFaultScenario {
   }
 
   private void killRuntime() {
+    // The next phase may have begun before the previous kill, and the lease then names a lost Pod.
+    cluster.await("a runtime leads", () -> cluster.leader().isPresent());
     Pod leader = cluster.leader().orElseThrow();
     kill(leader, "java");
     // A new Pod starts at once. The same Pod would be in CrashLoopBackOff after a few kills.
