@@ -19,6 +19,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.fleet.MessageLiterals;
 import io.upm.hub.recorded.FaultyNetwork;
 import io.upm.hub.recorded.FaultyNetwork.Cut;
 import io.upm.hub.recorded.RecordedCluster;
@@ -228,7 +229,8 @@ class LinkFaultsIT {
     hub.close();
     hub = hub.startReplica();
 
-    assertThat(admin().get(EAST_ROWS).ok()).isEqualTo(before);
+    // Only the cluster can say who may read its data, so quoted values are masked meanwhile.
+    assertThat(admin().get(EAST_ROWS).ok()).isEqualTo(MessageLiterals.maskAll(before));
     assertThat(Instant.parse(east(admin()).path("since").asText()).toEpochMilli())
         .isEqualTo(since.toEpochMilli());
     assertThat(hub.as("vera").get(EAST_ROWS).each("project")).hasSize(6).containsOnly("shop");
