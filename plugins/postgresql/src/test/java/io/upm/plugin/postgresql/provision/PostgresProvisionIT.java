@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init")
 class PostgresProvisionIT {
   private static final String PASSWORD = "it's a \\secret? ü";
+  private static final String VERIFIER = "SCRAM-SHA-256\\$\\d+:";
   private static PostgresUnit unit;
 
   @Parameter String image;
@@ -162,7 +163,7 @@ class PostgresProvisionIT {
             "GRANT with pgaudit.log role",
             "GRANT \"upm:SELECT:books\" TO \"auditor\"",
             "DROP ROLE \"auditor\"")
-        .doesNotContain("SCRAM-SHA-256$");
+        .doesNotContainPattern(VERIFIER);
   }
 
   @Test
@@ -360,7 +361,8 @@ class PostgresProvisionIT {
         .hasMessageContaining("password authentication failed");
     assertThat(unit.box().log())
         .contains("SELECT 1")
-        .doesNotContain("the-next-one", "\\secret?", "SCRAM-SHA-256$");
+        .doesNotContain("the-next-one", "\\secret?")
+        .doesNotContainPattern(VERIFIER);
   }
 
   @Test
