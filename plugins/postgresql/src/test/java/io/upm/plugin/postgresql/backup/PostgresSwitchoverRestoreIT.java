@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.WalArchiver;
+import io.upm.plugin.postgresql.engine.PostgresLifecycle;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.records.catalog.ArchiveReportCodec;
@@ -46,7 +47,10 @@ class PostgresSwitchoverRestoreIT {
   @BeforeEach
   void backUpInTheEast(@TempDir Path directory) {
     bench = new ObjectStoreFixture(PostgresUnit.IMAGES.newestUnlessLong().getLast(), directory);
-    primary = bench.archiving(bench.unitWithFastCatalog(), EAST).start();
+    primary = bench.archiving(bench.unitWithFastCatalog(), EAST);
+    // One volume plays both sets here, so the agent's rounds would fence it after the first claim.
+    ((PostgresLifecycle) primary.lifecycle()).standby().close();
+    primary.start();
     copy = bench.unitWithFastCatalog();
     primary.sql("CREATE TABLE t (n int)");
     backup = bench.backUp(primary, "full");
