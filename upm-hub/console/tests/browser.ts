@@ -104,6 +104,8 @@ export async function openAs(
       lastText = (await page.locator('body').innerText()).replace(/\s+/g, ' ').slice(0, 2000);
       await screenshot(page, `failed-${task.name.replace(/\W+/g, '-')}`);
     }
+    // A route may still be fetching a reply for the page's next poll.
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await context.close();
     expect(unexpected).toEqual([]);
   });
