@@ -9,6 +9,7 @@ import io.upm.records.standby.SetHistory;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.store.ObjectStore;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,11 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
             .or(() -> released.missingAfter(replayPath).map(ArchiveAudit::adviceForEarlyEnd));
     RecordedGaps gaps = new WalArchive(setLocation, generation, store).recordedGaps();
     if (!history.endsInOtherSet()) {
-      checkEarlierBackups(history, backups, store);
+      // Otherwise the archive hasn't reached the newest backup, and earlier WAL may still arrive.
+      if (gap.isPresent() || replayPath.files() > 0) {
+        checkEarlierBackups(history, backups, store);
+      }
+      checkSwitchovers(history, backups, store);
       if (gap.isPresent()) {
         gaps.mark(newest.get());
       } else {
@@ -89,25 +94,42 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent, KnownBaseBa
         .orElse(ArchiveReport.Start.NONE);
   }
 
-  /**
-   * Checks the WAL after the backups where it is in doubt. Archiving may have been off, and either
-   * set's retention may delete the WAL between the backups around a switchover.
-   */
-  private static void checkEarlierBackups(
+  /** Either set's retention may delete the WAL between the backups around a switchover. */
+  private static void checkSwitchovers(
       SetHistory history, List<BaseBackups.Entry> backups, ObjectStore store) {
-    for (int index = 1; index < backups.size(); index++) {
+    for (int index = 1; history.crossesFolders() && index < backups.size(); index++) {
       BaseBackups.Entry earlier = backups.get(index - 1);
       BasePoint next = backups.get(index).point();
-      boolean isBeforeSwitchover =
-          history.crossesFolders() && !history.termAt(earlier.point().time()).includes(next.time());
       if (earlier.point().generation().equals(next.generation())
-          && (isBeforeSwitchover || earlier.wasTakenWithoutArchive())) {
+          && !history.termAt(earlier.point().time()).includes(next.time())) {
         RecordedGaps gaps = recordedGaps(history.set(), next.generation(), store);
         if (new WalHistory(history, next.generation(), store).connects(earlier.point(), next)) {
           gaps.unmark(earlier);
         } else {
           gaps.mark(earlier);
         }
+      }
+    }
+  }
+
+  /**
+   * Checks the WAL between neighbouring backups once, because no audit runs while archiving is off.
+   * It withdraws no mark, since an audit may have had another reason for it than a missing file.
+   */
+  private void checkEarlierBackups(
+      SetHistory history, List<BaseBackups.Entry> backups, ObjectStore store) {
+    var archives = new HashMap<String, WalHistory>();
+    for (int index = 1; index < backups.size(); index++) {
+      BaseBackups.Entry earlier = backups.get(index - 1);
+      BasePoint next = backups.get(index).point();
+      if (earlier.point().generation().equals(next.generation()) && !known.isWalChecked(earlier)) {
+        WalHistory archive =
+            archives.computeIfAbsent(
+                next.generation(), generation -> new WalHistory(history, generation, store));
+        if (!archive.connects(earlier.point(), next)) {
+          recordedGaps(history.set(), next.generation(), store).mark(earlier);
+        }
+        known.setWalChecked(earlier);
       }
     }
   }

@@ -19,22 +19,12 @@ public final class BaseBackups {
 
   private static final String MANIFEST = "/" + BackupManifest.NAME;
 
-  /** The position key for the location of the WAL archive that continues a backup. */
-  public static final String ARCHIVE = "archive";
-
-  /** The value of {@link #ARCHIVE} if the set didn't archive its WAL to the backup's folder. */
-  public static final String NO_ARCHIVE = "none";
-
   private BaseBackups() {}
 
   /** One base backup. */
   public record Entry(Place place, BackupManifest manifest) {
     public BasePoint point() {
       return BasePoint.of(manifest.position());
-    }
-
-    boolean wasTakenWithoutArchive() {
-      return NO_ARCHIVE.equals(manifest.position().get(ARCHIVE));
     }
 
     private boolean isOf(String generation) {

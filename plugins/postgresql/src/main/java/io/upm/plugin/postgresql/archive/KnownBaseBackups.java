@@ -24,11 +24,21 @@ import java.util.stream.Stream;
  */
 final class KnownBaseBackups {
   private final Map<Place, BackupManifest> manifests = new ConcurrentHashMap<>();
+  private final Set<Place> withCheckedWal = ConcurrentHashMap.newKeySet();
   private volatile boolean hasManifests;
 
   /** Whether the last listing had any manifest, even a refused one. */
   boolean hasManifests() {
     return hasManifests;
+  }
+
+  /** Whether an audit has checked the WAL from this backup to the next one. */
+  boolean isWalChecked(BaseBackups.Entry backup) {
+    return withCheckedWal.contains(backup.place());
+  }
+
+  void setWalChecked(BaseBackups.Entry backup) {
+    withCheckedWal.add(backup.place());
   }
 
   /** Returns the backups of all generations, oldest first. It skips refused manifests. */
@@ -48,6 +58,7 @@ final class KnownBaseBackups {
       }
     }
     manifests.keySet().retainAll(listed);
+    withCheckedWal.retainAll(listed);
     hasManifests = !listed.isEmpty();
     backups.sort(Comparator.comparing(backup -> backup.point().time()));
     return backups;

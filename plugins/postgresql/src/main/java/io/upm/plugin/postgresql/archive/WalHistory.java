@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.records.standby.SetHistory;
 import io.upm.records.standby.SetHistory.Term;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -72,12 +74,15 @@ public final class WalHistory {
 
   /** Whether the WAL is complete between two backups. It lists none of the later files. */
   boolean connects(BasePoint first, BasePoint second) {
-    long lastSegment = second.lsn() / second.segmentBytes();
-    String end = WalReplayPath.segmentName(second.timeline(), lastSegment, second.segmentBytes());
-    WalReplayPath path =
-        archiveOf(lastTerm())
-            .replayPath(first, name -> name.compareTo(end) < 0 ? countVariants(name) : 0);
-    return path.nameAfterEnd(0).compareTo(end) >= 0;
+    String end = WalReplayPath.none(second).name(0);
+    ToIntFunction<String> beforeEnd = name -> name.compareTo(end) < 0 ? countVariants(name) : 0;
+    Predicate<WalReplayPath> reachesEnd = path -> path.nameAfterEnd(0).compareTo(end) >= 0;
+    // Most neighbours are on one timeline. They share a listing, and need no further request.
+    return reachesEnd.test(WalReplayPath.find(first, List.of(), /* newest= */ "", beforeEnd))
+        || new RefusedManifests()
+            .skipping(() -> archiveOf(lastTerm()).replayPath(first, second.time(), beforeEnd))
+            .filter(reachesEnd)
+            .isPresent();
   }
 
   /** Returns a file of a replay path, as a backup with one object. */

@@ -245,7 +245,7 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
       }
       backup.publish(position);
       position.put("backupType", base.isPresent() ? "incremental" : "full");
-      position.put(BaseBackups.ARCHIVE, archiveLocation(generation));
+      position.put("archive", archiveLocation(generation));
       return backup.result(position);
     }
 
@@ -365,7 +365,7 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
           ("point-in-time recovery from this backup is not possible, because"
                   + " spec.env.%s of the UnitSet is not this destination")
               .formatted(ArchiveSettings.DESTINATION));
-      return BaseBackups.NO_ARCHIVE;
+      return "none";
     }
   }
 }

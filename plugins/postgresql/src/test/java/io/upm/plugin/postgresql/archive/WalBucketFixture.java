@@ -36,6 +36,8 @@ abstract class WalBucketFixture implements AgentContext {
   /** An object without a value is not a valid manifest. */
   final Map<String, Optional<BackupManifest>> objects = new ConcurrentSkipListMap<>();
 
+  int requests;
+
   @TempDir Path secret;
   LogArchiveSettings settings;
   ReadyWal ready;
@@ -98,6 +100,7 @@ abstract class WalBucketFixture implements AgentContext {
             getClass().getClassLoader(),
             new Class<?>[] {ObjectStore.class},
             (_, method, given) -> {
+              requests++;
               String prefix = (String) given[0];
               String key = prefix + BackupManifest.NAME;
               return switch (method.getName()) {

@@ -14,7 +14,6 @@ import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,15 +85,56 @@ class WalHistoryTest extends WalBucketFixture {
   }
 
   @Test
-  void theAuditReportsTheTimeBeforeArchivingWasTurnedOn() {
+  void theAuditReportsEachTimeInWhichArchivingWasOff() {
     objects.clear();
-    var unarchived = Map.of(BaseBackups.ARCHIVE, BaseBackups.NO_ARCHIVE);
-    backUp(OWN, new BasePoint("0", 1, SEGMENT_BYTES, minute(1), SEGMENT_BYTES), unarchived);
-    backUp(OWN, new BasePoint("0", 1, 3 * SEGMENT_BYTES, minute(3), SEGMENT_BYTES), unarchived);
-    backUp(OWN, "0", 1, 5, minute(5));
-    IntStream.rangeClosed(3, 5).forEach(segment -> archiveSegment(OWN, 1, segment));
+    IntStream.of(1, 3, 5, 7, 9, 11)
+        .forEach(segment -> backUp(OWN, "0", 1, segment, minute(segment)));
+    IntStream.of(3, 4, 5, 9, 10, 11).forEach(segment -> archiveSegment(OWN, 1, segment));
 
-    assertThat(audit().earlierGaps()).map(Gap::until).containsExactly(minute(3));
+    assertThat(audit().earlierGaps())
+        .map(Gap::until)
+        .containsExactlyInAnyOrder(minute(3), minute(7), minute(9));
+  }
+
+  @Test
+  void walThatIsStillBeingArchivedIsNoGap() {
+    objects.clear();
+    IntStream.of(3, 5, 7).forEach(segment -> backUp(OWN, "0", 1, segment, minute(segment)));
+    archiveSegment(OWN, 1, 3);
+
+    assertThat(audit().earlierGaps()).isEmpty();
+  }
+
+  @Test
+  void aLaterRollbackMakesNoGapBetweenEarlierBackups() {
+    objects.clear();
+    backUp(OWN, "0", 1, 5, minute(1));
+    archiveSegment(OWN, 1, 5);
+    startTimeline(OWN, 2, 6, minute(2));
+    backUp(OWN, "0", 2, 7, minute(3));
+    archiveSegment(OWN, 2, 7);
+    startTimeline(OWN, 3, 4, minute(4));
+    backUp(OWN, "0", 3, 4, minute(5));
+
+    assertThat(audit().earlierGaps()).map(Gap::until).containsExactly(minute(5));
+  }
+
+  @Test
+  void anAuditsRequestsDoNotGrowWithTheBackups() {
+    assertThat(requestsOfTwoAudits(720)).isEqualTo(requestsOfTwoAudits(8));
+  }
+
+  /** Leaves out the one reading of each manifest. All backups are within 4 GiB of WAL. */
+  private List<Integer> requestsOfTwoAudits(int backups) {
+    objects.clear();
+    IntStream.range(0, backups).forEach(one -> backUp(OWN, "0", 1, 3 + one / 4, minute(one)));
+    IntStream.rangeClosed(3, 3 + backups / 4).forEach(segment -> archiveSegment(OWN, 1, segment));
+    var audit = new ArchiveAudit(settings, this, new KnownBaseBackups());
+    requests = 0;
+    audit.run(ready);
+    int first = requests;
+    audit.run(ready);
+    return List.of(first - backups, requests - first);
   }
 
   @Test
@@ -129,16 +169,10 @@ class WalHistoryTest extends WalBucketFixture {
 
   private BasePoint backUp(Place set, String generation, int timeline, long segment, Instant time) {
     var point = new BasePoint(generation, timeline, segment * SEGMENT_BYTES, time, SEGMENT_BYTES);
-    backUp(set, point, Map.of());
-    return point;
-  }
-
-  private void backUp(Place set, BasePoint point, Map<String, String> values) {
-    var position = new HashMap<>(point.position());
-    position.putAll(values);
-    String prefix = set.below(point.time().toString()).prefix();
+    String prefix = set.below(time.toString()).prefix();
     objects.put(prefix + "data.tar", Optional.empty());
-    bucket().publish(prefix, manifest(BaseBackups.METHOD, position, "", "data.tar"));
+    bucket().publish(prefix, manifest(BaseBackups.METHOD, point.position(), "", "data.tar"));
+    return point;
   }
 
   private void startTimeline(Place set, int timeline, int segment, Instant time) {

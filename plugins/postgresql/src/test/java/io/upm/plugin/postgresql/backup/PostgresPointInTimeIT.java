@@ -20,6 +20,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.Health;
 import io.upm.testkit.DataSafety;
@@ -135,24 +136,53 @@ class PostgresPointInTimeIT {
     }
   }
 
-  private static void aGapOutlastsTheNextBackupAndTheAgent(
-      ObjectStoreFixture bench, PostgresUnit source, Map<String, String> beforeGap) {
-    Map<String, String> afterGap = bench.backUp(source, "full");
-    awaitArchived(source);
+  @ParameterizedTest
+  @MethodSource("images")
+  void theTimeBeforeArchivingBeganIsAGap(String image) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
+      PostgresUnit source = bench.unit().start();
+      source.sql("CREATE TABLE t (n int)");
+      Map<String, String> first = bench.backUp(source, "full");
+      source.sql("INSERT INTO t VALUES (1)");
+      Instant betweenBackups = Instant.now();
+      bench.backUp(source, "full");
+      source.stop();
+      bench.archiving(source).start().sql("INSERT INTO t VALUES (2)");
+      bench.backUp(source, "full");
+      awaitArchived(source);
+
+      assertThatThrownBy(() -> bench.restore(bench.unit(), first, betweenBackups.toString()))
+          .hasMessageContaining("is missing");
+      String report = ArchiveReportCodec.textIn(audit(source)).orElseThrow();
+      assertThat(ArchiveReportCodec.parse(report, null).gaps())
+          .as(report)
+          .anyMatch(gap -> gap.covers(betweenBackups));
+    }
+  }
+
+  /** Returns the health that a new agent reports after its first audit. */
+  private static Health audit(PostgresUnit source) {
     try (var archiver = new WalArchiver(source.agent())) {
       archiver.update(source.instance());
       await()
           .atMost(PostgresUnit.PATIENCE)
           .until(() -> archiver.metricValues(source.instance()).containsKey("restorable"));
-      assertThat(archiver.report(source.probe()).facts())
-          .containsEntry(
-              Health.RESTORABLE_UNTIL,
-              "now %s/%s oldest=%s"
-                  .formatted(
-                      beforeGap.get("completeUntil"),
-                      afterGap.get("recoverableFrom"),
-                      beforeGap.get("recoverableFrom")));
+      return archiver.report(source.probe());
     }
+  }
+
+  private static void aGapOutlastsTheNextBackupAndTheAgent(
+      ObjectStoreFixture bench, PostgresUnit source, Map<String, String> beforeGap) {
+    Map<String, String> afterGap = bench.backUp(source, "full");
+    awaitArchived(source);
+    assertThat(audit(source).facts())
+        .containsEntry(
+            Health.RESTORABLE_UNTIL,
+            "now %s/%s oldest=%s"
+                .formatted(
+                    beforeGap.get("completeUntil"),
+                    afterGap.get("recoverableFrom"),
+                    beforeGap.get("recoverableFrom")));
   }
 
   @ParameterizedTest
