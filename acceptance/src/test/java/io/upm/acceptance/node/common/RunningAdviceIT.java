@@ -165,7 +165,7 @@ class RunningAdviceIT {
   }
 
   private void crashes() {
-    var set = started("crashes", "", "memory: 256Mi", "memory: 640Mi");
+    var set = started("crashes", "");
 
     Advised.shell("upm stop crashes -n " + cluster.namespace, "");
     upm.await(set.name(), remedy("START_SET", "Stopped")).type();
@@ -173,17 +173,25 @@ class RunningAdviceIT {
 
     set.run("echo 'written by hand' >>" + MANIFEST);
     // A clean shutdown of Redis 8 would rewrite the manifest.
-    set.run("kill -9 " + set.ask("INFO", "server").replaceFirst("(?s).*process_id:(\\d+).*", "$1"));
+    set.run("kill -9 " + processId(set));
     Advised.Line logs = upm.await(set.name(), remedy("LOGS", "exited with code 1. Engine log: "));
     assertThat(logs.type()).contains("written by hand");
     set.run("sed -i '/written by hand/d' " + MANIFEST);
     upm.awaitWell(set.name());
 
-    assertThat(set.ask("SETRANGE", "large", "300000000", "x")).isEqualTo("300000001");
-    set.change("{\"resources\": {\"limits\": {\"memory\": \"256Mi\"}}}");
-    awaitOutOfMemory(set).edit("s/memory: 256Mi/memory: 640Mi/");
+    // A limit can't be lowered below the data's size, so the data grow behind the server's back.
+    set.run(
+        "printf '*4\\r\\n$8\\r\\nSETRANGE\\r\\n$5\\r\\nlarge\\r\\n$9\\r\\n300000000\\r\\n$1\\r\\nx\\r\\n'"
+            + " >>\"$(ls -v %s | tail -n 1)\""
+                .formatted(MANIFEST.replace("manifest", "*.incr.aof")));
+    set.run("kill " + processId(set));
+    awaitOutOfMemory(set).edit("s/memory: 256Mi/memory: 1Gi/");
     upm.awaitWell(set.name());
     assertThat(set.ask("STRLEN", "large")).isEqualTo("300000001");
+  }
+
+  private static String processId(SmallRedis set) {
+    return set.ask("INFO", "server").replaceFirst("(?s).*process_id:(\\d+).*", "$1");
   }
 
   /** Depending on the node's cgroups, the kernel kills the engine alone or its whole container. */
