@@ -142,17 +142,18 @@ class DeclaredDatabasesIT {
         "more",
         UNIT,
         "set-variable",
-        "variables: {max_connections: \"123\", slow_query_log: true}");
+        "variables: {max_connections: \"123\", slow_query_log: false}");
 
     GenericKubernetesResource call = calls.awaitEnd("more");
 
     assertThat(Cluster.at(call, "status", "phase")).isEqualTo("Succeeded");
     assertThat(Cluster.at(call, "status", "result")).isEqualTo("Success");
     assertThat(Cluster.at(call, "status", "values"))
-        .isEqualTo(Map.of("max_connections", "123", "slow_query_log", "1"));
+        .isEqualTo(Map.of("max_connections", "123", "slow_query_log", "0"));
     assertThat(cluster.is("GrpcCall", "more", "Complete")).isTrue();
-    assertThat(database.read("SELECT @@GLOBAL.max_connections, @@GLOBAL.slow_query_log").getFirst())
-        .isEqualTo("123");
+    assertThat(
+            database.read("SELECT CONCAT(@@GLOBAL.max_connections, ' ', @@GLOBAL.slow_query_log)"))
+        .containsExactly("123 0");
     assertThat(cluster.pidOf(UNIT, "mysql", "mysqld")).isEqualTo(server);
   }
 
