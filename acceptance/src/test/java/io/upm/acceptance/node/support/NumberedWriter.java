@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import io.upm.testkit.DataSafetyError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -68,15 +69,23 @@ public final class NumberedWriter implements AutoCloseable {
 
   /** Waits until the server has every acknowledged row. */
   public static void awaitRows(Cluster cluster, Ledger ledger, Set<Long> acknowledged) {
-    cluster.awaitData(
-        "the server has all %d acknowledged rows".formatted(acknowledged.size()),
-        () -> {
-          try {
-            return missing(ledger, acknowledged).isEmpty();
-          } catch (IOException e) {
-            return false;
-          }
-        });
+    var lastResult = new AtomicReference<String>("No read has ended.");
+    try {
+      cluster.awaitData(
+          "the server has all %d acknowledged rows".formatted(acknowledged.size()),
+          () -> {
+            try {
+              int lacking = missing(ledger, acknowledged).size();
+              lastResult.set("The last read lacked %d rows.".formatted(lacking));
+              return lacking == 0;
+            } catch (IOException e) {
+              lastResult.set("The last read failed: %s.".formatted(e));
+              return false;
+            }
+          });
+    } catch (DataSafetyError e) {
+      throw new DataSafetyError(lastResult.get() + " " + e.getMessage(), e.getCause());
+    }
   }
 
   /** Returns the acknowledged rows that the server lacks. */
