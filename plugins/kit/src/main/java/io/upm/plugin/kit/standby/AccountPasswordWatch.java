@@ -44,14 +44,14 @@ final class AccountPasswordWatch {
   }
 
   void report(StandbyUnit unit, StandbyReply.Draft status) {
-    if (unit.hasElapsed(CHECK_INTERVAL, lastCheck)) {
+    // A difference from before the last logs would set back a Secret that another unit has updated.
+    if (unit.hasElapsed(CHECK_INTERVAL, lastCheck) || !differingFromSecret(unit).isEmpty()) {
       check(unit, status);
+      status.passwords = differingFromSecret(unit);
     }
     if (mismatch.isEmpty() && agreesWithServer(unit)) {
       awaitedSince = Optional.empty();
     }
-    status.passwords =
-        SharedPasswords.differing(inServer, new DesiredPasswords(unit.agent().accounts()));
     if (!status.passwords.isEmpty()) {
       status.notice =
           Optional.of(
@@ -61,6 +61,10 @@ final class AccountPasswordWatch {
         .passwordsFailure()
         .or(() -> mismatch)
         .ifPresent(notice -> status.notice = Optional.of(notice));
+  }
+
+  private Map<String, String> differingFromSecret(StandbyUnit unit) {
+    return SharedPasswords.differing(inServer, new DesiredPasswords(unit.agent().accounts()));
   }
 
   /** Whether the unit could take over without changing a password. */

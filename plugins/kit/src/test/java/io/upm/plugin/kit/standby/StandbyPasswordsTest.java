@@ -70,6 +70,23 @@ class StandbyPasswordsTest {
     assertThat(west.followed.orElseThrow().passwordsOf(ADMIN)).contains(Password.of("second"));
   }
 
+  /** Another unit was faster, so the Secret has changed already. Busy rounds take no second. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aUnitThatHasJustCaughtUpDoesNotSetTheSecretBack(boolean isMountedBeforeCheck) {
+    rotate("second");
+    if (isMountedBeforeCheck) {
+      west.secret.put(ADMIN, "second");
+    }
+    west.now = west.now.plusSeconds(3);
+    west.runRound();
+
+    west.secret.put(ADMIN, "second");
+    replay("second");
+    west.runRound();
+    assertThat(reported()).isEmpty();
+  }
+
   @Test
   void aSeedGetsAPasswordFromBeforeTheSourceHadAStandbyAndItsKey() throws IOException {
     east.secret.put(ADMIN, "second");
