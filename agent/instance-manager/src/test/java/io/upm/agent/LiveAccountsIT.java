@@ -37,6 +37,23 @@ class LiveAccountsIT {
   }
 
   @Test
+  void anEngineWithOnePasswordReportsNoOverlapPeriod() throws Exception {
+    try (var pod = new Pod()) {
+      ready(pod);
+      Files.createFile(pod.container().data().resolve("single"));
+      Path closed = Files.createFile(pod.container().data().resolve("closed"));
+      pod.container().password("root", "other");
+      accounts(pod, "waits", report -> !report.getAwaits().isEmpty());
+
+      Files.delete(closed);
+
+      AccountsReport done = accounts(pod, "applied", report -> report.getAwaits().isEmpty());
+      assertThat(done.getFormerUntilMillis()).isZero();
+      assertThat(takes(pod)).isEqualTo("other");
+    }
+  }
+
+  @Test
   void oneThatCannotBeUsedChangesNothingAndRevertingHeals() throws Exception {
     try (var pod = new Pod()) {
       ready(pod);

@@ -8,8 +8,9 @@ import java.util.Optional;
  * {@link AgentContext#accounts()} has the passwords that the engine was last seen to accept, and
  * switches to the new ones only when {@link #change} has completed.
  *
- * <p>An engine with only one password for each account replaces it in {@link #change}, and has
- * nothing to do in {@link #settle}. Its clients are refused until they have reread the Secret.
+ * <p>An engine with only one password for each account replaces it in {@link #change}, has nothing
+ * to do in {@link #settle}, and says so in {@link #acceptsPrevious}. Its clients are refused until
+ * they have reread the Secret.
  *
  * <p>Every call must be idempotent. It may follow a call that was interrupted at any point, in this
  * process or in an earlier one.
@@ -37,4 +38,13 @@ public interface LiveAccounts {
    * @throws io.upm.spi.PluginException if the engine can't be queried
    */
   Optional<String> settle(Instance instance, Accounts former);
+
+  /**
+   * Whether the engine accepts a user's previous password between {@link #change} and {@link
+   * #settle}. If it accepts none of the changed ones, the rotation has no overlap period. Since
+   * 0.1.4.
+   */
+  default boolean acceptsPrevious(Instance instance, String user) {
+    return true;
+  }
 }

@@ -128,10 +128,6 @@ public final class PasswordRotator {
         status = awaiting(awaited.get(), known);
         return;
       }
-      KnownPasswords next = known.withRotationDone(mounted, clock.millis());
-      accounts.store().write(next);
-      status = awaiting("", next);
-      LOG.info("the engine now accepts the Secret's passwords");
     } catch (PluginException e) {
       if (e.kind() != PluginException.Kind.USER) {
         throw e;
@@ -146,13 +142,20 @@ public final class PasswordRotator {
         LOG.warn("the Secret's passwords were refused: {}", reason);
       }
       status = new Status.Accounts(reason, "", previousValidUntil(known));
+      return;
     }
+    KnownPasswords next = known.withRotationDone(mounted, clock.millis());
+    accounts.store().write(next);
+    LOG.info("the engine now accepts the Secret's passwords");
+    discardPreviousIfDue(plugin, instance, next);
   }
 
   /** Discards the previous passwords once clients have had time to switch to the current ones. */
   private void discardPreviousIfDue(ActivePlugin plugin, Instance instance, KnownPasswords known)
       throws IOException {
-    if (known.former().isEmpty() || clock.millis() < previousValidUntil(known)) {
+    if (known.former().isEmpty()
+        || (clock.millis() < previousValidUntil(known)
+            && acceptsAnyPrevious(plugin, instance, known))) {
       status = awaiting("", known);
       return;
     }
@@ -171,8 +174,18 @@ public final class PasswordRotator {
     LOG.info("the engine no longer accepts the previous passwords");
   }
 
-  private static Optional<String> callPlugin(
-      ActivePlugin plugin, String description, Function<LiveAccounts, Optional<String>> call) {
+  private static boolean acceptsAnyPrevious(
+      ActivePlugin plugin, Instance instance, KnownPasswords known) {
+    return callPlugin(
+        plugin,
+        "check for an overlap period",
+        live ->
+            known.former().keySet().stream()
+                .anyMatch(user -> live.acceptsPrevious(instance, user)));
+  }
+
+  private static <T> T callPlugin(
+      ActivePlugin plugin, String description, Function<LiveAccounts, T> call) {
     return plugin
         .lifecycle()
         .call(description, lifecycle -> call.apply(lifecycle.liveAccounts().orElseThrow()));

@@ -15,7 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Records the root passwords that the engine accepts in the file {@code takes} on the data volume.
  * The password {@code no} is rejected. A password that starts with {@code slow} blocks while the
- * file {@code slow} exists. Nothing changes while the file {@code closed} exists.
+ * file {@code slow} exists. Nothing changes while the file {@code closed} exists. With the file
+ * {@code single}, it declares that it has no overlap period.
  */
 record TestLiveAccounts(Accounts accounts) implements LiveAccounts {
   @Override
@@ -40,6 +41,11 @@ record TestLiveAccounts(Accounts accounts) implements LiveAccounts {
   public Optional<String> settle(Instance instance, Accounts former) {
     write(instance, root(accounts));
     return Optional.empty();
+  }
+
+  @Override
+  public boolean acceptsPrevious(Instance instance, String user) {
+    return Files.notExists(instance.layout().data().resolve("single"));
   }
 
   private static String root(Accounts accounts) {

@@ -90,6 +90,11 @@ public record AdminPassword(Accounts currentAccounts) implements LiveAccounts {
     return Optional.empty();
   }
 
+  @Override
+  public boolean acceptsPrevious(Instance instance, String user) {
+    return !Distribution.isOpenSearch(instance);
+  }
+
   private static void storeInSecurityIndex(Instance instance, Password password) {
     RestApi api = LocalServer.of(instance).connect().withTimeout(Duration.ofSeconds(10));
     LocalClusterState.requireClusterUuid(api);

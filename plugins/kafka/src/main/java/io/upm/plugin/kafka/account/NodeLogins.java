@@ -86,4 +86,9 @@ public record NodeLogins(Accounts current) implements LiveAccounts {
     write(instance, List.of(current));
     return Optional.empty();
   }
+
+  @Override
+  public boolean acceptsPrevious(Instance instance, String user) {
+    return user.equals(instance.user(KafkaEngine.NODE));
+  }
 }

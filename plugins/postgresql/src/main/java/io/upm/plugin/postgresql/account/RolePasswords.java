@@ -107,4 +107,9 @@ public final class RolePasswords implements LiveAccounts {
   public Optional<String> settle(Instance instance, Accounts previous) {
     return Optional.empty();
   }
+
+  @Override
+  public boolean acceptsPrevious(Instance instance, String user) {
+    return false;
+  }
 }

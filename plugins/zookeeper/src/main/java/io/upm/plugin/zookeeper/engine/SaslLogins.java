@@ -91,6 +91,11 @@ public final class SaslLogins implements LiveAccounts {
     return Optional.empty();
   }
 
+  @Override
+  public boolean acceptsPrevious(Instance instance, String user) {
+    return false;
+  }
+
   private static String text(Instance instance, Accounts from) {
     var users = new StringBuilder();
     for (Account account : List.of(ZookeeperEngine.ADMIN, ZookeeperEngine.APPLICATION)) {
