@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /** Reads from a mock object store on this machine. */
 class BucketReadsIT {
   private static final String FOLDER = "<Prefix>a/b/20261122T020000Z-b-0/</Prefix>";
-  private static final String MANIFEST = "{\"ended\":\"2026-11-22T02:01:00Z\",\"position\":{%s}}";
+  private static final String MANIFEST =
+      "{\"engine\":\"mysql\",\"ended\":\"2026-11-22T02:01:00Z\",\"position\":{%s}}";
 
   private final HttpServer server;
   private final AtomicInteger requests = new AtomicInteger();
@@ -67,7 +68,7 @@ class BucketReadsIT {
   /** Only the injected resolver knows the name, so a second look-up would fail. */
   @Test
   void connectsToTheAddressThatItHasChecked() {
-    assertThat(read("shop")).hasSize(1);
+    assertThat(read("shop")).flatMap(StoredSet::backups).hasSize(1);
   }
 
   @Test
