@@ -121,5 +121,7 @@ test('a page that gets no answer says so', async () => {
   const page = await openAs('vera', '/databases', {
     before: (opened) => opened.route('**/api/v1/unitsets*', () => undefined),
   });
+  // The message comes eight seconds after the list has begun to load, which a busy machine delays.
+  await see(page.getByRole('link', { name: 'Create database' }));
   await see(page.getByText('slow to answer'));
 });
