@@ -67,6 +67,18 @@ class RecoveryWindowTest {
   }
 
   @Test
+  void roundingDoesNotStartAGapBeforeTheWindow() {
+    Instant from = Instant.parse("2026-11-22T01:00:07.500Z");
+    Instant until = Instant.parse("2026-11-22T01:00:22Z");
+    var window =
+        new RecoveryWindow(
+            from, until, false, List.of(new ArchiveReport.Gap(from, until)), false, null);
+
+    assertThat(window.describe())
+        .contains("from 2026-11-22T01:00:08Z", "except between 2026-11-22T01:00:08Z");
+  }
+
+  @Test
   void followsWhatThePrimaryReports() {
     assertThat(describe(primary("now"), FULL)).endsWith("to now.");
     assertThat(describe(primary(hour(2)), FULL)).contains("to " + hour(2), "not known");

@@ -46,10 +46,7 @@ public final class BackupText {
               + RecoveryWindow.of(set)
                   .map(window -> "it has logs for point-in-time recovery. " + window.describe())
                   .orElse("no logs are archived, so only these backups can be restored."));
-      set.bases().reversed().stream()
-          .findFirst()
-          .flatMap(set::previousGenerationWarning)
-          .ifPresent(lines::add);
+      lines.addAll(set.earlierGenerationWarnings());
       set.switchoverNote().ifPresent(lines::add);
       set.fencedWarning().ifPresent(lines::add);
     }

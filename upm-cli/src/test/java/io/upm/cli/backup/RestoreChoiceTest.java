@@ -263,6 +263,26 @@ class RestoreChoiceTest {
     assertThat(same.previousGenerationWarning(same.bases().getLast())).isEmpty();
   }
 
+  @Test
+  void theLostDatabaseIsStillNamedAfterAnEmptyOneWasReplaced() {
+    var set =
+        new StoredSet(
+            "shop",
+            "orders",
+            List.of(
+                backup("older", Content.FULL, "01:00", "first"),
+                backup("lost", Content.FULL, "02:00", "first"),
+                backup("empty", Content.FULL, "12:00", "second"),
+                backup("restored", Content.FULL, "13:00", "third")),
+            false);
+
+    assertThat(BackupText.lines(List.of(set)))
+        .filteredOn(line -> line.contains("To restore the earlier database"))
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("--backup empty --until latest"),
+            line -> assertThat(line).endsWith("--backup lost --until latest"));
+  }
+
   private static StoredBackup backup(String id, Content content, String time) {
     return backup(id, content, time, "");
   }

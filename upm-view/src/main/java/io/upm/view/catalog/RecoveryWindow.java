@@ -153,7 +153,8 @@ public record RecoveryWindow(
     String exceptions =
         gaps.stream()
             .map(gap ->
-                ", except between %s and %s".formatted(seconds(gap.from()), seconds(gap.until())))
+                ", except between %s and %s"
+                    .formatted(later(first, seconds(gap.from())), seconds(gap.until())))
             .collect(Collectors.joining());
     if (lacksReport()) {
       return "The end of the archived logs is unknown. A restore can reach times from %s%s."

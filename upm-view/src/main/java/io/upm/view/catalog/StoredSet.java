@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +146,18 @@ public record StoredSet(
         .map(earlier ->
             "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
                 .formatted(path(), earlier.id()));
+  }
+
+  /**
+   * Returns such a note for each earlier database, because the previous one may have been empty.
+   */
+  public List<String> earlierGenerationWarnings() {
+    return Stream.iterate(
+            bases().reversed().stream().findFirst(),
+            Optional::isPresent,
+            last -> last.flatMap(this::lastOfPreviousGeneration))
+        .flatMap(last -> last.flatMap(this::previousGenerationWarning).stream())
+        .toList();
   }
 
   /** Returns this set's folder if a backup is in another one. */
