@@ -200,10 +200,25 @@ public abstract class DisasterRecovery {
     awaitFirstBackup();
 
     upm("delete", "orders", "--delete-volumes", "--yes").expect(0);
+    List<String> ofEmptyDatabase =
+        cluster.list("Backup").stream().map(backup -> backup.getMetadata().getName()).toList();
     assertThat(follow("upm backups")).contains("except between", "To restore the earlier database");
     follow("upm restore orders --continue-backups --from");
 
     awaitOwner("SELECT sum(n) FROM t", "15");
+    follow("upm run orders-0 take-over-backup-folder");
+    backUp();
+    assertThat(follow("upm backups")).contains("--backup " + backupAfterTarget);
+
+    assertThat(ofEmptyDatabase).isNotEmpty();
+    ofEmptyDatabase.forEach(
+        name -> cluster.edit("Backup", name, spec -> spec.put("discard", true)));
+    cluster.await(
+        "the empty database's backups are deleted",
+        () -> ofEmptyDatabase.stream().allMatch(name -> cluster.find("Backup", name).isEmpty()));
+    assertThat(follow("upm backups"))
+        .containsOnlyOnce("To restore the earlier database")
+        .contains("--backup " + backupAfterTarget);
   }
 
   /** Runs the page's command that starts with these words, and returns its output. */
