@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -204,13 +205,16 @@ public abstract class BlockingScenario {
 
   /** Returns the parameter of the advised command. */
   private String awaitBlocker() {
+    // A dump waits only briefly for a lock, so a second look may show no blocked session.
+    var top = new AtomicReference<String>();
     cluster.await(
         "a blocked session",
         Duration.ofSeconds(1),
-        () -> upm("top", "orders").expect(0).out().contains("blocks others"));
-    return upm("top", "orders")
-        .out()
-        .replaceFirst("(?s).*upm run orders-0 terminate-session (\\S+).*", "$1");
+        () -> {
+          top.set(upm("top", "orders").expect(0).out());
+          return top.get().contains("blocks others");
+        });
+    return top.get().replaceFirst("(?s).*upm run orders-0 terminate-session (\\S+).*", "$1");
   }
 
   private static Future<?> update(Connection connection) {
