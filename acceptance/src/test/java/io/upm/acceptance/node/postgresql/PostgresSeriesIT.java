@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.upm.acceptance.node.support.Calls;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.NodeFaults;
+import io.upm.acceptance.node.support.Tool;
 import io.upm.testkit.DataSafety;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,7 @@ class PostgresSeriesIT {
       cluster.await("the user", () -> cluster.is("DatabaseUser", "shop-app", "Ready"));
       awaitAnswer(cluster, "books-readwrite", "CREATE TABLE titles AS SELECT 15 AS n", "SELECT 1");
       awaitAnswer(cluster, "books-readwrite", NAMES, "CREATE TABLE");
+      assertHasTopStatements(cluster);
       assertThatThrownBy(() -> setVersion(cluster)).hasMessageContaining("prepare-upgrade");
 
       var calls = new Calls(cluster, "postgresql");
@@ -96,6 +98,7 @@ class PostgresSeriesIT {
       DataSafety.verify(
           "the standby has the rows from before and after the upgrade",
           () -> awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "32"));
+      assertHasTopStatements(cluster);
       String environment =
           "/proc/%s/environ"
               .formatted(
@@ -106,6 +109,12 @@ class PostgresSeriesIT {
           .contains("TZ=US/Eastern");
       changesOnlyTheImage(cluster, calls);
     }
+  }
+
+  /** The first call creates an extension, which the upgrade has to keep. */
+  private static void assertHasTopStatements(Cluster cluster) {
+    assertThat(new Tool(cluster.namespace).runInProcess("top", SET).expect(0).out())
+        .containsIgnoringCase("Total seconds");
   }
 
   /** The new image is the old one under another name, so the data claims another C library. */

@@ -1,26 +1,17 @@
 package io.upm.plugin.postgresql.activity;
 
 import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.config.PreloadedLibrary;
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.Optional;
 
 /** Installs pg_stat_statements in the maintenance database, whose view covers all databases. */
-public final class StatementStatistics {
+final class StatementStatistics {
   private static final String NAME = "pg_stat_statements";
   private static final String CREATE = "CREATE EXTENSION IF NOT EXISTS " + NAME + " SCHEMA public";
   private static final String SCHEMA =
       "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = '" + NAME + "'";
 
   private StatementStatistics() {}
-
-  /** Returns the lines for the single-user script of a new data directory with these settings. */
-  public static String initialScript(Map<String, String> settings) {
-    return PreloadedLibrary.in(settings).stream().anyMatch(library -> library.name().equals(NAME))
-        ? CREATE + "\n"
-        : "";
-  }
 
   /** The library defines this setting only if it was preloaded. */
   static boolean isLoaded(PostgresSession session) throws SQLException {
@@ -30,8 +21,9 @@ public final class StatementStatistics {
   }
 
   /**
-   * Returns the extension's schema, or empty on a standby that lacks it. Older and restored data
-   * gets the extension here. The library has collected statistics without it.
+   * Returns the extension's schema, or empty on a standby that lacks it. The library has collected
+   * statistics without the extension. It must not be created before a new server's first start: it
+   * would get the OID of a built-in object, and pg_upgrade would fail.
    */
   static Optional<String> findOrInstall(PostgresSession session) throws SQLException {
     if (session.value(SCHEMA).isEmpty() && !session.inRecovery()) {

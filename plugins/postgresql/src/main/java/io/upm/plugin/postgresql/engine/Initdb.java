@@ -2,7 +2,6 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.activity.StatementStatistics;
 import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.SystemRoles;
@@ -57,7 +56,7 @@ public final class Initdb {
             "--huge_pages=off",
             "--log_min_error_statement=panic",
             "postgres"),
-        roles + StatementStatistics.initialScript(settings),
+        roles,
         TIMEOUT);
     FastChecksums.choose(directory);
   }

@@ -38,6 +38,7 @@ class PostgresDeclaredSettingsIT {
                 "DO $$BEGIN PERFORM pg_sleep(1.1); ALTER ROLE app PASSWORD 'hidden-3'; END$$"));
       }
 
+      assertThat(topStatements(unit)).contains("AS slow");
       assertThat(unit.value("SELECT string_agg(query, ' ') FROM public.pg_stat_statements"))
           .contains("AS slow")
           .doesNotContain("hidden-");
