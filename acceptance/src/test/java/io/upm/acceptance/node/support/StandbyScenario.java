@@ -182,7 +182,11 @@ public abstract class StandbyScenario extends StandbyFixture {
     standby.awaitRowsOnAllUnits(archived);
     // Without its archive in the bucket, the standby can't get the source's last commits.
     standby.tool.runInProcess("stop", SET).expect(0);
+    // An agent keeps fetching logs for a few seconds after its server has stopped.
+    standby.replacePods();
     Set<Long> unarchived = source.writeRows();
+    // The source could otherwise archive these rows after its archive has been moved.
+    flushArchive();
     source.tool.runInProcess("stop", SET).expect(0);
     standby.cluster.await("a stopped standby raises no alert", () -> !standby.hasLagMetric());
     Path archive = archiveOf(source);

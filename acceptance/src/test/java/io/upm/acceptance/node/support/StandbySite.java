@@ -141,6 +141,24 @@ final class StandbySite implements AutoCloseable {
     return IntStream.range(0, units).mapToObj(ordinal -> SET + "-" + ordinal).toList();
   }
 
+  /** Deletes the units' Pods, and waits until others have their names. */
+  void replacePods() {
+    List<String> old =
+        unitNames().stream()
+            .map(unit -> cluster.pod(unit).orElseThrow().getMetadata().getUid())
+            .toList();
+    unitNames()
+        .forEach(
+            unit -> cluster.client.pods().inNamespace(cluster.namespace).withName(unit).delete());
+    cluster.await(
+        "new Pods",
+        () ->
+            unitNames().stream()
+                .map(cluster::pod)
+                .allMatch(pod ->
+                    pod.filter(one -> !old.contains(one.getMetadata().getUid())).isPresent()));
+  }
+
   /** Returns the folders with data that a new copy has replaced. */
   String replacedData() {
     return unitNames().stream()
