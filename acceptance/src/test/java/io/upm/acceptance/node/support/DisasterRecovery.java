@@ -2,6 +2,7 @@ package io.upm.acceptance.node.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.upm.acceptance.docs.PageCommands;
 import io.upm.acceptance.docs.Pages;
 import java.io.IOException;
@@ -200,8 +201,7 @@ public abstract class DisasterRecovery {
     awaitFirstBackup();
 
     upm("delete", "orders", "--delete-volumes", "--yes").expect(0);
-    List<String> ofEmptyDatabase =
-        cluster.list("Backup").stream().map(backup -> backup.getMetadata().getName()).toList();
+    List<ObjectMeta> ofEmptyDatabase = backupObjects();
     String listing = follow("upm backups");
     assertThat(listing).contains("except between", "To restore the earlier database");
     String hint = listing.replaceFirst("(?s).*(--backup \\S+).*", "$1");
@@ -214,13 +214,19 @@ public abstract class DisasterRecovery {
 
     assertThat(ofEmptyDatabase).isNotEmpty();
     ofEmptyDatabase.forEach(
-        name -> cluster.edit("Backup", name, spec -> spec.put("discard", true)));
+        backup -> cluster.edit("Backup", backup.getName(), spec -> spec.put("discard", true)));
+    // A schedule may use a deleted backup's name again within the same minute.
+    List<String> uids = ofEmptyDatabase.stream().map(ObjectMeta::getUid).toList();
     cluster.await(
         "the empty database's backups are deleted",
-        () -> ofEmptyDatabase.stream().allMatch(name -> cluster.find("Backup", name).isEmpty()));
+        () -> backupObjects().stream().map(ObjectMeta::getUid).noneMatch(uids::contains));
     assertThat(follow("upm backups"))
         .containsOnlyOnce("To restore the earlier database")
         .contains(hint);
+  }
+
+  private List<ObjectMeta> backupObjects() {
+    return cluster.list("Backup").stream().map(backup -> backup.getMetadata()).toList();
   }
 
   /** Runs the page's command that starts with these words, and returns its output. */
