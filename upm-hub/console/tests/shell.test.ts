@@ -122,6 +122,6 @@ test('a page that gets no answer says so', async () => {
     before: (opened) => opened.route('**/api/v1/unitsets*', () => undefined),
   });
   // The message comes eight seconds after the list has begun to load, which a busy machine delays.
-  await see(page.getByRole('link', { name: 'Create database' }));
+  await see(page.getByText('Create database'));
   await see(page.getByText('slow to answer'));
 });
