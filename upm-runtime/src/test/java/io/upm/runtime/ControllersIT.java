@@ -19,15 +19,22 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Tests the UnitSet and Unit controllers against a real API server. Nodes and agents are simulated.
  */
 @Tag("side-by-side")
 @Tag("quick")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ControllersIT extends WithControllers {
+  /** These tests run last, because the garbage collector discovers new CRDs only every 30 s. */
+  private static final int NEEDS_GARBAGE_COLLECTOR = Order.DEFAULT + 1;
+
   private static final String INSTANCE = "app.kubernetes.io/instance";
 
   @Test
@@ -54,6 +61,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
+  @Order(NEEDS_GARBAGE_COLLECTOR)
   void scalesOutAndInAndKeepsThePvcs() {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
@@ -144,6 +152,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
+  @Order(NEEDS_GARBAGE_COLLECTOR)
   void deletesPvcsOfRemovedUnitsWhenAskedTo() {
     String policy = "spec/persistentVolumeClaimRetentionPolicy={whenScaled: Delete}";
     scene.cluster().apply("db", policy);
@@ -158,6 +167,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
+  @Order(NEEDS_GARBAGE_COLLECTOR)
   void leavesNothingButThePvcs() {
     scene.cluster().apply("db", "spec/externalService={}", "spec/unitService={}");
     scene.awaitReady("db", 3);
@@ -176,6 +186,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
+  @Order(NEEDS_GARBAGE_COLLECTOR)
   void leavesNothingAtAllWhenAskedTo() {
     scene.cluster().apply("db", "spec/persistentVolumeClaimRetentionPolicy={whenDeleted: Delete}");
     scene.awaitReady("db", 3);
@@ -271,6 +282,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
+  @Order(NEEDS_GARBAGE_COLLECTOR)
   void runsAUnitMadeByHand() {
     scene.cluster().applyUnit("solo-0");
 
