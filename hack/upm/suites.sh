@@ -147,9 +147,9 @@ is_quick() {
   if [[ $1 == */* ]]; then has_tag "${1#*/}" quick; else [[ " ${SLOW_SUITES[*]} " != *" $1 "* ]]; fi
 }
 
-# is_shortened TARGET: whether this run leaves out some of its tests: a plugin's mutants and most of its simulated histories, and the Go tests
+# is_shortened TARGET: whether this run leaves out some of its tests: the mutants and most histories of the simulations, and the Go tests
 # of the agent that start an S3 server. The gate shortens two classes.
-is_shortened() { is_shortened_by_gate "$1" || { ((DEFAULT_TIER)) && [[ " agent ${ENGINES[*]} " == *" $1 "* ]]; }; }
+is_shortened() { is_shortened_by_gate "$1" || { ((DEFAULT_TIER)) && [[ " acceptance agent ${ENGINES[*]} " == *" $1 "* ]]; }; }
 
 # engine_of TARGET: prints the engine whose own behaviour it tests, or "any".
 engine_of() { engine_of_file "${CLASS_FILE[${1#*/}]:-}"; }
