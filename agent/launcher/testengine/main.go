@@ -72,6 +72,10 @@ func serve(config map[string]string, data, socket string) {
 	journal(data, "ready")
 
 	<-stops
+	if config["first-stop"] == "refused" {
+		journal(data, "refused")
+		<-stops
+	}
 	pause(config["stop-delay"])
 	journal(data, "stop")
 	fmt.Println("testengine stops")

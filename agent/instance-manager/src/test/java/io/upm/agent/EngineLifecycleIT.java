@@ -156,6 +156,31 @@ class EngineLifecycleIT {
   }
 
   @Test
+  void repeatsTheStopSignalForAnEngineThatMayRefuseIt() throws Exception {
+    assertThat(journalAfterARefusedStop(20, "may-refuse-stop"))
+        .containsExactly("start", "ready", "refused", "stop");
+  }
+
+  /** For some engines, such as PgBouncer, a second signal would disconnect all clients. */
+  @Test
+  void signalsOtherEnginesOnlyOnce() throws Exception {
+    assertThat(journalAfterARefusedStop(6)).containsExactly("start", "ready", "refused");
+  }
+
+  private static List<String> journalAfterARefusedStop(int budgetSeconds, String... resources)
+      throws Exception {
+    try (var pod = new Pod()) {
+      pod.container().stopBudget(budgetSeconds);
+      pod.container().mount(pod.container().document(1, true, Map.of("first-stop", "refused")));
+      pod.container().start();
+      pod.runtime().pushAndActivate(pod.plugin("1.0.0", resources));
+      pod.awaitReady();
+      assertThat(pod.container().stop()).isZero();
+      return pod.container().journal();
+    }
+  }
+
+  @Test
   void agentThatDiesWhileItStopsTheEngineIsReplacedByOneThatGoesOn() throws Exception {
     try (var pod = Pod.ready(Map.of("stop-delay", "3s"))) {
       ProcessHandle agent = pod.container().agent();

@@ -76,6 +76,15 @@ public interface EngineLifecycle extends AutoCloseable {
   StopRequest stop(Instance instance, Duration budget);
 
   /**
+   * Whether the engine may refuse a shutdown and keep running. The agent then repeats the signal of
+   * {@link #stop} every two seconds, until the grace period is over. Leave this false if a second
+   * signal forces the shutdown.
+   */
+  default boolean mayRefuseStop() {
+    return false;
+  }
+
+  /**
    * Checks the engine's health. It must limit itself to 3 seconds, and must not throw if the engine
    * is unavailable.
    */

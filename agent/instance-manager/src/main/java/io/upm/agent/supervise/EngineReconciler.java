@@ -317,9 +317,14 @@ final class EngineReconciler {
           engine.stop(
               StopRequests.request(target, terminating ? stopBudget : RELAXED_STOP_TIMEOUT),
               System.nanoTime());
+      case AWAIT_STOP -> {
+        if (StopRequests.mayBeRefused(target)) {
+          engine.repeatStopSignal(System.nanoTime());
+        }
+      }
       case KILL -> engine.kill();
       case WATCH -> checkRunningEngine(target);
-      case AWAIT_DOCUMENT, AWAIT_PLUGIN, AWAIT_RESTORE, PAUSE, AWAIT_STOP, REST, FINISH -> {
+      case AWAIT_DOCUMENT, AWAIT_PLUGIN, AWAIT_RESTORE, PAUSE, REST, FINISH -> {
         // There is nothing to do. The status says what is awaited.
       }
     }

@@ -16,11 +16,14 @@ import org.slf4j.LoggerFactory;
 /** Tracks the current run of the engine, and whether it was signalled to stop. Not thread-safe. */
 final class EngineState {
   private static final Logger LOG = LoggerFactory.getLogger(EngineState.class);
+  private static final Duration SIGNAL_INTERVAL = Duration.ofSeconds(2);
 
   private final DetachedEngine engine;
   private @Nullable EngineRun run;
   private long sinceNanos;
   private boolean stopping;
+  private StopRequest.Signal stopSignal = StopRequest.Signal.TERM;
+  private long signalledNanos;
   private long deadlineNanos;
   private boolean killed;
   private boolean answered;
@@ -118,11 +121,21 @@ final class EngineState {
   void stop(StopRequest request, long nowNanos) throws IOException {
     engine.signal(request.signal());
     stopping = true;
+    stopSignal = request.signal();
+    signalledNanos = nowNanos;
     deadlineNanos = nowNanos + request.patience().toNanos();
     LOG.info(
         "stopping the engine with signal {} and a grace period of {} s",
         request.signal(),
         request.patience().toSeconds());
+  }
+
+  /** Sends the stop signal again, unless the last one is recent. */
+  void repeatStopSignal(long nowNanos) throws IOException {
+    if (nowNanos - signalledNanos >= SIGNAL_INTERVAL.toNanos()) {
+      signalledNanos = nowNanos;
+      engine.signal(stopSignal);
+    }
   }
 
   /** Shortens a running grace period to the budget, because the container is terminating. */

@@ -2,6 +2,7 @@ package io.upm.agent.supervise;
 
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.StopRequest;
 import java.time.Duration;
 import java.util.Objects;
@@ -36,5 +37,20 @@ final class StopRequests {
     return request.patience().compareTo(budget) > 0
         ? new StopRequest(request.signal(), budget)
         : request;
+  }
+
+  /** Returns whether the signal must be repeated. Without a plugin, that isn't known to be safe. */
+  static boolean mayBeRefused(Optional<EngineTarget> target) {
+    try {
+      return target.isPresent()
+          && target
+              .get()
+              .plugin()
+              .lifecycle()
+              .call("mayRefuseStop", EngineLifecycle::mayRefuseStop);
+    } catch (PluginException | PluginFault e) {
+      LOG.warn("the plugin failed to report whether a stop may be refused: {}", e.getMessage());
+      return false;
+    }
   }
 }

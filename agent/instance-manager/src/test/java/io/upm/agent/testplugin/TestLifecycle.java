@@ -112,6 +112,11 @@ final class TestLifecycle implements EngineLifecycle {
   }
 
   @Override
+  public boolean mayRefuseStop() {
+    return hasFault("may-refuse-stop");
+  }
+
+  @Override
   public Health probe(Instance instance) {
     if (hasFault("fills-heap")) {
       var hoard = new ArrayList<byte[]>();

@@ -47,6 +47,7 @@ public final class TestPlugin implements EnginePlugin {
                         "tag",
                         "start-delay",
                         "stop-delay",
+                        "first-stop",
                         "bad",
                         "check-dies",
                         TestLiveParameters.PARAMETER)

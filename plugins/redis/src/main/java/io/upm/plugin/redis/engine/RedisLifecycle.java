@@ -186,6 +186,15 @@ public final class RedisLifecycle implements EngineLifecycle {
     return new StopRequest(StopRequest.Signal.TERM, budget);
   }
 
+  /**
+   * Redis cancels a shutdown if it can't write its snapshot, and during its first AOF rewrite. A
+   * replica starts that rewrite when a full sync ends, which can be just after {@link #stop}.
+   */
+  @Override
+  public boolean mayRefuseStop() {
+    return true;
+  }
+
   @Override
   public Health probe(Instance instance) {
     Health health =

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -90,6 +91,31 @@ final class FileAssumptionsIT {
     DataSafety.verify(
         "the restarted server loads every key",
         () -> await().atMost(AskedRedis.PATIENCE).until(() -> server.info().keys() == KEYS));
+  }
+
+  /** server.c, sigShutdownHandler: only a second SIGINT forces the exit. */
+  @Test
+  void aSecondSigtermDoesNotEndTheWaitForALaggingReplica() throws RedisFailure {
+    AskedRedis source = bench.start("--shutdown-timeout", "60", "--repl-diskless-sync-delay", "0");
+    AskedRedis replica = bench.start("--replicaof", "127.0.0.1 " + source.port());
+    await().atMost(AskedRedis.PATIENCE).until(() -> replica.info().is("master_link_status", "up"));
+    replica.call("CLIENT", "PAUSE", "60000", "WRITE");
+    source.call("SET", "k", "v");
+    var terminate = List.of("sh", "-c", "kill " + source.info().get("process_id"));
+    String timeLeft = "shutdown_in_milliseconds";
+    bench.box().exec("0:0", terminate);
+    await().atMost(AskedRedis.PATIENCE).until(() -> !source.info().get(timeLeft).isEmpty());
+
+    assertThat(bench.box().exec("0:0", terminate).getExitCode()).isZero();
+
+    long afterSignal = source.info().number(timeLeft);
+    await()
+        .atMost(AskedRedis.PATIENCE)
+        .until(() -> source.info().number(timeLeft) < afterSignal - 1000);
+    replica.call("CLIENT", "UNPAUSE");
+    DataSafety.verify(
+        "the replica gets the source's last write",
+        () -> await().atMost(AskedRedis.PATIENCE).until(() -> replica.info().keys() == 1));
   }
 
   /** aof.c, loadSingleAppendOnlyFile: loading continues after a failed SELECT. */

@@ -93,6 +93,32 @@ final class PersistenceIT {
     }
   }
 
+  /** A replica starts such a rewrite by itself, at the end of a full sync. */
+  @ParameterizedTest
+  @MethodSource("images")
+  void aRepeatedSignalStopsAServerThatRefusedDuringItsFirstRewrite(String image) {
+    try (RedisUnit unit = RedisUnit.running(image, RedisEngine.STANDALONE, 0)) {
+      unit.call("SET", "kept", "1");
+      unit.lifecycle().stop(unit.instance(), RedisUnit.PATIENCE);
+      unit.call("CONFIG", "SET", "rdb-key-save-delay", "3000000", "appendonly", "no");
+      unit.call("CONFIG", "SET", "appendonly", "yes");
+
+      unit.box().signal("TERM");
+      await().atMost(RedisUnit.PATIENCE).until(() -> unit.box().log().contains("can't exit"));
+      unit.call("SET", "kept", "2");
+      await()
+          .atMost(RedisUnit.PATIENCE)
+          .until(() -> unit.call("INFO", "persistence").contains("aof_rewrite_in_progress:0"));
+
+      assertThat(unit.lifecycle().mayRefuseStop()).isTrue();
+      unit.stop();
+      unit.start();
+      DataSafety.verify(
+          "the restarted server has the last acknowledged value",
+          () -> assertThat(unit.call("GET", "kept")).isEqualTo("2"));
+    }
+  }
+
   /**
    * Each snapshot has a replication offset, and the source's is the oldest here. The restart also
    * enables the AOF on all servers, and an AOF would take precedence.
