@@ -40,7 +40,7 @@ class PagesIT {
 
   @AfterAll
   void removeNamespace() {
-    cluster.close();
+    cluster.closeAfterDryRuns();
   }
 
   static Stream<Pages.Block> manifests() {

@@ -398,6 +398,15 @@ public final class Cluster implements AutoCloseable {
     client.close();
   }
 
+  /**
+   * Closes a namespace that has had only dry runs. It is empty, so nothing can block its deletion,
+   * and nobody waits the 15 s that Kubernetes takes for that.
+   */
+  public void closeAfterDryRuns() {
+    client.namespaces().withName(namespace).delete();
+    client.close();
+  }
+
   private void deleteNamespace() {
     client.namespaces().withName(namespace).delete();
     awaitGone(namespace);

@@ -19,8 +19,8 @@ public abstract class DocumentedCalls {
 
   @Test
   public void admitsEachExampleOrNamesItsReplacement() {
-    try (Cluster cluster = Cluster.inNamespace("acceptance-documented-" + engine)) {
-
+    Cluster cluster = Cluster.inNamespace("acceptance-documented-" + engine);
+    try {
       submit(cluster, "logical-backup", BUCKET + "compression: gzip, encryption: AES256");
       submit(cluster, "logical-backup", BUCKET + "compression: bzip2");
       submit(cluster, "physical-backup", BUCKET + "compression: 'true', parallel: '4'");
@@ -40,6 +40,8 @@ public abstract class DocumentedCalls {
                   "sourceHost: db.example.com, sourcePort: '3306', sourceUser: u, sourcePassword: s3cret, databases: [a], skipTables: ['t.*']"))
           .hasMessageContaining("upm import")
           .hasMessageNotContaining("s3cret");
+    } finally {
+      cluster.closeAfterDryRuns();
     }
   }
 
