@@ -70,7 +70,7 @@ sys.path.append(binding)
 import jobs  # It needs the recipe and those variables.
 
 workers = {
-    "celery": start("celery", sys.executable, "-m", "celery", "--app=jobs", "worker", "--concurrency=1"),
+    "celery": start("celery", sys.executable, "-m", "celery", "--app=jobs", "worker", "--concurrency=1", "--without-gossip"),
     "rq": start("rq", sys.executable, "-c", "import jobs; jobs.work_for_rq()"),
     "bullmq": start("bullmq", "node", HERE / "bullmq.js"),
 }
