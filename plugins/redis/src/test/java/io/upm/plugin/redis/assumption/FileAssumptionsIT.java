@@ -101,7 +101,7 @@ final class FileAssumptionsIT {
     await().atMost(AskedRedis.PATIENCE).until(() -> replica.info().is("master_link_status", "up"));
     replica.call("CLIENT", "PAUSE", "60000", "WRITE");
     source.call("SET", "k", "v");
-    var terminate = List.of("sh", "-c", "kill " + source.info().get("process_id"));
+    var terminate = List.of("sh", "-c", "kill \"$0\"", source.info().get("process_id"));
     String timeLeft = "shutdown_in_milliseconds";
     bench.box().exec("0:0", terminate);
     await().atMost(AskedRedis.PATIENCE).until(() -> !source.info().get(timeLeft).isEmpty());
