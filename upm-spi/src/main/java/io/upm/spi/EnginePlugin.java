@@ -42,7 +42,7 @@ public interface EnginePlugin {
   /**
    * The version of this SPI. A plugin states the range that it needs as {@code plugin.requires}.
    */
-  String SPI_VERSION = "0.1.4";
+  String SPI_VERSION = "0.1.5";
 
   /** Describes the engine. Every call must return the same value. */
   EngineDescriptor descriptor();
