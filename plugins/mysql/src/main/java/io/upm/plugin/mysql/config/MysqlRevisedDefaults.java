@@ -8,10 +8,12 @@ import java.util.Map;
 public final class MysqlRevisedDefaults {
   public static final List<RevisedDefault> ALL =
       List.of(
+          // An agent of 0.4.0 forwards this log with its values.
           new RevisedDefault(
-              "SlowQueryLog",
-              "Slow statements are logged.",
-              Map.of("slow_query_log", "ON", "long_query_time", "1")),
+                  "SlowQueryLog",
+                  "Slow statements are logged.",
+                  Map.of("slow_query_log", "ON", "long_query_time", "1"))
+              .optIn(),
           // The restriction protects statement-based replication, and UPM always logs rows.
           new RevisedDefault(
               "StoredPrograms",

@@ -18,9 +18,16 @@ public final class PostgresRevisedDefaults {
                   "pg_stat_statements.track_utility",
                   "off")),
           new RevisedDefault(
-              "SlowQueryLog",
-              "Slow statements are logged, without their bind parameters.",
-              Map.of("log_min_duration_statement", "1s", "log_parameter_max_length", "0")));
+                  "PrivateLogs",
+                  "Logged statements have no bind parameters.",
+                  Map.of("log_parameter_max_length", "0"))
+              .automatic(),
+          // A server that an agent of 0.4.0 has started logs them with their literals.
+          new RevisedDefault(
+                  "SlowQueryLog",
+                  "Slow statements are logged, without their bind parameters.",
+                  Map.of("log_min_duration_statement", "1s", "log_parameter_max_length", "0"))
+              .optIn());
 
   private PostgresRevisedDefaults() {}
 }
