@@ -40,7 +40,7 @@ function RestoreDialog({
     backup: LATEST,
     until: '',
     storageSize: '',
-    continueBackups: false,
+    continueBackups: true,
   });
   const toTime = values.backup === POINT_IN_TIME;
   const body = {

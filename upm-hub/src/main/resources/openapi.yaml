@@ -3862,7 +3862,7 @@ components:
         before: {$ref: '#/components/schemas/Accident', description: 'Stops just before this listed accident, instead of backup and until.'}
         units: {type: integer}
         storageSize: {type: string}
-        continueBackups: {type: boolean}
+        continueBackups: {type: boolean, description: 'Schedules backups of the new database. By default, only the replacement of a lost database of the same name gets them.'}
         copyDeclared: {type: boolean, description: Declares the original's databases and users in the new set. The users of a copy get new passwords.}
         memory: {type: string, description: Defaults to that of the original.}
         parameters:

@@ -50,7 +50,7 @@ class SameWritesIT extends OnRecordedHub {
   private static final String CHECK =
       ApiProbe.ORDERS + "/switchover-check?peerCluster=local&peerProject=sandbox";
   private static final String LEDGER =
-      "{'name':'ledger','store':'s3','from':'lost/ledger','units':2,'continueBackups':true}";
+      "{'name':'ledger','store':'s3','from':'lost/ledger','units':2}";
   private static final String DEFINITION_OF_0_3 =
       json(
           "{'name':'ledger','spec':{'serviceAccountName':'chosen','storageSize':'1Gi','topology':{'mode':'rpl_sync','service':{'type':'LoadBalancer'}}}}");
@@ -193,13 +193,36 @@ class SameWritesIT extends OnRecordedHub {
           useBucket.run();
           CliUser.Result earlier =
               tool.run(
-                  "restore ledger --from lost/ledger -n shop --store s3 --wait=false --backup 20260122T020000Z-ledger-0");
+                  "restore ledger --from lost/ledger -n shop --store s3 --wait=false --continue-backups=false --backup 20260122T020000Z-ledger-0");
           earlier.ok();
           assertHas(
               stored("shop/unitsets/ledger").path("spec"),
               "{'serviceAccountName':'chosen','networkPolicy':{},'backup':null,'finalBackup':null}");
           patch("shop/unitsets/ledger", earlier.err().replaceFirst("(?s).* -p '([^']*)'.*", "$1"));
           assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
+        });
+  }
+
+  @Test
+  void onlyTheReplacementOfASetWithBackupsIsBackedUpByDefault() throws IOException {
+    String restore = "restore %s --from lost/ledger -n shop --store s3 --wait=false";
+    withBucket(
+        List.of(ledgerCreatedAt("2026-01-01T00:00:00Z", "'backup':{'store':'old'}")),
+        useBucket -> {
+          cluster.reset();
+          useBucket.run();
+          tool.run(restore.formatted("ledger")).ok();
+          tool.run(restore.formatted("copy")).ok();
+          assertHas(stored("shop/unitsets/ledger").path("spec"), "{'backup':{'store':'s3'}}");
+          assertHas(stored("shop/unitsets/copy").path("spec"), "{'backup':null}");
+        });
+    withBucket(
+        List.of(ledgerCreatedAt("2026-01-01T00:00:00Z", "'networkPolicy':{}")),
+        useBucket -> {
+          cluster.reset();
+          useBucket.run();
+          assertThat(tool.run(restore.formatted("ledger")).err()).contains("no scheduled backups");
+          assertHas(stored("shop/unitsets/ledger").path("spec"), "{'backup':null}");
         });
   }
 
@@ -216,7 +239,7 @@ class SameWritesIT extends OnRecordedHub {
           cluster.reset();
           useBucket.run();
           tool.run(
-                  "restore ledger --from lost/ledger -n shop --store s3 --wait=false --continue-backups --backup 20260122T020000Z-ledger-0")
+                  "restore ledger --from lost/ledger -n shop --store s3 --wait=false --backup 20260122T020000Z-ledger-0")
               .ok();
           assertHas(
               stored("shop/unitsets/ledger").path("spec"),

@@ -145,9 +145,12 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--continue-backups",
+      paramLabel = "true|false",
+      arity = "0..1",
+      fallbackValue = "true",
       description =
-          "Turns on spec.backup of the new set, with the same store. A replacement keeps the schedule and retention of the lost set.")
-  private boolean continueBackups;
+          "Turns on spec.backup of the new set, with the same store. That is the default if it replaces a lost set of the same name, whose schedule and retention it keeps.")
+  private @Nullable Boolean continueBackups;
 
   @Option(
       names = "--copy-declared",
@@ -258,7 +261,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Optional.ofNullable(units),
             Optional.ofNullable(storageSize),
             CreatePlanner.Tuning.NONE,
-            continueBackups,
+            Optional.ofNullable(continueBackups),
             copyDeclared ? Optional.of(true) : Optional.empty());
     return new RestorePlanner(
         target,

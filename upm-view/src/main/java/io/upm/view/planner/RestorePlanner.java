@@ -33,6 +33,7 @@ public final class RestorePlanner {
    * @param store empty for a backup that was taken without one
    * @param manifest the UnitSet that the user wrote, instead of one like the original
    * @param namesBackup whether the user chose the backup
+   * @param continueBackups by default, only the replacement of a set that had backups gets them
    * @param copyDeclared by default, only a replacement without a manifest gets the databases and
    *     users
    */
@@ -43,7 +44,7 @@ public final class RestorePlanner {
       Optional<Integer> units,
       Optional<String> storageSize,
       CreatePlanner.Tuning tuning,
-      boolean continueBackups,
+      Optional<Boolean> continueBackups,
       Optional<Boolean> copyDeclared) {}
 
   private final RestoreTarget target;
@@ -84,7 +85,7 @@ public final class RestorePlanner {
     ObjectNode manifest = manifest();
     ObjectNode spec = manifest.withObjectProperty("spec");
     failed.ifPresentOrElse(
-        set -> target.addRetry(plan, set, spec.deepCopy().retain(requestedFields())),
+        set -> target.addRetry(plan, set, spec.deepCopy().retain(requestedFields(set))),
         () -> plan.write(ObjectWrite.create(UnitSet.class, manifest)));
     addDeclared(plan);
     warnOfSource(plan);
@@ -118,7 +119,7 @@ public final class RestorePlanner {
           }
           fields.put("storageSize", size);
         });
-    if (request.continueBackups()) {
+    if (continuesBackups()) {
       backupObstacle()
           .ifPresent(reason -> {
             throw new ViewException(
@@ -175,6 +176,24 @@ public final class RestorePlanner {
     return source.set().name().equals(target.name());
   }
 
+  /**
+   * By default, a set that replaces a lost one is backed up unless that is known to have had no
+   * backups. The backup policy of the user's own manifest stays as it is.
+   */
+  private boolean continuesBackups() {
+    return request
+        .continueBackups()
+        .orElseGet(() ->
+            isReplacement()
+                && backupObstacle().isEmpty()
+                && !manifestHasBackups()
+                && (!knowsPolicies() || originalSpec().has("backup")));
+  }
+
+  private boolean manifestHasBackups() {
+    return request.manifest().filter(given -> given.path("spec").has("backup")).isPresent();
+  }
+
   /** Whether the original's policies are recorded, and need not be estimated. */
   public boolean knowsPolicies() {
     return definition.filter(SetDefinition::recordsPolicies).isPresent();
@@ -186,9 +205,7 @@ public final class RestorePlanner {
         .orElseGet(JsonNodeFactory.instance::objectNode);
   }
 
-  /**
-   * Backups stay off unless requested, so that a drill doesn't write into the original's folder.
-   */
+  /** Omits the backup policy, which a set gets only if it continues the original's backups. */
   private ObjectNode inheritedFields() {
     StoredBackup base = source.choice().base();
     RestoreManifest.requireNoObstacle(base);
@@ -252,7 +269,7 @@ public final class RestorePlanner {
   }
 
   /** Returns the fields that a second attempt changes. */
-  private List<String> requestedFields() {
+  private List<String> requestedFields(UnitSet failed) {
     var fields = new ArrayList<>(List.of("restoreFrom", "version"));
     request.units().ifPresent(_ -> fields.add("units"));
     request.storageSize().ifPresent(_ -> fields.add("storageSize"));
@@ -260,7 +277,9 @@ public final class RestorePlanner {
         .tuning()
         .addTo(JsonNodeFactory.instance.objectNode(), Optional.empty())
         .forEachEntry((field, _) -> fields.add(field));
-    if (request.continueBackups()) {
+    if (request
+        .continueBackups()
+        .orElseGet(() -> failed.getSpec().backup() == null && continuesBackups())) {
       fields.addAll(List.of("backup", "finalBackup"));
     }
     return fields;
@@ -335,7 +354,7 @@ public final class RestorePlanner {
       if (!settings.isEmpty()) {
         warnIfUnauthenticated(plan, source.choice().base(), "Pod settings", settings);
       }
-    } else if (request.continueBackups() && !request.manifest().get().path("spec").has("backup")) {
+    } else if (continuesBackups() && !manifestHasBackups()) {
       policies =
           policies.get("backup") instanceof ObjectNode backup
               ? backup.retain("keepFor")

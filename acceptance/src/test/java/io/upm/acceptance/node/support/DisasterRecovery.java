@@ -63,7 +63,7 @@ public abstract class DisasterRecovery {
 
   /** Returns how the page's commands begin that restore the latest state. */
   public List<String> latestRestore() {
-    return List.of("upm restore orders --continue-backups");
+    return List.of("upm restore orders");
   }
 
   @BeforeAll
@@ -205,7 +205,7 @@ public abstract class DisasterRecovery {
     String listing = follow("upm backups");
     assertThat(listing).contains("except between", "To restore the earlier database");
     String hint = listing.replaceFirst("(?s).*(--backup \\S+).*", "$1");
-    follow("upm restore orders --continue-backups --from");
+    follow("upm restore orders --from");
 
     awaitOwner("SELECT sum(n) FROM t", "15");
     follow("upm run orders-0 take-over-backup-folder");

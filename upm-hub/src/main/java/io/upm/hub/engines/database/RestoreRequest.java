@@ -233,7 +233,7 @@ public final class RestoreRequest {
                 NewSetRequest.size(fields, "memory"),
                 /* cpu= */ Optional.empty(),
                 fields.textMap("parameters")),
-            fields.flag("continueBackups").orElse(false),
+            fields.flag("continueBackups"),
             copyDeclared);
     var planner =
         new RestorePlanner(
@@ -243,7 +243,7 @@ public final class RestoreRequest {
             engines.describe(cluster, source.choice().base().type(), /* pluginVersion= */ ""));
     planner
         .backupObstacle()
-        .filter(_ -> request.continueBackups())
+        .filter(_ -> request.continueBackups().orElse(false))
         .ifPresent(reason -> {
           throw ApiProblem.invalid(
               "continueBackups", reason + " Schedule backups after the restore.");
@@ -296,6 +296,7 @@ public final class RestoreRequest {
         .option("--storage-size", NewSetRequest.size(fields, "storageSize"))
         .flag("--copy-declared", copiesDeclared())
         .flag("--continue-backups", fields.flag("continueBackups").orElse(false))
+        .flag("--continue-backups=false", !fields.flag("continueBackups").orElse(true))
         .in(project);
   }
 }
