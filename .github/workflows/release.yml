@@ -139,7 +139,7 @@ jobs:
           apiVersion: upm.syntropycloud.io/v1alpha1
           kind: BackupStore
           metadata: {name: s3}
-          spec: {bucket: backups, endpoint: "http://$address", secretRef: {name: s3-keys}}
+          spec: {bucket: backups, endpoint: "http://$address", encryption: none, secretRef: {name: s3-keys}}
           YAML
       - name: Test the engine's official image
         run: upm selftest ${{ matrix.engine }} ${{ matrix.architecture == 'amd64' && '--store s3' || '' }}

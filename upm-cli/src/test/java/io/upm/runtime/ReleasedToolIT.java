@@ -61,7 +61,7 @@ class ReleasedToolIT {
               .withName("s3")
               .withNamespace(scene.cluster().namespace())
               .build());
-      store.setSpec(new BackupStoreSpec("backups", null, null, null, null, null, null));
+      store.setSpec(new BackupStoreSpec("backups", null, null, null, null, null, "none"));
       BackupStore created = scene.cluster().client().resource(store).create();
       created.setStatus(
           new BackupStoreStatus(

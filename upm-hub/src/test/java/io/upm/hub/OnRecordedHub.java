@@ -75,7 +75,7 @@ abstract class OnRecordedHub {
   static void addUnusedStore(DirectApiServer server) {
     server.apply(
         pathOf("shop/backupstores/unused"),
-        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupStore, metadata: {name: unused}, spec: {bucket: unused}}");
+        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupStore, metadata: {name: unused}, spec: {bucket: unused, encryption: none}}");
   }
 
   /** Reads an object from the API server. */

@@ -21,7 +21,7 @@ public record RecordedStandbys(DirectApiServer server) {
   public void addStore() {
     server.apply(
         API + "v1alpha1/namespaces/sandbox/backupstores/west",
-        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupStore, metadata: {name: west}, spec: {bucket: backups, prefix: west}}");
+        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupStore, metadata: {name: west}, spec: {bucket: backups, prefix: west, encryption: none}}");
   }
 
   /** Gives an Engine the action by which the hub recognizes that it supports standbys. */

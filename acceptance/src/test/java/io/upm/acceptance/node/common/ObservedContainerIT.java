@@ -49,7 +49,7 @@ class ObservedContainerIT {
         apiVersion: upm.syntropycloud.io/v1alpha1
         kind: BackupStore
         metadata: {name: s3}
-        spec: {bucket: backups, endpoint: '%s', secretRef: {name: keys}}
+        spec: {bucket: backups, endpoint: '%s', encryption: none, secretRef: {name: keys}}
         """
             .formatted(store.endpoint()));
 
