@@ -1,4 +1,4 @@
-# Three members of one ZooKeeper ensemble, of which any one may fail. Clients connect to locks-readwrite:2181.
+# Three members of one ZooKeeper ensemble, of which any one may fail. Clients log in at locks-readwrite:2281, with TLS.
 # UPM generates the passwords in the Secret locks-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet

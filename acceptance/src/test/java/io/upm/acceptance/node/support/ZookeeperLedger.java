@@ -10,13 +10,18 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Writes numbers as znodes, with ZooKeeper's own client. */
-public record ZookeeperLedger(String address) implements Ledger {
+public record ZookeeperLedger(String address, ZookeeperLogin login) implements Ledger {
+  /** Creates a ledger for a set with the passwords of {@link ExampleManifests}. */
+  public ZookeeperLedger(String address) {
+    this(address, ZookeeperLogin.OF_EXAMPLE);
+  }
+
   @Override
   public void prepare() {}
 
   @Override
   public Page open(int connectMillis, int answerMillis) throws IOException {
-    var config = new ZKClientConfig();
+    var config = login.clientConfig();
     config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, String.valueOf(answerMillis));
     return new Znodes(new ZooKeeper(address + ":2181", 10_000, event -> {}, config));
   }

@@ -64,7 +64,7 @@ final class ZookeeperAwkwardData implements EngineAdapter.AwkwardData {
   }
 
   private static ZooKeeper connect(ScenarioSet set) throws IOException {
-    var session = new ZooKeeper(set.address(set.primary()) + ":2181", 30_000, _ -> {});
+    var session = ZookeeperScenariosIT.connect(set);
     session.addAuthInfo("digest", "owner:its-password".getBytes(UTF_8));
     return session;
   }

@@ -4,6 +4,7 @@ import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.GrowthScenario;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.ZookeeperLedger;
+import io.upm.acceptance.node.support.ZookeeperLogin;
 import org.junit.jupiter.api.Tag;
 
 @Tag("side-by-side")
@@ -15,6 +16,7 @@ class ZookeeperGrowthIT extends GrowthScenario {
 
   @Override
   public Ledger client(Cluster cluster, String host) {
-    return new ZookeeperLedger(host);
+    return new ZookeeperLedger(
+        host, new ZookeeperLogin(connection(cluster, "username"), connection(cluster, "password")));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.NodeScenarios;
 import io.upm.acceptance.node.support.ZookeeperLedger;
+import io.upm.acceptance.node.support.ZookeeperLogin;
 import io.upm.testkit.scenario.Applicability;
 import io.upm.testkit.scenario.ScenarioSet;
 import java.io.IOException;
@@ -38,7 +39,20 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public Ledger ledger(ScenarioSet set, String address) {
-    return new ZookeeperLedger(address);
+    return new ZookeeperLedger(address, login(set, address));
+  }
+
+  static ZooKeeper connect(ScenarioSet set) throws IOException {
+    String address = set.address(set.primary());
+    return new ZooKeeper(address + ":" + PORT, 30_000, _ -> {}, login(set, address).clientConfig());
+  }
+
+  /** After a change of the Secret, a member keeps the original password until it restarts. */
+  private static ZookeeperLogin login(ScenarioSet set, String address) {
+    var current = new ZookeeperLogin("client", set.password("client"));
+    return !current.equals(ZookeeperLogin.OF_EXAMPLE) && current.isRefusedAt(address)
+        ? ZookeeperLogin.OF_EXAMPLE
+        : current;
   }
 
   @Override
@@ -89,7 +103,7 @@ class ZookeeperScenariosIT extends NodeScenarios {
   @Override
   public Applicability<Load> heavyLoad() {
     return Applicability.of(set -> {
-      var session = new ZooKeeper(set.address(set.primary()) + ":" + PORT, 30_000, _ -> {});
+      var session = connect(set);
       for (int znode = 0; znode < 60; znode++) {
         session.create(
             "/bulk-",
@@ -130,7 +144,7 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public void assertSafeDefaults(ScenarioSet set, String unit) throws Exception {
-    for (String revealsSessions : List.of("dump", "cons")) {
+    for (String revealsSessions : List.of("dump", "cons", "stat")) {
       assertThat(command(set, unit, revealsSessions)).contains("not in the whitelist");
     }
     assertThat(set.upm("logs", unit).requireSuccess())

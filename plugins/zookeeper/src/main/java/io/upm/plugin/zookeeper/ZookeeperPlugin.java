@@ -1,5 +1,6 @@
 package io.upm.plugin.zookeeper;
 
+import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.volume.DiscardReplaced;
@@ -8,8 +9,10 @@ import io.upm.plugin.zookeeper.action.JoinEnsemble;
 import io.upm.plugin.zookeeper.action.RecoverEnsemble;
 import io.upm.plugin.zookeeper.backup.SnapshotBackup;
 import io.upm.plugin.zookeeper.backup.SnapshotRestore;
+import io.upm.plugin.zookeeper.client.ConnectedClients;
 import io.upm.plugin.zookeeper.cluster.ZookeeperEnsemble;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
+import io.upm.plugin.zookeeper.config.ZookeeperRevisedDefaults;
 import io.upm.plugin.zookeeper.engine.ZookeeperLifecycle;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
@@ -22,6 +25,7 @@ import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
@@ -30,6 +34,7 @@ import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The plugin for ZooKeeper 3.8 and 3.9. */
@@ -47,6 +52,11 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return ZookeeperConfig.insteadOf(name);
+  }
+
+  @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return ZookeeperRevisedDefaults.all();
   }
 
   @Override
@@ -99,6 +109,10 @@ public final class ZookeeperPlugin implements EnginePlugin {
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new AdminCommand(),
+        new AffectedClients(
+            Map.of(
+                ZookeeperRevisedDefaults.REQUIRE_LOGIN,
+                action -> ConnectedClients.of(action.instance()))),
         new JoinEnsemble(context.clock()),
         new RecoverEnsemble(context.clock()),
         new SnapshotBackup(context.clock()),

@@ -18,16 +18,16 @@ import java.util.stream.Collectors;
 /**
  * Sends four-letter-word commands, which need no authentication, to a server.
  *
- * @param tlsOnly the server's port if it is known to run with {@code require_tls}
+ * @param tls the server's TLS port, if it is known. Logins always use it, and commands only if they
+ *     have to
  */
-public record FourLetterWords(
-    String host, int port, Optional<TlsOnlyPort> tlsOnly, Duration timeout) {
+public record FourLetterWords(String host, int port, Optional<TlsPort> tls, Duration timeout) {
   /** A reply may list every session or watch. */
   private static final int MAX_REPLY_BYTES = 1 << 20;
 
   private static final String LOOPBACK = "127.0.0.1";
 
-  /** Creates a client for a server that is not known to require TLS. */
+  /** Creates a client for a server that is not known to offer TLS. */
   public FourLetterWords(String host, int port, Duration timeout) {
     this(host, port, Optional.empty(), timeout);
   }
@@ -68,7 +68,7 @@ public record FourLetterWords(
     String srvr = send("srvr");
     // A socket's timeout of 0 would be none.
     long leftMillis = Math.max(1, timeout.minusNanos(System.nanoTime() - began).toMillis());
-    var rest = new FourLetterWords(host, port, tlsOnly, Duration.ofMillis(leftMillis));
+    var rest = new FourLetterWords(host, port, tls, Duration.ofMillis(leftMillis));
     return ServingMember.parse(srvr, rest.send("conf"));
   }
 
@@ -84,14 +84,14 @@ public record FourLetterWords(
 
   /** Opens a connection for a login. It never uses TLS with an unverified certificate. */
   Socket connectForLogin() throws IOException {
-    return tlsOnly.isPresent()
-        ? MemberTrust.pinnedTo(tlsOnly.get()).startTls(connectTo(tlsOnly.get().number()), host)
+    return tls.isPresent()
+        ? MemberTrust.pinnedTo(tls.get()).startTls(connectTo(tls.get().number()), host)
         : connectTo(port);
   }
 
   private Socket connect() throws IOException {
-    if (tlsOnly.isPresent()) {
-      return connectWithTls(tlsOnly.get().number());
+    if (tls.filter(TlsPort::required).isPresent()) {
+      return connectWithTls(tls.get().number());
     }
     try {
       return connectTo(port);

@@ -14,9 +14,9 @@ import javax.net.ssl.X509TrustManager;
 /** Decides which certificate a server may present, and starts TLS on a connection. */
 final class MemberTrust implements X509TrustManager {
   /**
-   * Only for four-letter commands, which contain no secret and are otherwise sent in plaintext.
-   * Their replies decide the Services' endpoints, so they must also work while an agent is
-   * unreachable, and between a renewal and the agent's report of it.
+   * Only for bare handshakes, and for four-letter commands, which contain no secret. Their replies
+   * decide the Services' endpoints, so they must also work while an agent is unreachable, and
+   * between a renewal and the agent's report of it.
    */
   static final MemberTrust ANY_CERTIFICATE = new MemberTrust(_ -> true);
 
@@ -35,9 +35,9 @@ final class MemberTrust implements X509TrustManager {
   }
 
   /** Accepts only the key that the server's agent has reported. */
-  static MemberTrust pinnedTo(TlsOnlyPort port) {
+  static MemberTrust pinnedTo(TlsPort port) {
     return new MemberTrust(
-        certificate -> TlsOnlyPort.fingerprintOf(certificate).equals(port.fingerprint()));
+        certificate -> TlsPort.fingerprintOf(certificate).equals(port.fingerprint()));
   }
 
   /** The handshake takes place before the first byte is sent. */

@@ -68,6 +68,14 @@ public record Membership(SortedMap<Integer, String> servers, long version) {
     return servers.keySet().stream().filter(this::isVoter).toList();
   }
 
+  /** The hosts of all servers but one. */
+  public List<String> hostsOtherThan(int id) {
+    return servers.entrySet().stream()
+        .filter(server -> server.getKey() != id)
+        .map(server -> server.getValue().split(":", 2)[0])
+        .toList();
+  }
+
   public String text(String separator) {
     return servers.entrySet().stream()
         .map(server -> SERVER + server.getKey() + "=" + server.getValue())

@@ -8,7 +8,7 @@ import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.AdminSession;
 import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.ServingMember;
-import io.upm.plugin.zookeeper.client.TlsOnlyPort;
+import io.upm.plugin.zookeeper.client.TlsPort;
 import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.spi.PluginException;
@@ -133,7 +133,20 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
     return nodes.on(
         name,
         STEP_TIMEOUT,
-        node -> query(node, STEP_TIMEOUT, server -> reconfigure(server, step, admin)));
+        node -> {
+          requireKnownKey(node, nodes);
+          return query(node, STEP_TIMEOUT, server -> reconfigure(server, step, admin));
+        });
+  }
+
+  /** An unreachable agent reports no TLS port, which must not make UPM log in without TLS. */
+  private static void requireKnownKey(Node node, Nodes nodes) {
+    if (node.managed()
+        && node.health().isEmpty()
+        && nodes.all().stream().anyMatch(other -> TlsPort.reportedBy(other).isPresent())) {
+      throw PluginException.retryable(
+          "its agent doesn't answer, so its certificate can't be verified: check its Pod", null);
+    }
   }
 
   /**
@@ -187,10 +200,7 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
     try {
       return question.run(
           new FourLetterWords(
-              node.endpoint().host(),
-              node.endpoint().port(),
-              TlsOnlyPort.reportedBy(node),
-              timeout));
+              node.endpoint().host(), node.endpoint().port(), TlsPort.reportedBy(node), timeout));
     } catch (IOException e) {
       throw PluginException.retryable(FourLetterWords.describe(e), e);
     }

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 public final class ZookeeperConfig implements ConfigRenderer {
   public static final String MAIN = "zoo.cfg";
   public static final String REQUIRE_TLS = "require_tls";
+  public static final String QUORUM_TLS = "quorum_tls";
 
   /** The connection factory that {@code require_tls} selects. The plugin supplies it at a start. */
   public static final String LOOPBACK_FACTORY =
@@ -139,7 +140,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
             .then(() -> NativeSettings.of(input.parameters()).problems())
             .then(() -> checkRequireTls(instance, values(input)))
             .then(() -> checkSessionTimeouts(values(input)))
-            .then(() -> checkQuorumTls(instance, String.valueOf(values(input).get("quorum_tls"))))
+            .then(() -> checkQuorumTls(instance, String.valueOf(values(input).get(QUORUM_TLS))))
             .require(
                 instance.peers().size() <= MAX_UNITS,
                 "spec.units",

@@ -4,13 +4,12 @@ import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
-import io.upm.plugin.zookeeper.client.TlsOnlyPort;
+import io.upm.plugin.zookeeper.client.TlsPort;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,22 +18,25 @@ import java.util.Optional;
  */
 final class TlsSettings {
 
+  private static final String CLIENT_AUTH = "ssl.clientAuth";
+
   private TlsSettings() {}
 
   /**
    * Writes the certificate files for a start, and returns the lines to append to the rendered
    * {@code zoo.cfg}.
    */
-  static String settings(Instance instance, String rendered) throws IOException {
-    List<String> lines = rendered.lines().toList();
-    boolean required = lines.contains("serverCnxnFactory=" + ZookeeperConfig.LOOPBACK_FACTORY);
+  static String settings(Instance instance, ZooCfg rendered) throws IOException {
+    boolean required = rendered.value("serverCnxnFactory").equals(ZookeeperConfig.LOOPBACK_FACTORY);
     LoopbackFactoryClass.uninstall(instance);
     Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isEmpty()) {
-      if (required || lines.contains("sslQuorum=true") || lines.contains("portUnification=true")) {
+      if (required
+          || rendered.isOn(ZooCfg.CONNECTS_WITH_TLS)
+          || rendered.isOn(ZooCfg.ACCEPTS_BOTH)) {
         throw PluginException.user(
             "spec.parameters.%s needs tls.crt and tls.key in the certificate's Secret"
-                .formatted(required ? ZookeeperConfig.REQUIRE_TLS : "quorum_tls"));
+                .formatted(required ? ZookeeperConfig.REQUIRE_TLS : ZookeeperConfig.QUORUM_TLS));
       }
       return "";
     }
@@ -48,7 +50,7 @@ final class TlsSettings {
     } else {
       defaults += "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n";
     }
-    if (lines.stream().noneMatch(line -> line.startsWith("ssl.clientAuth="))) {
+    if (rendered.value(CLIENT_AUTH).isEmpty()) {
       defaults += "ssl.clientAuth=none\n";
     }
     Path run = instance.layout().run();
@@ -71,13 +73,21 @@ final class TlsSettings {
                 run.resolve(PemStore.TRUSTED));
   }
 
-  /** Returns empty unless the server was last started with {@code require_tls}. */
-  static Optional<TlsOnlyPort> tlsOnlyPort(Instance instance) {
-    if (!LoopbackFactoryClass.isInstalled(instance)) {
+  /**
+   * Returns empty if the server was last started without a certificate, or demands one from its
+   * clients, which the runtime lacks.
+   */
+  static Optional<TlsPort> tlsPort(Instance instance) {
+    ZooCfg started = ZooCfg.started(instance);
+    String port = started.value("secureClientPort");
+    if (port.isEmpty() || started.value(CLIENT_AUTH).equalsIgnoreCase("need")) {
       return Optional.empty();
     }
-    int port = ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT_TLS);
     return PemStore.certificate(instance)
-        .map(certificate -> new TlsOnlyPort(port, TlsOnlyPort.fingerprintOf(certificate)));
+        .map(certificate ->
+            new TlsPort(
+                Integer.parseInt(port),
+                TlsPort.fingerprintOf(certificate),
+                LoopbackFactoryClass.isInstalled(instance)));
   }
 }

@@ -6,10 +6,10 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
+import io.upm.plugin.zookeeper.client.ElectionPort;
 import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.client.ServingMember;
-import io.upm.plugin.zookeeper.client.TlsOnlyPort;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.plugin.zookeeper.config.ZookeeperParameterChanges;
 import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
@@ -134,7 +134,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
         folder.state().orElseGet(() -> ZookeeperVolumeState.unassigned(Status.EMPTY));
     String ensemble =
         volumeState.status() == Status.MEMBER ? volumeState.ensemble() : volumeState.token();
-    if (!rendered(instance).contains("\nautopurge.purgeInterval=0\n")) {
+    if (!ZooCfg.rendered(instance).value("autopurge.purgeInterval").equals("0")) {
       folder.purgeIfNearlyFull();
     }
     if (volumeState.status() != Status.MEMBER) {
@@ -173,15 +173,16 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, data);
     Files.writeString(data.resolve("myid"), ZookeeperEngine.id(instance) + "\n");
-    String main = rendered(instance);
+    QuorumEncryption encryption = QuorumEncryption.of(instance);
+    ZooCfg main = encryption.desired();
     String own = "dataDir=%s\ndynamicConfigFile=%s\n".formatted(link, dynamic);
+    if (encryption.mustOnlyAccept(
+        members.hostsOtherThan(ZookeeperEngine.id(instance)).stream().map(ElectionPort::ask))) {
+      own += QuorumEncryption.ONLY_ACCEPT;
+    }
     return Files.writeString(
-        data.resolve(ZookeeperConfig.MAIN), main + own + TlsSettings.settings(instance, main));
-  }
-
-  private static String rendered(Instance instance) throws IOException {
-    Path file = instance.layout().config().resolve(ZookeeperConfig.MAIN);
-    return Files.exists(file) ? Files.readString(file) : "";
+        data.resolve(ZookeeperConfig.MAIN),
+        main.text() + own + TlsSettings.settings(instance, main));
   }
 
   @Override
@@ -208,13 +209,16 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
             .map(reason ->
                 LastGoodCertificate.advise(instance, health.withFact("certificate", reason)))
             .orElse(health);
-    return withVolumeState(withTlsOnlyPort(advised, instance), instance);
+    return withVolumeState(withTls(advised, instance), instance);
   }
 
-  private static Health withTlsOnlyPort(Health health, Instance instance) {
-    return TlsSettings.tlsOnlyPort(instance)
-        .map(port -> health.withFact(TlsOnlyPort.FACT, port.text()))
-        .orElse(health);
+  private static Health withTls(Health health, Instance instance) {
+    Health reported = TlsSettings.tlsPort(instance).map(port -> port.addTo(health)).orElse(health);
+    return QuorumEncryption.of(instance)
+        .advice(instance.identity())
+        .filter(_ -> health.alive())
+        .map(advice -> reported.withFact(Health.ADVICE + "quorumTls", advice))
+        .orElse(reported);
   }
 
   private static Health withVolumeState(Health health, Instance instance) {

@@ -9,7 +9,7 @@ import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.AdminSession;
 import io.upm.plugin.zookeeper.client.FourLetterWords;
-import io.upm.plugin.zookeeper.client.TlsOnlyPort;
+import io.upm.plugin.zookeeper.client.TlsPort;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.spi.topology.Node;
 import io.upm.testkit.engine.LocalImages;
@@ -81,7 +81,7 @@ class RequireTlsIT {
       first.kill();
       ensemble.scale(2);
       openPlaintext(first);
-      assertThat(asReported(first).tlsOnly()).isEmpty();
+      assertThat(asReported(first).tls().orElseThrow().required()).isFalse();
     }
   }
 
@@ -89,12 +89,12 @@ class RequireTlsIT {
     new Socket(unit.endpoint().host(), unit.endpoint().port()).close();
   }
 
-  private static FourLetterWords asReported(ZookeeperUnit unit) {
+  static FourLetterWords asReported(ZookeeperUnit unit) {
     var node = new Node(unit.endpoint(), /* managed= */ true, Optional.of(unit.tend()));
     return new FourLetterWords(
         unit.endpoint().host(),
         unit.endpoint().port(),
-        TlsOnlyPort.reportedBy(node),
+        TlsPort.reportedBy(node),
         Duration.ofSeconds(20));
   }
 
