@@ -70,7 +70,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
     return KafkaConnection.open(
         host,
         port,
-        NodeProtocol.current(instance).transport(instance),
+        NodeProtocol.current(instance).transport(instance, port),
         password(KafkaEngine.NODE),
         timeout);
   }

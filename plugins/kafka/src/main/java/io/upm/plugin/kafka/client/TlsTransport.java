@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -39,23 +40,26 @@ public final class TlsTransport extends X509ExtendedTrustManager implements Tran
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
-  private final Set<String> fingerprints;
+  /** Encrypts, but accepts any certificate. See {@link NodeProtocol#verifiesControllers}. */
+  static final TlsTransport UNVERIFIED = new TlsTransport(_ -> true, List.of());
+
+  private final Predicate<String> fingerprints;
   private final List<X509Certificate> authorities;
 
-  private TlsTransport(Set<String> fingerprints, List<X509Certificate> authorities) {
-    this.fingerprints = Set.copyOf(fingerprints);
+  private TlsTransport(Predicate<String> fingerprints, List<X509Certificate> authorities) {
+    this.fingerprints = fingerprints;
     this.authorities = authorities;
   }
 
   /** Trusts only the keys that agents have reported. */
   public static TlsTransport trusting(Set<String> fingerprints) {
-    return new TlsTransport(fingerprints, List.of());
+    return new TlsTransport(Set.copyOf(fingerprints)::contains, List.of());
   }
 
   /** Trusts the key and the CA that the local server uses. */
   public static TlsTransport of(Instance instance) {
     return new TlsTransport(
-        ownFingerprint(instance).map(Set::of).orElse(Set.of()),
+        ownFingerprint(instance).map(Set::of).orElse(Set.of())::contains,
         certificates(instance.layout().run().resolve(PemStore.TRUSTED)));
   }
 
@@ -109,7 +113,7 @@ public final class TlsTransport extends X509ExtendedTrustManager implements Tran
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    if (fingerprints.contains(fingerprint(chain[0]))) {
+    if (fingerprints.test(fingerprint(chain[0]))) {
       return;
     }
     if (authorities.isEmpty()) {

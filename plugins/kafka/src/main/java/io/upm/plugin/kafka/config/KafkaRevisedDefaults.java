@@ -1,5 +1,6 @@
 package io.upm.plugin.kafka.config;
 
+import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,14 @@ public final class KafkaRevisedDefaults {
         new RevisedDefault(
             "StandardTimeouts",
             "Slow brokers and controllers keep their roles, and a failed broker's partitions wait longer.",
-            TIMEOUTS));
+            TIMEOUTS),
+        new RevisedDefault(
+                "NodeTls",
+                "Nodes and UPM connect to the nodes with TLS. Running nodes can't switch one by one, so this takes effect only after upm stop and upm start, which interrupt clients.",
+                Map.of(KafkaSettings.NODE_TLS, "true"))
+            .preventing("Records and metadata cross the network between the nodes unencrypted.")
+            .inModes(KafkaEngine.COMBINED, KafkaEngine.CONTROLLERS, KafkaEngine.BROKERS)
+            .withCertificate());
   }
 
   /** Whether these settings, by Kafka's names, are all UPM's own defaults. */

@@ -32,6 +32,7 @@ public final class KafkaSettings implements ConfigRenderer {
       ParameterCatalog.of(ParameterTable.read(KafkaSettings.class));
   public static final String JVM = "jvm.args";
   public static final String REQUIRE_TLS = "require_tls";
+  public static final String NODE_TLS = "node_tls";
   public static final String DEFAULT_FACTOR = "default_replication_factor";
 
   private static final String MAIN = "parameters.properties";
@@ -43,7 +44,8 @@ public final class KafkaSettings implements ConfigRenderer {
   private static final long MAX_HEAP_MIB = 6144;
 
   /** These are rendered only if they are set, so that older specs keep their configuration. */
-  private static final List<String> RENDERED_IF_SET = List.of(REQUIRE_TLS, SuperuserLimits.OUTSIDE);
+  private static final List<String> RENDERED_IF_SET =
+      List.of(REQUIRE_TLS, NODE_TLS, SuperuserLimits.OUTSIDE);
 
   /** The parameters that aren't settings of Kafka. */
   private static final List<String> UPM_PARAMETERS =
@@ -51,6 +53,7 @@ public final class KafkaSettings implements ConfigRenderer {
           "require_sasl",
           "log_level",
           REQUIRE_TLS,
+          NODE_TLS,
           SuperuserLimits.OUTSIDE,
           SuperuserLimits.NETWORKS);
 
@@ -64,7 +67,16 @@ public final class KafkaSettings implements ConfigRenderer {
   private final ConfigTemplates templates = new ConfigTemplates(KafkaSettings.class);
 
   public static boolean requiresTls(Path configuration) {
-    return isOn(PropertiesFile.read(configuration.resolve(MAIN)).getOrDefault(REQUIRE_TLS, ""));
+    return isOn(configuration, REQUIRE_TLS);
+  }
+
+  /** Whether the nodes should connect to each other with TLS. */
+  public static boolean encryptsNodes(Path configuration) {
+    return requiresTls(configuration) || isOn(configuration, NODE_TLS);
+  }
+
+  private static boolean isOn(Path configuration, String name) {
+    return isOn(PropertiesFile.read(configuration.resolve(MAIN)).getOrDefault(name, ""));
   }
 
   public static boolean requiresSasl(Map<String, String> parameters) {
@@ -179,7 +191,8 @@ public final class KafkaSettings implements ConfigRenderer {
   private static List<Problem> checkAccess(ConfigInput input) {
     Map<String, String> parameters = listed(input);
     SuperuserLimits limits = SuperuserLimits.of(parameters);
-    String tls = parameters.getOrDefault(REQUIRE_TLS, "");
+    String tlsName = isOn(parameters.getOrDefault(REQUIRE_TLS, "")) ? REQUIRE_TLS : NODE_TLS;
+    String tls = parameters.getOrDefault(tlsName, "");
     String everyone =
         UnlistedBrokerSettings.of(input.parameters())
             .getOrDefault("allow.everyone.if.no.acl.found", "");
@@ -187,7 +200,7 @@ public final class KafkaSettings implements ConfigRenderer {
     return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
         .require(
             !isOn(tls) || input.instance().layout().volumes().containsKey("certificate"),
-            "spec.parameters." + REQUIRE_TLS,
+            "spec.parameters." + tlsName,
             tls,
             "false, because the UnitSet has no certificate; or give it one first")
         .require(

@@ -8,7 +8,6 @@ import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.client.TlsTransport;
 import io.upm.plugin.kafka.client.Transport;
-import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Instance;
@@ -53,7 +52,7 @@ record BrokerAudit(LocalNode node) {
   private Optional<String> refusedAdministrator() {
     Instance instance = node.instance();
     String user = instance.user(KafkaEngine.ADMIN);
-    boolean tls = KafkaSettings.requiresTls(instance.layout().config());
+    boolean tls = TlsTransport.ownFingerprint(instance).isPresent();
     Port listener = tls ? KafkaEngine.TLS : KafkaEngine.CLIENT;
     int port = instance.ports().getOrDefault(listener.name(), listener.number());
     Transport transport = tls ? TlsTransport.of(instance) : Transport.PLAINTEXT;

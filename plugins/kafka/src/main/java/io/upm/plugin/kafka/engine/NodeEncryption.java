@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * <p>A Kafka listener has one protocol, so nodes that switched one by one would split the quorum. A
  * node therefore starts with the protocol of the nodes that are running, and follows {@code
- * require_tls} only if none is. A rolling restart or a crash never splits the cluster, and stopping
- * all nodes switches it.
+ * node_tls} and {@code require_tls} only if none is. A rolling restart or a crash never splits the
+ * cluster, and stopping all nodes switches it.
  */
 record NodeEncryption(Instance instance) {
   private static final String ADVICE = "nodeTls";
@@ -37,7 +37,7 @@ record NodeEncryption(Instance instance) {
             settled ? PeerProtocols.NONE : PeerProtocols.ask(instance));
     if (chosen == NodeProtocol.TLS && !hasCertificate) {
       throw PluginException.retryable(
-          "the nodes use TLS, but this unit has no certificate. Restore it, or turn require_tls off and "
+          "the nodes use TLS, but this unit has no certificate. Restore it, or turn require_tls and node_tls off and "
               + switchAdvice(),
           null);
     }
@@ -72,10 +72,12 @@ record NodeEncryption(Instance instance) {
     }
     return keyed.withFact(
         Health.ADVICE + ADVICE,
-        "The nodes connect to each other %s TLS, although require_tls is %s. They can't switch one by one, so %s"
+        "The nodes connect to each other %s TLS, although %s. They can't switch one by one, so %s"
             .formatted(
                 current == NodeProtocol.TLS ? "with" : "without",
-                current == NodeProtocol.TLS ? "off" : "on",
+                current == NodeProtocol.TLS
+                    ? "node_tls and require_tls are off"
+                    : "node_tls or require_tls is on",
                 switchAdvice()));
   }
 
@@ -99,7 +101,7 @@ record NodeEncryption(Instance instance) {
     String target = self.set() + " -n " + self.namespace();
     return switch (instance.mode()) {
       case KafkaEngine.BROKERS, KafkaEngine.CONTROLLERS ->
-          ("give the brokers and their controllers the same require_tls and certificates from one CA, stop both sets, and then"
+          ("give the brokers and their controllers the same node_tls and require_tls, and for require_tls certificates from one CA. Stop both sets, and then"
                   + " start both. For this set: upm stop %s, and later upm start %1$s")
               .formatted(target);
       default ->
@@ -113,7 +115,7 @@ record NodeEncryption(Instance instance) {
   }
 
   private NodeProtocol desired() {
-    return KafkaSettings.requiresTls(instance.layout().config())
+    return KafkaSettings.encryptsNodes(instance.layout().config())
         ? NodeProtocol.TLS
         : NodeProtocol.PLAINTEXT;
   }

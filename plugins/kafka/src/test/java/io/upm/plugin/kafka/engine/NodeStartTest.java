@@ -80,8 +80,7 @@ class NodeStartTest {
         .containsExactly("2000", "1000", "1000", "500", "500", "500");
     assertThat(starter(Map.of(), Map.of()).shortSessionTimeout()).contains("2000");
 
-    var parameters = new HashMap<String, String>();
-    new KafkaPlugin().revisedDefaults().forEach(one -> parameters.putAll(one.parameters()));
+    Map<String, String> parameters = defaultsOfANewSet();
     NodeStart newSet = starter(Map.of(), parameters);
     assertThat(timeouts(newSet)).containsExactly("9000", "2000", "2000", "1000", "1000", "1500");
     assertThat(newSet.shortSessionTimeout()).isEmpty();
@@ -91,10 +90,18 @@ class NodeStartTest {
     assertThat(starter(Map.of(), parameters).check(root.resolve("conf"))).isPresent();
   }
 
+  private static Map<String, String> defaultsOfANewSet() {
+    var parameters = new HashMap<String, String>();
+    new KafkaPlugin()
+        .revisedDefaults().stream()
+            .filter(one -> !one.needsCertificate())
+            .forEach(one -> parameters.putAll(one.parameters()));
+    return parameters;
+  }
+
   @Test
   void aNewSetCanChooseTheShortTimeouts() throws IOException {
-    var parameters = new HashMap<String, String>();
-    new KafkaPlugin().revisedDefaults().forEach(one -> parameters.putAll(one.parameters()));
+    Map<String, String> parameters = defaultsOfANewSet();
     parameters.putAll(
         Map.of(
             "broker_session_timeout_ms", "2000",

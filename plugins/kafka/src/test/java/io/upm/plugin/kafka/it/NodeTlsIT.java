@@ -1,0 +1,81 @@
+package io.upm.plugin.kafka.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.clients.KafkaClients;
+import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.spi.topology.Decision;
+import io.upm.testkit.engine.LocalImages;
+import io.upm.testkit.engine.TestCertificate;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests {@code node_tls} with dedicated controllers, whose set has another CA than the brokers'.
+ */
+class NodeTlsIT {
+  private static final String PENDING = "advice.nodeTls";
+
+  static List<String> images() {
+    return new LocalImages("kafka").newestUnlessLong();
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aRunningClusterAdoptsItAndKeepsItsPlaintextPortForClients(String image, @TempDir Path folder)
+      throws Exception {
+    try (var quorum = new KafkaFixture(image, "quorum", KafkaEngine.CONTROLLERS, _ -> {});
+        var brokers =
+            new KafkaFixture(image, "kf", KafkaEngine.BROKERS, unit -> unit.desiredUnits = 1)) {
+      KafkaUnit controller = quorum.unit(0);
+      KafkaUnit broker = brokers.unit(0);
+      TestCertificate ofController = certify(controller, folder);
+      TestCertificate ofBroker = certify(broker, folder);
+      quorum.scale(1);
+      brokers.useControllers(quorum);
+      brokers.scale(1);
+      createTopic(broker, "before");
+      assertThat(ofBroker.isShownAt(broker.box.address(), KafkaEngine.REPLICATION.number()))
+          .isFalse();
+
+      for (KafkaUnit unit : List.of(controller, broker)) {
+        unit.parameters.put(KafkaSettings.NODE_TLS, "true");
+        unit.configure(unit.instance().layout().config());
+        assertThat(unit.tend().facts().get(PENDING)).contains("upm stop", "upm start");
+      }
+      broker.end("TERM");
+      controller.end("TERM");
+      for (KafkaFixture set : List.of(quorum, brokers)) {
+        set.until(last -> last instanceof Decision.Nothing && set.lastReport().ready());
+      }
+
+      assertThat(ofController.isShownAt(controller.box.address(), KafkaEngine.CONTROLLER.number()))
+          .isTrue();
+      assertThat(ofBroker.isShownAt(broker.box.address(), KafkaEngine.REPLICATION.number()))
+          .isTrue();
+      assertThat(broker.tend().facts()).doesNotContainKey(PENDING);
+      createTopic(broker, "after");
+    }
+  }
+
+  private static TestCertificate certify(KafkaUnit unit, Path folder) throws Exception {
+    var certificate = TestCertificate.makeFor(folder, List.of("ip:" + unit.box.address()));
+    certificate.write(unit.volumes.get("certificate"));
+    return certificate;
+  }
+
+  /** The broker forwards this to its controller. */
+  private static void createTopic(KafkaUnit broker, String name) throws Exception {
+    try (Admin admin =
+        new KafkaClients(broker.address(KafkaEngine.CLIENT), "admin", KafkaUnit.ADMIN_PASSWORD)
+            .admin()) {
+      admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+    }
+  }
+}
