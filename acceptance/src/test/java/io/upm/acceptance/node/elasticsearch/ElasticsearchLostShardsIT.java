@@ -1,6 +1,7 @@
 package io.upm.acceptance.node.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.acceptance.node.support.Cluster;
@@ -39,6 +40,9 @@ class ElasticsearchLostShardsIT {
       var others = new ArrayList<>(List.of("search-0", "search-1", "search-2"));
       others.removeAll(lost);
       leaveStaleCopy(set, lost.getFirst(), others.getFirst());
+      set.send(
+          "PUT /intact {'settings': {'number_of_replicas': 0, 'routing.allocation.include._name': '%s'}}"
+              .formatted(others.getFirst()));
 
       cluster.loseVolumes(lost.toArray(String[]::new));
       String recovery = awaitInStatus(set, RECOVERY_NAME, List.of());
@@ -46,6 +50,9 @@ class ElasticsearchLostShardsIT {
       var followed = new ArrayList<String>();
       while (followed.size() < 2) {
         followed.add(awaitInStatus(set, REROUTE, followed));
+        if (followed.size() == 1) {
+          assertSearchesOmitNothing(set);
+        }
         set.send("POST /_cluster/reroute " + followed.getLast());
       }
 
@@ -61,6 +68,20 @@ class ElasticsearchLostShardsIT {
       cluster.annotate("DatabaseUser", "shop", Names.ANNOTATION_APPLY, "now");
       set.awaitLogin("shop", "for-the-shop");
     }
+  }
+
+  /** The server's own default would answer with the documents of the intact index only. */
+  private static void assertSearchesOmitNothing(ElasticsearchSet set) {
+    String search = "GET /intact,orders/_search";
+    set.awaitPassing(
+        "the intact index can be searched",
+        () ->
+            assertThat(
+                    set.send(search + "?allow_partial_search_results=true")
+                        .at("/_shards/successful")
+                        .asInt())
+                .isOne());
+    assertThatThrownBy(() -> set.send(search)).hasMessageContaining("missing shards");
   }
 
   private static void declareUser(ElasticsearchSet set) {

@@ -133,7 +133,7 @@ class ElasticsearchVersionsIT {
         all.keySet().removeIf(name -> name.matches("(search|indices)\\..*|node.store.allow_mmap")));
     set.awaitPassing(
         "removed parameters are reset",
-        () -> assertThat(set.settings()).doesNotContain("search.", "indices."));
+        () -> assertThat(set.settings()).doesNotContain("keep_alive", "cancellation", "indices."));
     if (!MaxMapCount.ofThisNode().isSufficient()) {
       set.awaitStatus(
           "on node %s, and mmap needs 262144".formatted(set.cluster().nodeOf("search-0")));

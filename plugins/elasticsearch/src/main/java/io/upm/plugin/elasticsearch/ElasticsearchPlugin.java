@@ -26,6 +26,7 @@ import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
@@ -105,6 +106,18 @@ public final class ElasticsearchPlugin implements EnginePlugin {
             NodeMode.CLUSTER.text(),
             new Limits(2L << 30, 100),
             /* tls= */ false));
+  }
+
+  /** A cluster setting belongs into one set of a cluster, so data sets don't get it. */
+  @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return List.of(
+        new RevisedDefault(
+                "CompleteSearches",
+                "A search fails if a shard is unavailable, fails or times out, unless the request has allow_partial_search_results=true.",
+                Map.of("search.default_allow_partial_results", "false"))
+            .preventing("A search succeeds without the documents of lost or unavailable shards.")
+            .inModes(NodeMode.CLUSTER.text(), NodeMode.MASTER.text(), NodeMode.STANDALONE.text()));
   }
 
   @Override
