@@ -3,8 +3,10 @@ package io.upm.api;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.PartialRead.UnreadableValue;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An object of one of UPM's kinds. Besides its spec and status, it holds what another version of
@@ -21,6 +23,7 @@ public abstract class UpmResource<S, T> extends CustomResource<S, T> {
   private transient UnknownFields unknownSpec = UnknownFields.NONE;
   private transient UnknownFields unknownStatus = UnknownFields.NONE;
   private transient List<UnreadableValue> unreadable = List.of();
+  private transient ObjectLimits.@Nullable Excess excess;
 
   public UnknownFields unknownSpec() {
     return unknownSpec;
@@ -57,7 +60,24 @@ public abstract class UpmResource<S, T> extends CustomResource<S, T> {
         .findFirst()
         .map(one ->
             "%s %s has the value \"%s\" in %s, which this version of UPM doesn't know."
-                .formatted(getKind(), getMetadata().getName(), one.text(), one.field()));
+                .formatted(getKind(), getMetadata().getName(), one.text(), one.field()))
+        .or(this::exceededLimit);
+  }
+
+  /**
+   * Says which of the {@link ObjectLimits} this object exceeds. A part of it may be missing then.
+   */
+  public Optional<String> exceededLimit() {
+    return Optional.ofNullable(excess)
+        .map(one ->
+            one.describe(
+                getKind(),
+                Objects.requireNonNullElse(getMetadata().getNamespace(), ""),
+                getMetadata().getName()));
+  }
+
+  void markExcess(ObjectLimits.Excess found) {
+    excess = found;
   }
 
   /** Makes a write of this object preserve the unknown fields in the live object's spec. */
@@ -75,6 +95,7 @@ public abstract class UpmResource<S, T> extends CustomResource<S, T> {
     preserveSpecOf(original);
     preserveStatusOf(original);
     unreadable = original.unreadable;
+    excess = original.excess;
   }
 
   void preserveRestOf(PartialRead<?> read) {

@@ -40,7 +40,8 @@ public final class VersionSkewModule extends SimpleModule {
   /** Creates the serialization for a Kubernetes client. */
   public static KubernetesSerialization serialization() {
     return new KubernetesSerialization(
-        new ObjectMapper().registerModule(new VersionSkewModule()), /* searchClassloaders= */ true);
+        new ObjectMapper(new ApiServerJsonFactory()).registerModule(new VersionSkewModule()),
+        /* searchClassloaders= */ true);
   }
 
   private static final class Deserializers extends BeanDeserializerModifier {
@@ -77,11 +78,20 @@ public final class VersionSkewModule extends SimpleModule {
       return new Tolerant(strict);
     }
 
-    /** Nearly all objects are fully known, so trees are only built after a failure. */
     @Override
     public Object deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
       TokenBuffer tokens = context.bufferAsCopyOfValue(parser);
+      UpmResource<?, ?> object = read(tokens, parser, context);
+      // With its parent context, the field's path would start at the list around the object.
+      ObjectLimits.firstExcess(tokens.overrideParentContext(null).asParser())
+          .ifPresent(object::markExcess);
+      return object;
+    }
+
+    /** Nearly all objects are fully known, so trees are only built after a failure. */
+    private UpmResource<?, ?> read(
+        TokenBuffer tokens, JsonParser parser, DeserializationContext context) throws IOException {
       try {
         return readStrictly(tokens.asParser(), context);
       } catch (JsonMappingException e) {

@@ -3,6 +3,7 @@ package io.upm.link;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.api.ApiServerJsonFactory;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public record FeedItem(
     @Nullable EngineSummary engine,
     @Nullable String outage) {
   public static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(new ApiServerJsonFactory())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
           .build();

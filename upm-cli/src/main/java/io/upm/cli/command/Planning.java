@@ -208,7 +208,11 @@ public final class Planning {
     desired
         .whyUnreadable()
         .ifPresent(cause -> {
-          throw new CliException(ExitCodes.FAILURE, cause + " To plan it, upgrade this tool.");
+          throw new CliException(
+              ExitCodes.FAILURE,
+              desired.blockingValues().isEmpty()
+                  ? cause
+                  : cause + " To plan it, upgrade this tool.");
         });
     if (directory.find(desired.getSpec().type()).isEmpty()) {
       throw new CliException(

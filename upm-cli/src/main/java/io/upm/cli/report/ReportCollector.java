@@ -1,7 +1,6 @@
 package io.upm.cli.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -40,7 +39,6 @@ import java.util.stream.Stream;
 final class ReportCollector {
   private static final int AGENT_PORT = 2215;
   private static final int RUNTIME_PORT = 8080;
-  private static final JsonMapper JSON = new JsonMapper();
   private static final KubernetesSerialization WITH_UNKNOWN_FIELDS =
       VersionSkewModule.serialization();
 
@@ -300,13 +298,9 @@ final class ReportCollector {
   static String yaml(Redaction redaction, List<? extends HasMetadata> objects) {
     var text = new StringBuilder();
     for (HasMetadata object : objects) {
-      try {
-        text.append(
-            Serialization.asYaml(
-                redaction.object(JSON.readTree(WITH_UNKNOWN_FIELDS.asJson(object)))));
-      } catch (JsonProcessingException e) {
-        throw new IllegalStateException("an object from the API server can't be serialized", e);
-      }
+      text.append(
+          Serialization.asYaml(
+              redaction.object(WITH_UNKNOWN_FIELDS.convertValue(object, JsonNode.class))));
     }
     return text.toString();
   }

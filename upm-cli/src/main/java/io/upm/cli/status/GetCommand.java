@@ -6,10 +6,12 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.ObjectLimits;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.Printable;
 import io.upm.cli.text.ListText;
 import io.upm.cli.text.StatusText;
 import io.upm.view.ViewException;
@@ -103,6 +105,7 @@ public final class GetCommand extends BaseCommand {
       if (!names.isEmpty() && objects.isEmpty()) {
         throw ViewException.notFound("object", String.join(", ", names), namespace.orElse("any"));
       }
+      objects.forEach(this::warnIfUnreadable);
       print(objects, namespace);
       if (watch) {
         watchChanges(reader);
@@ -132,6 +135,17 @@ public final class GetCommand extends BaseCommand {
       }
     }
     out.flush();
+  }
+
+  private void warnIfUnreadable(GenericKubernetesResource object) {
+    String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
+    ObjectLimits.firstExcess(object.getAdditionalProperties())
+        .map(excess -> excess.describe(object.getKind(), namespace, object.getMetadata().getName()))
+        .ifPresent(cause ->
+            spec.commandLine()
+                .getErr()
+                .println(Printable.line("Warning: " + cause + " Only kubectl shows all of it.")));
+    spec.commandLine().getErr().flush();
   }
 
   private void printNothingFound(Optional<String> namespace) {

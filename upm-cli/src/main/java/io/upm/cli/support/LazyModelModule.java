@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.upm.api.ApiServerJsonFactory;
 import io.upm.api.VersionSkewModule;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,8 @@ final class LazyModelModule extends SimpleModule {
   static KubernetesSerialization serialization() {
     var serialization =
         new KubernetesSerialization(
-            new ObjectMapper().registerModules(new VersionSkewModule(), new LazyModelModule()),
+            new ObjectMapper(new ApiServerJsonFactory())
+                .registerModules(new VersionSkewModule(), new LazyModelModule()),
             /* searchClassloaders= */ false);
     // A watch reports an error with this kind.
     serialization.registerKubernetesResource("v1", "Status", Status.class);

@@ -1,13 +1,15 @@
 package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.ApiServerJsonFactory;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
-import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
@@ -22,6 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster as one user sees it. Every request impersonates that user. */
 public record UserCluster(FleetCluster cluster, Caller caller) {
+  private static final JsonMapper API_SERVER_JSON =
+      JsonMapper.builder(new ApiServerJsonFactory())
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
+
   /** A group whose name can't be impersonated is left out, which can only take rights away. */
   static ImpersonatedUser identity(String name, List<String> groups) {
     if (!ImpersonatedUser.isValid(name)) {
@@ -148,7 +155,7 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
 
   JsonNode parse(String body) {
     try {
-      return HubJson.MAPPER.readTree(body);
+      return API_SERVER_JSON.readTree(body);
     } catch (JsonProcessingException e) {
       throw new ApiProblem(
           ApiProblem.Reason.CLUSTER_UNAVAILABLE,

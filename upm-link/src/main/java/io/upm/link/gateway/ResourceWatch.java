@@ -1,6 +1,7 @@
 package io.upm.link.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.ObjectLimits;
 import io.upm.link.FeedItem;
 import io.upm.link.GatewayResponse;
 import java.io.BufferedReader;
@@ -108,7 +109,7 @@ final class ResourceWatch implements AutoCloseable {
         metadata = page.path("metadata");
         for (JsonNode object : page.path("items")) {
           keys.add(ObjectFacts.key(object));
-          listener.changed(object);
+          deliver(object);
         }
       }
     } while (listener.needsList() && !metadata.path("continue").asText().isEmpty());
@@ -128,7 +129,7 @@ final class ResourceWatch implements AutoCloseable {
         JsonNode event = FeedItem.JSON.readTree(line);
         JsonNode object = event.path("object");
         switch (event.path("type").asText()) {
-          case "ADDED", "MODIFIED" -> listener.changed(object);
+          case "ADDED", "MODIFIED" -> deliver(object);
           case "DELETED" -> listener.removed(object);
           default -> {}
         }
@@ -138,6 +139,16 @@ final class ResourceWatch implements AutoCloseable {
           return;
         }
       }
+    }
+  }
+
+  /** An object beyond the limits keeps its row, so that a user can find and delete it. */
+  private void deliver(JsonNode object) {
+    ObjectLimits.whyUnreadable(object).ifPresent(LOG::warn);
+    try {
+      listener.changed(object);
+    } catch (RuntimeException e) {
+      LOG.warn("Object {} of {} can't be read, and is skipped", ObjectFacts.key(object), path, e);
     }
   }
 

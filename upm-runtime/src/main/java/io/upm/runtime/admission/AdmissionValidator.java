@@ -14,6 +14,7 @@ import io.upm.api.DefaultsStatus;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
+import io.upm.api.ObjectLimits;
 import io.upm.api.Plugin;
 import io.upm.api.Project;
 import io.upm.api.SharedPodTemplate;
@@ -135,6 +136,13 @@ public final class AdmissionValidator {
       return sets.reviewDeletion(
           new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()),
           joining(set).isPresent());
+    }
+    Optional<ObjectLimits.Excess> excess =
+        ObjectLimits.firstExcess(request.path("object"))
+            .filter(one -> one.field().startsWith("spec"));
+    if (excess.isPresent() && needsValidation(request)) {
+      return new Verdict(
+          List.of(new Problem(excess.get().field(), "...", excess.get().limit())), List.of());
     }
     if (problems(request).isEmpty()) {
       return new Verdict(List.of(), warnings(request));

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.upm.api.ApiServerJsonFactory;
 import io.upm.spi.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class WebhookServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookServer.class);
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = new ObjectMapper(new ApiServerJsonFactory());
 
   /** This is larger than any object that etcd accepts. */
   private static final int MAX_REQUEST_BYTES = 8 << 20;
@@ -108,7 +109,7 @@ public final class WebhookServer implements AutoCloseable {
     response.put("uid", request.path("uid").asText());
     try {
       handler.accept(request, response);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       // A bug in a rule must not lock users out of their objects. The reconciler validates them
       // again.
       LOG.warn("Validation of an admission request failed, so the object is allowed", e);
@@ -182,7 +183,7 @@ public final class WebhookServer implements AutoCloseable {
             .put("message", message));
   }
 
-  private static String asciiMessage(RuntimeException e) {
+  private static String asciiMessage(Throwable e) {
     String message = e.getMessage();
     return new String(
         (message == null ? e.getClass().getSimpleName() : message)

@@ -106,6 +106,7 @@ final class CallQueue {
         call.getSpec() != null
             && call.getMetadata().getDeletionTimestamp() == null
             && !LegacyOperator.hasStarted(call)
+            && (isRunning(call) || call.exceededLimit().isEmpty())
             && (call.getStatus() == null || !call.getStatus().ended());
     return open ? List.of(unitOf(call).toString()) : List.of();
   }

@@ -2,6 +2,7 @@ package io.upm.runtime.kube;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.upm.api.ApiServerJsonFactory;
 import io.upm.api.VersionSkewModule;
 
 /**
@@ -12,7 +13,9 @@ public final class LeanClient {
 
   /** Returns a builder that takes its configuration from the environment by default. */
   public static KubernetesClientBuilder builder() {
-    var mapper = new ObjectMapper().registerModules(new SharedValues(), new VersionSkewModule());
+    var mapper =
+        new ObjectMapper(new ApiServerJsonFactory())
+            .registerModules(new SharedValues(), new VersionSkewModule());
     return new KubernetesClientBuilder().withKubernetesSerialization(new LeanSerialization(mapper));
   }
 }

@@ -44,18 +44,29 @@ public final class UnreadableGuard<R extends UpmResource<?, ?>> implements Recon
     if (cause.isEmpty()) {
       return reconciler.reconcile(object, context);
     }
-    report(
-        object, cause.get() + " It is not reconciled until you upgrade UPM or change that value.");
+    if (!object.blockingValues().isEmpty()) {
+      report(
+          object,
+          "UnknownValue",
+          cause.get() + " It is not reconciled until you upgrade UPM or change that value.");
+    } else if (object.isMarkedForDeletion()) {
+      // Only free-form values are incomplete, and a finalizer must not keep the object forever.
+      return reconciler.reconcile(object, context);
+    } else {
+      report(
+          object,
+          "LimitExceeded",
+          cause.get() + " It is not reconciled until you change or delete it.");
+    }
     return UpdateControl.<R>noUpdate().rescheduleAfter(RECHECK);
   }
 
-  private void report(R object, String message) {
+  private void report(R object, String reason, String message) {
     Instant now = Instant.now();
     reported.values().removeIf(time -> time.plus(REPORT_INTERVAL).isBefore(now));
     if (reported.putIfAbsent(object.getMetadata().getUid() + message, now) == null) {
       LOG.atWarn().addKeyValue("namespace", object.getMetadata().getNamespace()).log(message);
-      events.publish(
-          object, List.of(new Events.Note(/* warning= */ true, "UnknownValue", message)), now);
+      events.publish(object, List.of(new Events.Note(/* warning= */ true, reason, message)), now);
     }
   }
 

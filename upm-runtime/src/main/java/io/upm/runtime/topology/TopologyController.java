@@ -334,6 +334,7 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
   private final class Handler implements ResourceEventHandler<GenericKubernetesResource> {
     @Override
     public void onAdd(GenericKubernetesResource raw) {
+      new TopologyResource(raw).exceededLimit().ifPresent(LOG::warn);
       warmUp(raw);
       if (!closed && managing) {
         var object = new TopologyResource(raw);
@@ -344,6 +345,10 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
 
     @Override
     public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource after) {
+      new TopologyResource(after)
+          .exceededLimit()
+          .filter(_ -> new TopologyResource(before).exceededLimit().isEmpty())
+          .ifPresent(LOG::warn);
       if (!managing) {
         warmUp(after);
         return;

@@ -1,5 +1,6 @@
 package io.upm.runtime.topology;
 
+import io.upm.api.ObjectLimits;
 import io.upm.host.codec.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginFault;
@@ -358,6 +359,11 @@ final class TopologyObserver {
       throws InterruptedException {
     if (parsed != null && parsed.tree().equals(tree)) {
       return parsed.spec();
+    }
+    Optional<ObjectLimits.Excess> excess = ObjectLimits.firstExcess(Map.of("spec", tree));
+    if (excess.isPresent()) {
+      throw new InvalidSpecException(
+          List.of(new Problem(excess.get().field(), "...", excess.get().limit())));
     }
     Conversion<Record> read =
         callPlugin(topology, "read", PURE_CALL_TIMEOUT, () -> topology.read(tree));

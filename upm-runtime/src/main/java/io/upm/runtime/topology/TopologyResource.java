@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.api.ObjectLimits;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.NodeReport;
 import java.util.List;
@@ -67,6 +68,15 @@ record TopologyResource(GenericKubernetesResource raw) {
       fields.forEach((name, value) -> spec.put(String.valueOf(name), value));
     }
     return spec;
+  }
+
+  /**
+   * Says which of the {@link ObjectLimits} the object exceeds. Such a spec is invalid. Such a
+   * status doesn't stop failovers, because its free-form fields only describe nodes.
+   */
+  Optional<String> exceededLimit() {
+    return ObjectLimits.firstExcess(raw.getAdditionalProperties())
+        .map(excess -> excess.describe(raw.getKind(), namespace(), name()));
   }
 
   /** Whether the status says that the topology is ready. */

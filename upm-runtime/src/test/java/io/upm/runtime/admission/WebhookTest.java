@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.upm.api.TestManifests;
 import io.upm.api.VersionSkewModule;
 import io.upm.runtime.pki.CaFixture;
@@ -94,6 +95,24 @@ class WebhookTest {
 
     assertThat(response.path("allowed").asBoolean()).isTrue();
     assertThat(response.path("uid").asText()).isEqualTo("request-uid");
+  }
+
+  @Test
+  void refusesADeepObjectOfAnyKindButAllowsItsDeletion() throws Exception {
+    ObjectNode deep = TestManifests.tree(TestManifests.SET);
+    deep.withObjectProperty("spec")
+        .putRawValue("parameters", new RawValue("{\"a\":".repeat(1100) + "1" + "}".repeat(1100)));
+
+    for (String kind : List.of("UnitSet", "GrpcCall", "Backup", "AcmePair")) {
+      assertThat(message(kind, deep, null))
+          .contains("spec.parameters.a", "nested at most 100 levels");
+    }
+    assertThat(
+            ask("UnitSet", TestManifests.tree(TestManifests.SET), deep).path("allowed").asBoolean())
+        .isTrue();
+    ObjectNode deletion = TestManifests.tree("{operation: DELETE, kind: {kind: UnitSet}}");
+    assertThat(ask("/validate", deletion.set("oldObject", deep)).path("allowed").asBoolean())
+        .isTrue();
   }
 
   @Test

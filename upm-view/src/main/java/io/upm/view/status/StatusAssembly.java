@@ -294,10 +294,15 @@ public final class StatusAssembly {
             related.users(),
             related.calls())
         .flatMap(List::stream)
-        .flatMap(object -> object.whyUnreadable().stream())
-        .map(cause ->
-            cause
-                + " This status may be incomplete, and only a newer runtime reconciles that object.");
+        .flatMap(object ->
+            object
+                .whyUnreadable()
+                .map(cause ->
+                    cause
+                        + (object.blockingValues().isEmpty()
+                            ? " It is not reconciled until you change or delete it."
+                            : " This status may be incomplete, and only a newer runtime reconciles that object."))
+                .stream());
   }
 
   /** Units are no longer independent once a topology object of the user's own names them. */
