@@ -2320,6 +2320,7 @@ components:
         plan:
           type: array
           items: {$ref: '#/components/schemas/ObjectPlan'}
+        planFailed: {type: boolean, description: 'If true, the runtime gave no plan, and a warning has the cause. Pods and files may change although the plan lists none.'}
         created: {$ref: '#/components/schemas/ObjectReference'}
         approval: {$ref: '#/components/schemas/ApprovalNeeds'}
         ticket: {type: integer, description: The number of the ticket that was created for it.}

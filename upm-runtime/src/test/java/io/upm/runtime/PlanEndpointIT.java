@@ -55,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.management.ObjectName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -76,6 +77,7 @@ class PlanEndpointIT {
   private final String token;
   private final HttpClient http;
   private final CompletableFuture<String> agentAnswer = new CompletableFuture<>();
+  private volatile Supplier<String> agent = agentAnswer::join;
   private volatile Instant now = Instant.now();
   private @Nullable WebhookServer server;
 
@@ -285,6 +287,21 @@ class PlanEndpointIT {
     assertThat(stuck.get().statusCode()).isEqualTo(200);
   }
 
+  @Test
+  void anErrorEndsOnlyItsRequest() throws Exception {
+    start(PluginTrust.DEFAULT, new PlanLimits(1, Duration.ofSeconds(1), LIMIT));
+
+    for (Error error : List.of(new OutOfMemoryError(), new StackOverflowError())) {
+      agent =
+          () -> {
+            throw error;
+          };
+      assertThat(post(token, "{\"activity\": {\"namespace\": \"shop\", \"unit\": \"db-0\"}}"))
+          .startsWith("500 The plan needs more memory");
+      assertThat(post(token, "{}")).startsWith("400");
+    }
+  }
+
   private void start(PluginTrust trust, PlanLimits limits) throws InterruptedException {
     scene.start(trust);
     RunningPlugins runtime = scene.runtime();
@@ -303,7 +320,7 @@ class PlanEndpointIT {
             runtime.plugins(),
             runtime.installed(),
             root.resolve("plans"),
-            (_, _) -> agentAnswer.join());
+            (_, _) -> agent.get());
     started.addHandler(PlanEndpoint.PATH, new PlanEndpoint(client, () -> now, requests, limits));
     started.start();
     server = started;

@@ -203,7 +203,7 @@ public final class ChangePreview {
                         plan.notes(),
                         plan.units(),
                         plan.files()))
-                .orElse(outline));
+                .orElseGet(() -> withUnknownEffect(outline)));
       } else {
         objects.add(outline);
         if (plannable && outline.kind().equals("Plugin")) {
@@ -218,6 +218,22 @@ public final class ChangePreview {
     objects.forEach(plan -> unchangedImageWarning(plan).ifPresent(warnings::add));
     objects.forEach(plan -> warnings.removeAll(plan.notes()));
     return new Forecast(objects, warnings, missing.isEmpty());
+  }
+
+  /** Without the note, empty lists of units and files would say that none of them changes. */
+  private static ObjectPlan withUnknownEffect(ObjectPlan outline) {
+    var notes = new ArrayList<>(outline.notes());
+    notes.add("The plan failed, so it is not known which Pods and configuration files change.");
+    return new ObjectPlan(
+        outline.kind(),
+        outline.namespace(),
+        outline.name(),
+        outline.verb(),
+        outline.fields(),
+        outline.problems(),
+        notes,
+        List.of(),
+        List.of());
   }
 
   /** An image that is set without the placeholder for the version hides a new version. */

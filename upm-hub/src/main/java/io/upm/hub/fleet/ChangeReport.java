@@ -19,6 +19,7 @@ public record ChangeReport(
     @Nullable String confirmation,
     @Nullable String managedBy,
     List<PlanView.ObjectPlan> plan,
+    @Nullable Boolean planFailed,
     @Nullable Created created,
     @Nullable JsonNode approval,
     @Nullable Long ticket) {
@@ -43,6 +44,7 @@ public record ChangeReport(
         change.confirmation().orElse(null),
         preview.managedBy().orElse(null),
         forecast.objects(),
+        forecast.complete() ? null : true,
         created,
         null,
         null);
@@ -64,6 +66,7 @@ public record ChangeReport(
         confirmation,
         managedBy,
         plan,
+        planFailed,
         created,
         needs,
         number);

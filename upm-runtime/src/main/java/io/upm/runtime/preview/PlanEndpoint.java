@@ -120,7 +120,13 @@ public final class PlanEndpoint implements HttpHandler {
             HTTP_ENTITY_TOO_LARGE, "The body is larger than %d MiB.".formatted(MAX_BODY_MIB));
       }
       result.complete(requests.answer(body, release));
-    } catch (RefusedRequestException | IOException | InterruptedException | RuntimeException e) {
+    } catch (RefusedRequestException
+        | IOException
+        | InterruptedException
+        | RuntimeException
+        | Error e) {
+      // A plan changes no shared state, and its memory is free again. Uncaught, an OutOfMemoryError
+      // would halt the process.
       result.completeExceptionally(e);
     } finally {
       release.run();
@@ -133,6 +139,11 @@ public final class PlanEndpoint implements HttpHandler {
       return refusal;
     }
     LOG.warn("A plan failed", failure);
+    if (failure instanceof OutOfMemoryError || failure instanceof StackOverflowError) {
+      return new RefusedRequestException(
+          HTTP_INTERNAL_ERROR,
+          "The plan needs more memory than the runtime has. Use upm plan or upm plugin plan.");
+    }
     return failure instanceof KubernetesClientException
         ? new RefusedRequestException(
             HTTP_UNAVAILABLE,

@@ -12,6 +12,8 @@ import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.UnitPlan;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the plan that is reported for a current and a desired UnitSet. */
@@ -114,6 +116,20 @@ class PlanTest {
     assertThat(LineChanges.between("a\nb\nc\n", "a\nx\nc\nd\n"))
         .containsExactly("- b", "+ x", "+ d");
     assertThat(LineChanges.between("a\n", "a\n")).isEmpty();
+  }
+
+  @Test
+  void comparesLongTextsInLinearMemory() {
+    assertThat(LineChanges.between(numbers(0, 200_000), numbers(1, 200_001)))
+        .containsExactly("- 0", "+ 200000");
+    assertThat(LineChanges.between(numbers(0, 200_000), numbers(200_000, 400_000)))
+        .hasSize(400_000);
+  }
+
+  private static String numbers(int from, int to) {
+    return IntStream.range(from, to)
+        .mapToObj(number -> number + "\n")
+        .collect(Collectors.joining());
   }
 
   private static JsonNode json(String text) throws IOException {
