@@ -382,15 +382,20 @@ class SameWritesIT extends OnRecordedHub {
   }
 
   @Test
-  void theToolWarnsOfWhatOnlyTheHubRefuses() {
+  void theToolNeedsYesForWhatTheHubRefuses() {
     cluster.reset();
     assertWarns(operate("'resume'").problem(Reason.CONFLICT), "resume orders -n shop");
-    assertWarns(
+    assertNeedsYes(
         operate("'promote','parameters':{'to':'orders-2'}").problem(Reason.CONFLICT),
         "promote orders --to orders-2 -n shop --wait=false");
     patch("shop/unitsets/orders?fieldManager=argocd-controller", "{'spec':{'minReadySeconds':7}}");
-    assertWarns(operate("'pause'").problem(Reason.MANAGED_EXTERNALLY), "pause orders -n shop");
+    assertNeedsYes(operate("'pause'").problem(Reason.MANAGED_EXTERNALLY), "pause orders -n shop");
     assertHas(stored("shop/unitsets/orders"), "{'spec':{'pause':true}}");
+  }
+
+  private void assertNeedsYes(String refusal, String command) {
+    assertUnchanged(() -> tool.run(command).failure(2));
+    assertWarns(refusal, command + " --yes");
   }
 
   private void assertWarns(String refusal, String command) {
@@ -427,7 +432,7 @@ class SameWritesIT extends OnRecordedHub {
     List<String> afterHub = objects();
 
     addStandby();
-    String printed = switchOver();
+    String printed = switchOver(SWITCHOVER);
 
     assertThat(objects()).isEqualTo(afterHub).noneMatch(object -> object.contains("abandoned"));
     assertHas(stored("sandbox/unitsets/orders"), "{'spec':{'standbyOf':null}}");
@@ -448,15 +453,16 @@ class SameWritesIT extends OnRecordedHub {
     patch("shop/unitsets/orders?fieldManager=argocd-controller", "{'spec':{'minReadySeconds':7}}");
     String managed = admin.get(CHECK).problem(Reason.MANAGED_EXTERNALLY);
 
-    assertThat(switchOver()).contains(key, "encryption key", paused, "paused", managed);
+    assertUnchanged(() -> tool.run(SWITCHOVER).failure(2));
+    assertThat(switchOver(SWITCHOVER + " --yes")).contains(key, "encryption key", paused, "paused", managed);
     assertThat(managed)
         .contains(
             "remove spec.standbyOf from local/sandbox/orders", RecordedStandbys.STANDBY_FOLDER);
   }
 
   /** Returns the messages, with the hub's names for the sets. */
-  private String switchOver() {
-    CliUser.Result result = tool.run(SWITCHOVER);
+  private String switchOver(String command) {
+    CliUser.Result result = tool.run(command);
     result.ok();
     return result.err().replaceAll("(\\w+/orders) \\(the \\w+\\)", "local/$1");
   }

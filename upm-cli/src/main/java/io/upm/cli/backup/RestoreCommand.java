@@ -188,12 +188,13 @@ public final class RestoreCommand implements Callable<Integer> {
       Optional<UnitSet> failed = dryRun ? Optional.empty() : target.requireNoData(selector);
       RestorePlanner planner = planner(target, selector);
       OperationPlan plan = planner.plan(failed);
-      runner.present(plan);
       if (dryRun) {
+        runner.preview(plan);
         Stream.concat(Stream.of(planner.manifest()), planner.declared().stream())
             .forEach(one -> runner.print(Serialization.asYaml(one).stripTrailing()));
         return ExitCodes.OK;
       }
+      runner.present(plan);
       Predicate<ObjectWrite> isDeclared = write -> write.kind().startsWith("Database");
       plan.writes().stream().filter(isDeclared.negate()).forEach(runner::send);
       runner.print("%s UnitSet %s".formatted(failed.isPresent() ? "updated" : "created", name));

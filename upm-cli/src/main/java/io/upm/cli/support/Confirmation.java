@@ -25,7 +25,7 @@ public final class Confirmation {
    * @throws CliException if the user doesn't, or can't be asked
    */
   public void require(String name) {
-    if (!yes && !ask("To go ahead, type %s: ".formatted(name)).equals(name)) {
+    if (!yes && !ask(command, "To go ahead, type %s: ".formatted(name)).equals(name)) {
       throw declined(name);
     }
   }
@@ -36,12 +36,18 @@ public final class Confirmation {
    * @throws CliException if the answer isn't yes, or the user can't be asked
    */
   public void requireYes(String question) {
-    if (!yes && !ask(question + " [y/N] ").matches("(?i)y|yes")) {
+    if (!yes) {
+      askYes(command, question);
+    }
+  }
+
+  static void askYes(CommandSpec command, String question) {
+    if (!ask(command, question + " [y/N] ").matches("(?i)y|yes")) {
       throw declined("yes");
     }
   }
 
-  private String ask(String prompt) {
+  private static String ask(CommandSpec command, String prompt) {
     UserTerminal terminal = UserTerminal.of(command);
     if (!terminal.isInteractive()) {
       throw new CliException(
@@ -51,7 +57,7 @@ public final class Confirmation {
     return terminal.ask(prompt).strip();
   }
 
-  static CliException declined(String expected) {
+  private static CliException declined(String expected) {
     return new CliException(
         ExitCodes.FAILURE, "nothing was changed, because the answer was not " + expected);
   }

@@ -38,10 +38,9 @@ public final class PlanRunner {
   }
 
   /**
-   * Prints each warning, risk and refusal once. After a refusal it asks on a terminal, if anything
-   * would change. Otherwise it goes ahead, because released scripts rely on that.
+   * Prints each warning, risk and refusal once. After a refusal it asks, if anything would change.
    *
-   * @throws CliException if the user declines
+   * @throws CliException if the user declines, or can't be asked
    */
   public void present(OperationPlan... plans) {
     if (preview(plans)) {
@@ -64,15 +63,12 @@ public final class PlanRunner {
     return refused;
   }
 
-  /** Like {@link #present}, but asks on a terminal even without a refusal. */
+  /** Like {@link #present}, but asks even without a refusal. */
   public void confirm(String question, OperationPlan... plans) {
     preview(plans);
-    UserTerminal terminal = UserTerminal.of(command);
     if (!Stream.of(plans).allMatch(OperationPlan::changesNothing)
-        && terminal.isInteractive()
-        && !command.commandLine().getParseResult().matchedOptionValue("--yes", false)
-        && !terminal.ask(Printable.line(question) + " [y/N] ").strip().matches("(?i)y|yes")) {
-      throw Confirmation.declined("yes");
+        && !command.commandLine().getParseResult().matchedOptionValue("--yes", false)) {
+      Confirmation.askYes(command, Printable.line(question));
     }
   }
 

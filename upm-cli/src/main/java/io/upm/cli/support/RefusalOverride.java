@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 public final class RefusalOverride {
   @Option(
       names = {"-y", "--yes"},
-      description = "Goes ahead after a warning, without asking on a terminal.")
+      description =
+          "Goes ahead without asking, also after a refusal. Without a terminal, a command that would ask fails unless this is given.")
   @SuppressWarnings("UnusedVariable") // PlanRunner reads it from the parsed command line.
   private boolean yes;
 }

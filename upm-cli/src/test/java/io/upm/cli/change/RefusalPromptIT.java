@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On a terminal, the tool asks before it does what the hub refuses. */
+/** The tool does what the hub refuses only after a yes, on a terminal or as an option. */
 @Timeout(120)
 @Tag("side-by-side")
 class RefusalPromptIT {
@@ -42,22 +42,29 @@ class RefusalPromptIT {
               .formatted(cluster.namespace(), TestCluster.kubeconfig());
       var user = new ScriptedUser(home);
 
+      assertThat(user.run(scale, 5).failure(2)).contains("no terminal", "--yes");
       assertThat(user.types("").run(scale, 5).failure(1)).contains("nothing was changed");
       assertThat(set.get().getSpec().units()).isNotEqualTo(5);
 
       assertThat(user.types(" Y ").run(scale, 5).err()).containsOnlyOnce("Argo CD manages orders");
       assertThat(set.get().getSpec().units()).isEqualTo(5);
 
-      user.types().run(scale, 6, "--yes").ok();
+      user.run(scale, 6, "--yes").ok();
       assertThat(set.get().getSpec().units()).isEqualTo(6);
 
       String orders =
           " orders -n %s --kubeconfig %s".formatted(cluster.namespace(), TestCluster.kubeconfig());
       String version = set.get().getMetadata().getResourceVersion();
       for (String unchanged : List.of("resume", "stop --wait=false", "start --wait=false")) {
+        user.run(unchanged + orders).ok();
         ScriptedUser.Result result = user.types().run(unchanged + orders);
         result.ok();
         assertThat(result.err()).doesNotContain("Go ahead", "Argo CD");
+      }
+      for (String refused :
+          List.of(
+              "stop --hibernate --wait=false", "pause", "set --storage-size 20Gi --wait=false")) {
+        assertThat(user.run(refused + orders).failure(2)).contains("nothing was changed", "--yes");
       }
       assertThat(set.get().getMetadata().getResourceVersion()).isEqualTo(version);
 

@@ -92,9 +92,10 @@ class StandbyCommandIT {
     user.types("n");
     assertThat(run("standby detach orders").err())
         .contains(SOURCE, "loses this standby's protection");
+    assertThat(run("standby detach orders").failure(2)).contains("no terminal");
     assertThat(field().detach()).isNull();
 
-    var detach = start("standby detach orders --until", " 2026-01-01 11:00 Europe/Berlin");
+    var detach = start("standby detach orders --yes --until", " 2026-01-01 11:00 Europe/Berlin");
     assertThat(field())
         .isEqualTo(new StandbyOfSpec(SOURCE, null, "1h", null, TIME.toString(), true));
     report(StandbyReasons.DETACHED, Liveness.UNKNOWN);
@@ -107,6 +108,7 @@ class StandbyCommandIT {
     assertThat(run(PROMOTE).err()).contains("promote another standby");
     assertThat(isPromoted()).isFalse();
 
+    assertThat(run("standby attach orders").failure(2)).contains("no terminal");
     user.types("y");
     var attach = start("standby attach orders");
     assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h", null, null, false));
@@ -147,10 +149,11 @@ class StandbyCommandIT {
     report(StandbyReasons.FOLLOWING, Liveness.SILENT);
     user.types("");
     assertThat(run(PROMOTE).err()).contains("is silent", "nothing was changed");
+    assertThat(run(PROMOTE).failure(2)).contains("no terminal");
     assertThat(isPromoted()).isFalse();
 
     report(StandbyReasons.FOLLOWING, Liveness.UNKNOWN);
-    assertThat(run(PROMOTE).err()).contains("its state is unknown");
+    assertThat(run(PROMOTE + " --yes").err()).contains("its state is unknown");
     assertThat(isPromoted()).isTrue();
     assertThat(cluster.set("orders").get().getSpec().standbyOf()).isNull();
   }
@@ -174,16 +177,18 @@ class StandbyCommandIT {
   void aRefusedTimeLeavesTheSpecAsItWas() {
     echo(TIME, Target.PASSED);
 
-    assertThat(run(PROMOTE + " --until", TIME).failure(1)).contains("already has commits after");
+    assertThat(run(PROMOTE + " --yes --until", TIME).failure(1))
+        .contains("already has commits after");
     assertThat(field()).isEqualTo(new StandbyOfSpec(SOURCE, null, "1h"));
   }
 
   @Test
   void promotesToATimeOnlyAfterTheAgentsHaveConfirmedIt() {
-    assertThat(run(PROMOTE + " --timeout 1s --until", TIME).failure(1))
+    assertThat(run(PROMOTE + " --yes --timeout 1s --until", TIME).failure(1))
         .contains("was not promoted");
     echo(TIME, Target.PASSED);
-    assertThat(run(PROMOTE + " --until", TIME).failure(1)).contains("already has commits after");
+    assertThat(run(PROMOTE + " --yes --until", TIME).failure(1))
+        .contains("already has commits after");
     assertThat(isPromoted()).isFalse();
 
     echo(TIME, Target.NOT_REACHED);
@@ -191,7 +196,7 @@ class StandbyCommandIT {
     run(PROMOTE + " --yes --until", TIME).ok();
     assertThat(isPromoted()).isTrue();
     report(StandbyReasons.PROMOTING, Liveness.ALIVE);
-    run(PROMOTE + " --until", TIME).ok();
+    run(PROMOTE + " --yes --until", TIME).ok();
   }
 
   @Test
@@ -223,7 +228,8 @@ class StandbyCommandIT {
   @Test
   void namesTheChangeToCommitAndNoticesARevert() {
     patchField("{'delay':'2h'}", "argocd-controller");
-    var hold = start("standby hold orders");
+    assertThat(run("standby hold orders").failure(2)).contains("no terminal");
+    var hold = start("standby hold orders --yes");
     patchField("{'hold':null}", "argocd-controller");
 
     assertThat(hold.join().failure(1)).contains("has changed spec.standbyOf");

@@ -97,7 +97,7 @@ final class FailoverRecordsIT extends TopologyScene {
     create("demo", "no", "demo-0", "demo-1");
     awaitReady("demo");
 
-    assertThat(upm("promote", "demo", "--to", "demo-1"))
+    assertThat(upm("promote", "demo", "--to", "demo-1", "--yes"))
         .contains("ToyReplication doesn't support promotion")
         .endsWith("exit 1");
     assertThat(upm("fence", "demo-1")).contains("doesn't support fencing").endsWith("exit 1");

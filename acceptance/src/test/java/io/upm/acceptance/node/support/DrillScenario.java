@@ -125,13 +125,19 @@ public abstract class DrillScenario extends StandbyFixture {
   public void productionResumesAfterAMistakenPromotion() {
     var rows = new HashSet<>(writeAndArchive());
     assertThat(staging.tool.runInProcess("promote", SET).expect(1).err()).contains("fence");
-    staging.tool.runInProcess("promote", SET, "--accept-data-loss", "--timeout", "4m").expect(0);
+    staging
+        .tool
+        .runInProcess("promote", SET, "--accept-data-loss", "--yes", "--timeout", "4m")
+        .expect(0);
     source.awaitRole("Fenced");
     new StandbyProxyChecks(source).awaitNoService();
     deleteAllRows(staging);
     staging.tool.runInProcess("run", staging.primary(), "flush-log-archive").expect(0);
 
-    source.tool.runInProcess("promote", SET, "--accept-data-loss", "--timeout", "4m").expect(0);
+    source
+        .tool
+        .runInProcess("promote", SET, "--accept-data-loss", "--yes", "--timeout", "4m")
+        .expect(0);
 
     staging.awaitRole("Fenced");
     staging.cluster.delete("UnitSet", SET);

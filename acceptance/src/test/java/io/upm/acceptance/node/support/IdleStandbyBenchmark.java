@@ -68,7 +68,7 @@ class IdleStandbyBenchmark {
     String primary = source.primary();
     standby
         .tool
-        .runInProcess("promote", StandbySite.SET, "--accept-data-loss", "--timeout", "4m")
+        .runInProcess("promote", StandbySite.SET, "--accept-data-loss", "--yes", "--timeout", "4m")
         .expect(0);
     source.awaitRole("Fenced");
     Instant claimed =

@@ -198,7 +198,7 @@ public abstract class StandbyScenario extends StandbyFixture {
     assertThat(
             standby
                 .tool
-                .runInProcess("promote", SET, "--accept-data-loss", "--timeout", "4m")
+                .runInProcess("promote", SET, "--accept-data-loss", "--yes", "--timeout", "4m")
                 .expect(0)
                 .out())
         .contains("with its source's commits up to 20");
@@ -318,7 +318,7 @@ public abstract class StandbyScenario extends StandbyFixture {
       assertThat(
               standby
                   .tool
-                  .runInProcess("promote", SET, "--accept-data-loss", "--timeout", "4m")
+                  .runInProcess("promote", SET, "--accept-data-loss", "--yes", "--timeout", "4m")
                   .expect(0)
                   .out())
           .contains("could not be read");
