@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -64,14 +65,28 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
 
   /**
    * Applies only the changes since this broker last applied any. A broker that restarts with an
-   * older configuration must not shorten the retention again.
+   * older configuration must not shorten the retention again. Nor must a new broker, so it applies
+   * only the settings that the cluster has no default for.
    */
   static void applyMissedChanges(Instance instance, KafkaConnection wire) {
     Map<String, String> desired = dynamic(instance.layout().config());
-    desired.entrySet().removeAll(PropertiesFile.read(appliedFile(instance)).entrySet());
+    Map<String, String> applied = PropertiesFile.read(appliedFile(instance));
+    if (applied.isEmpty()) {
+      applied.putAll(desired);
+      applied.keySet().retainAll(clusterDefaults(wire, desired.keySet()).keySet());
+      PropertiesFile.write(appliedFile(instance), applied);
+    }
+    desired.entrySet().removeAll(applied.entrySet());
     if (!desired.isEmpty()) {
       applyDefaults(instance, wire, desired);
     }
+  }
+
+  private static Map<String, DynamicConfigs.Value> clusterDefaults(
+      KafkaConnection wire, Set<String> names) {
+    PartitionState.awaitMetadata(wire);
+    return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), names)
+        .getOrDefault(DynamicConfigs.ALL_BROKERS, Map.of());
   }
 
   private static void applyDefaults(
@@ -89,19 +104,16 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
     }
     Map<String, String> desired = dynamic(configuration);
     try (KafkaConnection wire = new LocalNode(instance, accounts).connect()) {
-      PartitionState.awaitMetadata(wire);
-      return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), desired.keySet())
-          .values()
-          .stream()
-          .flatMap(values -> new TreeMap<>(values).entrySet().stream())
-          .filter(one ->
-              desired.containsKey(one.getKey())
-                  && !one.getValue().text().equals(desired.get(one.getKey())))
-          .map(one ->
-              ("%s is \"%s\" for all brokers, but should be \"%s\": revert it with"
-                      + " kafka-configs.sh --entity-type brokers --entity-default")
-                  .formatted(one.getKey(), one.getValue().text(), desired.get(one.getKey())))
-          .toList();
+      return new TreeMap<>(clusterDefaults(wire, desired.keySet()))
+          .entrySet().stream()
+              .filter(one ->
+                  desired.containsKey(one.getKey())
+                      && !one.getValue().text().equals(desired.get(one.getKey())))
+              .map(one ->
+                  ("%s is \"%s\" for all brokers, but should be \"%s\": change the parameter, or revert it with"
+                          + " kafka-configs.sh --entity-type brokers --entity-default")
+                      .formatted(one.getKey(), one.getValue().text(), desired.get(one.getKey())))
+              .toList();
     }
   }
 
