@@ -20,8 +20,14 @@ public enum ElectionPort {
 
   private static final int TIMEOUT_MILLIS = 2000;
 
-  /** Sends only the handshake, so the certificate needn't be verified. */
+  /** Repeats a refused handshake, because a member that stops or is reconfigured drops one too. */
   public static ElectionPort ask(String host) {
+    ElectionPort first = tryHandshake(host);
+    return first == REFUSES_TLS ? tryHandshake(host) : first;
+  }
+
+  /** Sends nothing else, so the certificate needn't be verified. */
+  private static ElectionPort tryHandshake(String host) {
     boolean connected = false;
     try (var socket = new Socket()) {
       socket.connect(
