@@ -27,10 +27,10 @@ final class Client implements AutoCloseable {
 
   /** Each URL has places for the host and the timeout in seconds. */
   enum Engine {
-    POSTGRESQL("postgresql://%s/postgres?sslmode=disable&loginTimeout=%d&socketTimeout=%<d"),
-    PGBOUNCER("postgresql://%s:6432/postgres?sslmode=disable&socketTimeout=%d"),
+    POSTGRESQL("postgresql://%s/postgres?sslmode=prefer&loginTimeout=%d&socketTimeout=%<d"),
+    PGBOUNCER("postgresql://%s:6432/postgres?sslmode=require&socketTimeout=%d"),
     PGBOUNCER_CONSOLE("postgresql://%s:6432/pgbouncer?preferQueryMode=simple&socketTimeout=%d"),
-    MYSQL("mysql://%s/sys?sslMode=DISABLED&allowPublicKeyRetrieval=true&socketTimeout=%d000"),
+    MYSQL("mysql://%s/sys?sslMode=REQUIRED&socketTimeout=%d000"),
     PROXYSQL("mysql://%s:6033/sys?sslMode=REQUIRED&socketTimeout=%d000");
 
     private final String url;

@@ -1,8 +1,10 @@
 package io.upm.plugin.mysql;
 
 import io.upm.plugin.kit.action.DeclaredUsers;
+import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
+import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
@@ -15,6 +17,7 @@ import io.upm.plugin.mysql.action.CutLog;
 import io.upm.plugin.mysql.action.GtidPurge;
 import io.upm.plugin.mysql.action.LoadTimeZones;
 import io.upm.plugin.mysql.action.MysqlSetVariable;
+import io.upm.plugin.mysql.activity.MysqlPlainClients;
 import io.upm.plugin.mysql.activity.MysqlSessionSignals;
 import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.backup.FullBackup;
@@ -207,6 +210,7 @@ public final class MysqlPlugin implements EnginePlugin {
                 new MysqlSetVariable(),
                 SessionAction.cancel(MysqlSessionSignals::cancel),
                 SessionAction.terminate(MysqlSessionSignals::terminate),
+                new AffectedClients(Map.of(RequireTlsDefault.NAME, MysqlPlainClients::find)),
                 new GtidPurge(),
                 new LoadTimeZones(),
                 new LogicalBackup(context.clock()),

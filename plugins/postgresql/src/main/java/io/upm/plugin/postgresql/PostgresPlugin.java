@@ -1,13 +1,16 @@
 package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.action.DeclaredUsers;
+import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.activity.SessionAction;
+import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.postgresql.activity.PostgresPlainClients;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
@@ -193,6 +196,7 @@ public final class PostgresPlugin implements EnginePlugin {
                 new PostgresSetVariable(),
                 SessionAction.cancel(PostgresSessionSignals::cancel),
                 SessionAction.terminate(PostgresSessionSignals::terminate),
+                new AffectedClients(Map.of(RequireTlsDefault.NAME, PostgresPlainClients::find)),
                 new CloneStandby(context.clock()),
                 new RestartAsStandby(),
                 new BaseBackup(context.clock()),

@@ -6,6 +6,8 @@ import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,10 @@ public final class UpmParameters {
   public static final String REQUIRE_TLS = "require_tls";
   public static final String SECURE_TRANSPORT = "require_secure_transport";
   public static final String SUPERUSER_NETWORKS = "superuser_networks";
+
+  /** It isn't in {@code my.cnf}, because all members have to change at once. */
+  public static final String GROUP_STACK = "group_replication_communication_stack";
+
   public static final String INIT_SQL_FILE = "init.sql";
 
   private static final String INIT_SQL = "init_sql";
@@ -31,7 +37,7 @@ public final class UpmParameters {
   private static final String FIELD = "spec.parameters.";
 
   static final Set<String> NAMES =
-      Set.of(REQUIRE_TLS, SUPERUSER_NETWORKS, INIT_SQL, CustomMetrics.PARAMETER);
+      Set.of(REQUIRE_TLS, SUPERUSER_NETWORKS, GROUP_STACK, INIT_SQL, CustomMetrics.PARAMETER);
 
   private UpmParameters() {}
 
@@ -50,7 +56,7 @@ public final class UpmParameters {
     if (!tls.isEmpty() && transport != null && isOn(tls) != isOn(transport)) {
       problems.add(
           new Problem(
-              FIELD + SECURE_TRANSPORT, transport, "leave it out, because require_tls sets it"));
+              FIELD + SECURE_TRANSPORT, transport, "leave it out, and set require_tls instead"));
     }
     String networks = values.getOrDefault(SUPERUSER_NETWORKS, "all");
     if (parseNetworks(networks).isEmpty()) {
@@ -101,7 +107,20 @@ public final class UpmParameters {
 
   /** Returns a parameter of the active configuration. */
   public static Optional<String> configured(Instance instance, String name) {
-    Path file = instance.layout().config().resolve(FILE);
+    return configuredIn(instance.layout().config(), name);
+  }
+
+  /** Returns the change of the desired stack between two configurations. */
+  public static Optional<ParameterChange> groupStackChange(Path before, Path after) {
+    String one = configuredIn(before, GROUP_STACK).orElse("");
+    String other = configuredIn(after, GROUP_STACK).orElse("");
+    return one.equalsIgnoreCase(other)
+        ? Optional.empty()
+        : Optional.of(new ParameterChange(GROUP_STACK, one, other, Impact.DYNAMIC));
+  }
+
+  private static Optional<String> configuredIn(Path configuration, String name) {
+    Path file = configuration.resolve(FILE);
     Map<String, String> own = Files.exists(file) ? PlainSettings.read(file) : Map.of();
     return Optional.ofNullable(own.get(name));
   }

@@ -44,7 +44,10 @@ final class MysqlProbe implements AutoCloseable {
 
   /** What one probe reads. */
   private record ProbeResult(
-      MysqlServerState state, Map<String, String> settings, boolean partialTransaction) {}
+      MysqlServerState state,
+      Map<String, String> settings,
+      boolean partialTransaction,
+      Map<String, String> groupFacts) {}
 
   MysqlProbe(AgentContext context, EventRefresh news) {
     this.accounts = context.accounts();
@@ -58,7 +61,7 @@ final class MysqlProbe implements AutoCloseable {
     silence = Duration.ZERO;
     probeSoon = false;
     try {
-      ProbeResult result = session.use(instance, TIMEOUT, this::read);
+      ProbeResult result = session.use(instance, TIMEOUT, connection -> read(instance, connection));
       MysqlServerState state = result.state();
       boolean replicates = MysqlEngine.sharesData(instance.mode());
       if (replicates) {
@@ -71,6 +74,9 @@ final class MysqlProbe implements AutoCloseable {
       for (var advice : DurabilityWatch.advice(instance, state, result.settings()).entrySet()) {
         health = health.withFact(advice.getKey(), advice.getValue());
       }
+      for (var fact : result.groupFacts().entrySet()) {
+        health = health.withFact(fact.getKey(), fact.getValue());
+      }
       Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
       return replicates ? events.addFacts(health, state, instance, remaining) : health;
     } catch (SQLException e) {
@@ -80,7 +86,7 @@ final class MysqlProbe implements AutoCloseable {
     }
   }
 
-  private ProbeResult read(MysqlSession connection)
+  private ProbeResult read(Instance instance, MysqlSession connection)
       throws SQLException, UnsupportedServerException {
     ServerReader.StateAndVariables found =
         ServerReader.readWithVariables(
@@ -91,7 +97,12 @@ final class MysqlProbe implements AutoCloseable {
     boolean disconnected =
         state.channel().filter(one -> one.applier() && one.receiver() != Receiver.YES).isPresent();
     return new ProbeResult(
-        state, found.variables(), disconnected && PartialTransaction.exists(connection));
+        state,
+        found.variables(),
+        disconnected && PartialTransaction.exists(connection),
+        instance.mode().equals(MysqlEngine.GROUP_REPLICATION)
+            ? CommunicationStack.readFacts(instance, connection)
+            : Map.of());
   }
 
   /** A receiver that still runs may yet fetch the rest of the transaction. */

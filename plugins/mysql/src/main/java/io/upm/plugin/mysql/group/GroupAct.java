@@ -8,6 +8,7 @@ import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.ReplicationPassword;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
+import io.upm.plugin.mysql.engine.CommunicationStack;
 import io.upm.plugin.mysql.group.GroupState.State;
 import io.upm.plugin.mysql.replication.MysqlLogins;
 import io.upm.spi.PluginException;
@@ -177,17 +178,26 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
         throw changed("it has lost transactions");
       }
       applyGroupSettings(session, state);
-      var communication = new GroupCommunication(session);
-      if (communication.usesMysqlStack()
-          || (flag(GroupSteps.FIRST)
-              && commonCaFile().isPresent()
-              && communication.supportsMysqlStack())) {
-        communication.useMysqlStack(caFile(step.node()));
-      }
+      chooseStack(new GroupCommunication(session));
       startGroupReplication(session, login);
     } finally {
       session.within(SESSION_TIMEOUT);
       disableBootstrapFlag(session);
+    }
+  }
+
+  /** Servers outside Kubernetes keep the stack that their administrator has configured. */
+  private void chooseStack(GroupCommunication communication) throws SQLException {
+    boolean isNew = flag(GroupSteps.FIRST) && nodes.all().stream().allMatch(Node::managed);
+    CommunicationStack desired =
+        nodes.all().stream()
+            .filter(node -> node.name().equals(step.node()))
+            .findFirst()
+            .flatMap(CommunicationStack::desiredBy)
+            .orElse(isNew ? CommunicationStack.MYSQL : CommunicationStack.XCOM);
+    if (communication.usesMysqlStack()
+        || (desired == CommunicationStack.MYSQL && communication.supportsMysqlStack())) {
+      communication.useMysqlStack(caFile(step.node()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.spi.topology.Credential;
 import java.sql.SQLException;
 import java.util.Map;
@@ -9,15 +10,15 @@ import java.util.Optional;
 /**
  * Configures how a server that is about to start Group Replication connects to the other members.
  *
- * <p>A group that verifies certificates uses the communication stack MYSQL. The default, XCOM,
+ * <p>A new group uses the communication stack MYSQL. The default, XCOM, needs no login. It also
  * reads its certificates only when a member joins, so it would not survive their renewal. With
  * MYSQL, each connection reads the CA file, gets the server's current certificate, and logs in.
  *
- * <p>Members with different stacks can't connect. So only a set's first group chooses one. Joining
- * servers copy it, and persist it for a later bootstrap.
+ * <p>Members with different stacks can't connect. So only a bootstrap chooses one. Joining servers
+ * copy it, and persist it for a later bootstrap.
  */
 record GroupCommunication(MysqlSession session) {
-  private static final String STACK = "group_replication_communication_stack";
+  private static final String STACK = UpmParameters.GROUP_STACK;
 
   /** The variable exists from 8.0.27 on. */
   boolean supportsMysqlStack() throws SQLException {

@@ -9,6 +9,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.config.MysqlParameters;
 import io.upm.plugin.mysql.config.OptionValue;
 import io.upm.plugin.mysql.config.UnlistedOptions;
+import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Applies the option file's values to the running server. It uses {@code SET GLOBAL} and not {@code
@@ -42,16 +44,16 @@ public final class LiveVariables implements LiveParameters {
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
     UnlistedSettings unlisted = UnlistedSettings.of(instance);
-    return changes(
-            MysqlParameters.of(instance.version()), OptionFile.in(before), OptionFile.in(after))
-        .stream()
-        .map(change ->
-            UnlistedOptions.isUnlisted(change.name(), instance.version())
-                    && !unlisted.needsRestart(change.name())
-                ? new ParameterChange(
-                    change.name(), change.before(), change.after(), Impact.DYNAMIC)
-                : change)
-        .toList();
+    Stream<ParameterChange> options =
+        changes(MysqlParameters.of(instance.version()), OptionFile.in(before), OptionFile.in(after))
+            .stream()
+            .map(change ->
+                UnlistedOptions.isUnlisted(change.name(), instance.version())
+                        && !unlisted.needsRestart(change.name())
+                    ? new ParameterChange(
+                        change.name(), change.before(), change.after(), Impact.DYNAMIC)
+                    : change);
+    return Stream.concat(options, UpmParameters.groupStackChange(before, after).stream()).toList();
   }
 
   /**
@@ -83,7 +85,11 @@ public final class LiveVariables implements LiveParameters {
               AppliedValues.of(instance),
               new UnlistedVariables(UnlistedSettings.of(instance), session),
               session)
-          .apply(changes);
+          // The group's next bootstrap applies the stack.
+          .apply(
+              changes.stream()
+                  .filter(one -> !one.name().equals(UpmParameters.GROUP_STACK))
+                  .toList());
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
     }

@@ -27,6 +27,7 @@ class UpmParametersTest {
     "innodb_undo_directory, /tmp, UPM sets it",
     "replicate_do_db, shop, unsafe",
     "loose_lc_time_names, de_DE, write lc_time_names",
+    "group_replication_communication_stack, TCP, XCOM",
     "tls_version, TLSv1, TLSv1.3",
     "superuser_networks, 10.0.0.256, IPv4 networks",
     "superuser_networks, fc00::/7, IPv4 networks",

@@ -10,9 +10,11 @@ import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.clone.CloneDonor;
+import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.plugin.mysql.replication.MysqlLogins;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Replicas and the runtime verify real servers, and so do clones. */
 class MysqlVerificationIT {
   private static final String PASSWORD = "replication secret";
+  private static final String STACK_ADVICE = Health.ADVICE + "groupStack";
 
   @TempDir private Path folder;
 
@@ -120,6 +123,7 @@ class MysqlVerificationIT {
     try (MysqlUnit first = start(image, MysqlEngine.GROUP_REPLICATION, 0);
         MysqlUnit second = start(image, MysqlEngine.GROUP_REPLICATION, 1)) {
       List<MysqlUnit> units = List.of(first, second);
+      units.forEach(unit -> unit.reconfigure(Map.of(UpmParameters.GROUP_STACK, "xcom")));
       var loop = new GroupLoop(units, PASSWORD);
       loop.use(new MysqlAgents(units));
       loop.settle();
@@ -129,8 +133,14 @@ class MysqlVerificationIT {
       loop.settle();
       assertThat(second.value("SELECT @@group_replication_communication_stack")).isEqualTo("XCOM");
 
-      units.forEach(
-          unit -> unit.run("SET PERSIST_ONLY group_replication_communication_stack = 'MYSQL'"));
+      assertThat(first.probe().facts()).doesNotContainKey(STACK_ADVICE);
+
+      units.forEach(unit -> unit.reconfigure(Map.of(UpmParameters.GROUP_STACK, "MYSQL")));
+      second.stop();
+      second.start();
+      loop.settle();
+      assertThat(second.probe().facts().get(STACK_ADVICE)).contains("XCOM", "upm stop");
+
       units.forEach(MysqlUnit::stop);
       units.forEach(MysqlUnit::start);
       loop.settle();
@@ -141,6 +151,29 @@ class MysqlVerificationIT {
       first.start();
       loop.settle();
       awaitMembers(first, 2);
+      assertThat(first.probe().facts()).doesNotContainKey(STACK_ADVICE);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aNewGroupWithoutACertificateNeedsALogin(String image) {
+    try (MysqlUnit first = start(image, MysqlEngine.GROUP_REPLICATION, 0);
+        MysqlUnit second = start(image, MysqlEngine.GROUP_REPLICATION, 1)) {
+      List<MysqlUnit> units = List.of(first, second);
+      // A group with a certificate of the user's requires TLS, and has no CA either.
+      units.forEach(unit -> unit.run("SET PERSIST require_secure_transport = ON"));
+      var loop = new GroupLoop(units, PASSWORD);
+      loop.use(new MysqlAgents(units));
+
+      loop.settle();
+      first.stop();
+      first.start();
+      loop.settle();
+
+      awaitMembers(first, 2);
+      assertThat(units)
+          .allMatch(unit -> unit.value("SELECT @@" + UpmParameters.GROUP_STACK).equals("MYSQL"));
     }
   }
 

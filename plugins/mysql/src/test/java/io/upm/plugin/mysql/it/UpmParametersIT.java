@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.kit.activity.AffectedClients.Client;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.MysqlPlugin;
+import io.upm.plugin.mysql.activity.MysqlPlainClients;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.plugin.mysql.clone.LocalClone;
@@ -21,6 +23,7 @@ import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,25 @@ final class UpmParametersIT {
 
     unit.reconfigure(Map.of());
     assertThat(plainLogin()).contains("monitor@%");
+  }
+
+  @Test
+  void thePerformanceSchemaShowsTheClientsWithoutTls() throws Exception {
+    assertThatThrownBy(() -> MysqlPlainClients.find(new MysqlUnitContext(unit)))
+        .hasMessageContaining("performance_schema is off");
+    var plan = MysqlUnit.Plan.of(unit.box().image(), MysqlEngine.STANDALONE, 0);
+    try (var server = MysqlUnit.running(plan.withParameters(Map.of("performance_schema", "ON")))) {
+      String url =
+          "jdbc:mysql://%s:%s/?allowPublicKeyRetrieval=true&sslMode="
+              .formatted(server.box().address(), server.box().port());
+      try (var _ = DriverManager.getConnection(url + "DISABLED", "monitor", "mon secret");
+          var _ = DriverManager.getConnection(url + "REQUIRED", "root", "admin secret")) {
+        assertThat(MysqlPlainClients.find(new MysqlUnitContext(server)))
+            .singleElement()
+            .extracting(Client::user)
+            .isEqualTo("monitor");
+      }
+    }
   }
 
   private String plainLogin() {

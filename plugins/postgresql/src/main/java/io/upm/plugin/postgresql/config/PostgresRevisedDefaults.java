@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.config;
 
+import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Map;
 public final class PostgresRevisedDefaults {
   public static final List<RevisedDefault> ALL =
       List.of(
+          RequireTlsDefault.row(),
           new RevisedDefault(
               "TopStatements",
               "The server collects the statistics for upm top.",

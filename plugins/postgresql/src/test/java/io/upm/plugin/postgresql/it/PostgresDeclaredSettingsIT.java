@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.kit.activity.AffectedClients.Client;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.activity.PostgresPlainClients;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Unlogged;
@@ -18,9 +20,11 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.Driver;
 
 /** Tests extension settings, pg_hba rules and the initialization script on a real server. */
 class PostgresDeclaredSettingsIT {
@@ -157,6 +161,17 @@ class PostgresDeclaredSettingsIT {
       }
 
       unit.parameters().put("pg_hba", "host all all all md5");
+      unit.applyParameters();
+      await().until(() -> login(unit, "user=other sslmode=disable").succeeded());
+      String url = "jdbc:postgresql://%s:%d/postgres?password=app&sslmode=";
+      url = url.formatted(unit.box().address(), unit.box().port());
+      try (var _ = new Driver().connect(url + "disable&user=other", new Properties());
+          var _ = new Driver().connect(url + "require&user=app", new Properties())) {
+        assertThat(PostgresPlainClients.find(unit.context()))
+            .extracting(Client::user)
+            .containsExactly("other");
+      }
+
       unit.parameters().put("require_tls", "on");
       unit.applyParameters();
       await().until(() -> login(unit, "user=other sslmode=require").succeeded());
