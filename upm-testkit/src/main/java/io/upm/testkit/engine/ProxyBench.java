@@ -60,12 +60,23 @@ public final class ProxyBench<S extends Record> extends DecisionLoop<S> implemen
   /** Starts the proxy. It uses a certificate if the box has the folder {@code certificate}. */
   public ProxyBench(EnginePlugin plugin, EngineBox box, TopologyManager<S, ?> manager, S spec)
       throws IOException {
+    this(plugin, box, manager, spec, Map.of());
+  }
+
+  /** Starts the proxy with these parameters. */
+  public ProxyBench(
+      EnginePlugin plugin,
+      EngineBox box,
+      TopologyManager<S, ?> manager,
+      S spec,
+      Map<String, String> parameters)
+      throws IOException {
     super(manager, spec);
     this.box = box;
     this.instance = instanceIn(box, plugin.descriptor());
     this.lifecycle = plugin.lifecycle(new IdleAgent(_ -> Optional.of(PASSWORD)));
     Path config = Files.createDirectories(instance.layout().config());
-    for (ConfigFile file : plugin.config().render(new ConfigInput(instance, Map.of()))) {
+    for (ConfigFile file : plugin.config().render(new ConfigInput(instance, parameters))) {
       Files.writeString(config.resolve(file.path()), file.content());
     }
     // Like a Service without endpoints, this address refuses connections.

@@ -70,8 +70,7 @@ class PgbouncerScenariosIT extends ProxyScenarios {
 
   @Test
   void statusReportsThatTheServerCannotBeReached() {
-    set.setProxyField(
-        "parameters", Map.of("server_tls_sslmode", "require", "server_tls_protocols", "tlsv1.0"));
+    setParameters(Map.of("server_tls_sslmode", "require", "server_tls_protocols", "tlsv1.0"));
     try {
       cluster.await(
           "status says so",
@@ -84,7 +83,7 @@ class PgbouncerScenariosIT extends ProxyScenarios {
                 .contains("PgBouncer can't connect");
           });
     } finally {
-      set.setProxyField("parameters", Map.of());
+      setParameters(Map.of());
     }
     awaitLoginsAtAllUnits();
   }
@@ -115,11 +114,25 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   }
 
   @Test
-  void sessionModeKeepsAClientOnItsServerConnection() {
-    set.setProxyField("parameters", Map.of("pool_mode", "Session"));
-    cluster.await("two clients have two server processes", () -> !shareAServerProcess());
-    set.setProxyField("parameters", Map.of());
-    cluster.await("two clients share one", this::shareAServerProcess);
+  void aChangeToSessionModeDiscardsWhatClientsLeftInThePool() {
+    Callable<Connection> login =
+        () -> set.connect(cluster.podAddress(set.proxy + "-0"), 6432, USER, PASSWORD, "");
+    String tenant = "SELECT current_setting('app.tenant', true)";
+    ask(login, "SET app.tenant = 'first'");
+    assertThat(ask(login, tenant)).isEqualTo("first");
+    try {
+      setParameters(Map.of("pool_mode", "Session"));
+
+      cluster.await(
+          "the unit has the mode",
+          () -> file(set.proxy + "-0", "settings.ini").contains("pool_mode = session"));
+      set.awaitHealthy();
+      assertThat(ask(login, tenant)).isNotEqualTo("first");
+      assertThat(shareAServerProcess()).isFalse();
+    } finally {
+      setParameters(Map.of());
+    }
+    cluster.await("two clients share a server process", this::shareAServerProcess);
   }
 
   private boolean shareAServerProcess() {
@@ -155,16 +168,9 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   void bothSidesUseTlsAndABadCipherIsRolledBack(@TempDir Path folder) throws Exception {
     createCertificate(folder);
     useCertificate();
-    set.setProxyField(
-        "parameters",
-        Map.of(
-            "server_tls_sslmode",
-            "verify-ca",
-            "server_tls_ca_file",
-            "/CERT_MOUNT/ca.crt",
-            "client_tls_sslmode",
-            "require"));
-    cluster.await("TLS is required", () -> ask(set::connect, "SELECT 1").contains("SSL required"));
+    setParameters(
+        Map.of("server_tls_sslmode", "verify-ca", "server_tls_ca_file", "/CERT_MOUNT/ca.crt"));
+    set.awaitHealthy();
     Callable<Connection> verified =
         () ->
             set.connect(
@@ -175,7 +181,7 @@ class PgbouncerScenariosIT extends ProxyScenarios {
                 "&sslmode=verify-ca&sslrootcert=" + folder.resolve("ca.crt"));
     assertThat(ask(verified, "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))
         .isEqualTo("t");
-    set.setProxyField("parameters", Map.of("client_tls_ciphers", "none-such"));
+    setParameters(Map.of("client_tls_ciphers", "none-such"));
     cluster.await(
         "status has the refusal",
         () ->
@@ -184,7 +190,7 @@ class PgbouncerScenariosIT extends ProxyScenarios {
         .contains("spec.proxy.parameters")
         .doesNotContain("edit unitset " + set.proxy);
     assertThat(answers(verified)).isTrue();
-    set.setProxyField("parameters", Map.of());
+    setParameters(Map.of());
     awaitLoginsAtAllUnits();
   }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests TLS from a client through PgBouncer to a new set that has {@code SSL_MODE: REQUIRED}. */
+/** Tests TLS from a client through PgBouncer to a new set. */
 @Tag("side-by-side")
 @Tag("pgbouncer")
 @Tag("postgresql")
@@ -17,10 +17,7 @@ class PgbouncerVerificationIT {
   @Test
   void theProxyVerifiesTheDatabaseAndFollowsItsCa() throws Exception {
     try (ProxiedSet set =
-        ProxiedSet.create(
-            ProxiedSet.Kind.PGBOUNCER,
-            "verification",
-            manifest -> manifest + "  env: [{name: SSL_MODE, value: REQUIRED}]\n")) {
+        ProxiedSet.create(ProxiedSet.Kind.PGBOUNCER, "verification", manifest -> manifest)) {
       String primary = set.cluster.podAddress(set.primary());
       assertThatThrownBy(() ->
               set.connect(primary, 5432, ProxiedSet.USER, ProxiedSet.PASSWORD, "&sslmode=disable"))

@@ -20,7 +20,10 @@ class ProxysqlGroupIT {
             ProxiedSet.create(
                 ProxiedSet.Kind.PROXYSQL,
                 "group",
-                manifest -> manifest.replace("rpl_semi_sync", "group_replication"));
+                manifest ->
+                    ProxiedSet.withProxyParameters(
+                        manifest.replace("rpl_semi_sync", "group_replication"),
+                        ProxiedSet.Kind.PROXYSQL.transactionPooling()));
         var clients = new KeptClients(set);
         var faults = new PodFaults("mysqld")) {
       set.switchOver();

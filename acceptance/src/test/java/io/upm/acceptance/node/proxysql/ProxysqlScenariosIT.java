@@ -45,10 +45,16 @@ class ProxysqlScenariosIT extends ProxyScenarios {
     return ProxiedSet.Kind.PROXYSQL;
   }
 
-  /** One test needs this authentication plugin, which is off by default in MySQL 8.4. */
+  /** Some tests log in without TLS, and one with a plugin that is off by default in MySQL 8.4. */
   @Override
   public String adaptExample(String manifest) {
-    return manifest.replace("  proxy:", "  parameters: {mysql_native_password: true}\n  proxy:");
+    return manifest.replace(
+        "  proxy:", "  parameters: {mysql_native_password: true, require_tls: false}\n  proxy:");
+  }
+
+  @Override
+  public Map<String, Object> usualParameters() {
+    return Map.of("mysql-multiplexing", true, "require_tls", false);
   }
 
   @Override
@@ -251,7 +257,7 @@ class ProxysqlScenariosIT extends ProxyScenarios {
         "INSERT INTO mysql_users (username, password) VALUES ('local', 'secret')",
         "LOAD MYSQL USERS TO RUNTIME");
     String localUser = "SELECT max(use_ssl) FROM runtime_mysql_users WHERE username = 'local'";
-    set.setProxyField("parameters", Map.of("require_tls", true));
+    setParameters(Map.of("require_tls", true));
     try {
       cluster.await(
           "TLS is required",
@@ -259,7 +265,7 @@ class ProxysqlScenariosIT extends ProxyScenarios {
       assertThat(answers(() -> first(USER, PASSWORD, "&sslMode=REQUIRED"))).isTrue();
       assertThat(admin(localUser)).isEqualTo("1");
     } finally {
-      set.setProxyField("parameters", Map.of());
+      setParameters(Map.of());
     }
     cluster.await("TLS is optional", () -> answers(() -> first(USER, PASSWORD, "")));
     assertThat(admin(localUser)).isEqualTo("0");
@@ -269,8 +275,7 @@ class ProxysqlScenariosIT extends ProxyScenarios {
   void withoutMultiplexingASessionKeepsItsOwnInsertId() throws Exception {
     String multiplexing =
         "SELECT variable_value FROM runtime_global_variables WHERE variable_name = 'mysql-multiplexing'";
-    set.setProxyField(
-        "parameters",
+    setParameters(
         Map.of(
             "mysql-multiplexing",
             false,
@@ -290,7 +295,7 @@ class ProxysqlScenariosIT extends ProxyScenarios {
           "a native account needs no TLS with that plugin",
           () -> answers(() -> first("legacy", "old", "")));
     } finally {
-      set.setProxyField("parameters", Map.of());
+      setParameters(Map.of());
     }
     cluster.await("multiplexing is on", () -> admin(multiplexing).equals("true"));
   }

@@ -16,6 +16,7 @@ import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A proxy's example in a namespace of its own, with a declared database, user and table. */
@@ -53,6 +54,13 @@ public final class ProxiedSet implements AutoCloseable {
       this.server = server;
       this.port = port;
       this.directPort = directPort;
+    }
+
+    /** Returns the parameter with which clients share connections, and keep theirs in a hold. */
+    public Map<String, Object> transactionPooling() {
+      return this == PROXYSQL
+          ? Map.of("mysql-multiplexing", true)
+          : Map.of("pool_mode", "transaction");
     }
   }
 
@@ -99,8 +107,17 @@ public final class ProxiedSet implements AutoCloseable {
     }
   }
 
+  /** Gives the proxy of an example parameters. */
+  public static String withProxyParameters(String manifest, Map<String, Object> parameters) {
+    String entries =
+        parameters.entrySet().stream()
+            .map(one -> one.getKey() + ": " + one.getValue())
+            .collect(Collectors.joining(", "));
+    return manifest.replace("proxy: {", "proxy: {parameters: {%s}, ".formatted(entries));
+  }
+
   private void start(String manifest) throws SQLException {
-    requiresTls = manifest.contains("SSL_MODE, value: REQUIRED");
+    requiresTls = !manifest.contains("require_tls: false");
     cluster.apply(manifest);
     cluster.apply(
 """
@@ -213,7 +230,7 @@ spec:
     return cluster.service(proxy + "-svc").getSpec().getClusterIP();
   }
 
-  /** Connects through the proxy's Service, without TLS. */
+  /** Connects through the proxy's Service, with TLS unless the manifest declines that. */
   public Connection connect() throws SQLException {
     return connect(address(), kind.port, USER, PASSWORD, "");
   }
@@ -238,7 +255,8 @@ spec:
             .connect(
                 "jdbc:mysql:"
                     + target
-                    + "sslMode=DISABLED&useServerPrepStmts=true&connectTimeout=3000&socketTimeout=60000"
+                    + (requiresTls ? "sslMode=REQUIRED" : "sslMode=DISABLED")
+                    + "&useServerPrepStmts=true&connectTimeout=3000&socketTimeout=60000"
                     + options,
                 login)
         : new org.postgresql.Driver()

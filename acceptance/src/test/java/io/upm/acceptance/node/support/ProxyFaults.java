@@ -30,7 +30,14 @@ public abstract class ProxyFaults {
     String chosen = System.getProperty("upm.failover.faults", "all");
     String results = System.getProperty("upm.failover.results", "");
     try (var backups = new FaultBackups();
-        ProxiedSet set = ProxiedSet.create(kind(), "faults", backups::addTo)) {
+        ProxiedSet set =
+            ProxiedSet.create(
+                kind(),
+                "faults",
+                (cluster, manifest) ->
+                    backups.addTo(
+                        cluster,
+                        ProxiedSet.withProxyParameters(manifest, kind().transactionPooling())))) {
       backups.awaitFirst(set.cluster, set.name);
       String latency = results.isEmpty() ? "" : latency(set);
       try (var clients = new KeptClients(set)) {
@@ -54,6 +61,20 @@ public abstract class ProxyFaults {
     assertThat(rounds).as("rounds of %s", FAULTS).isNotEmpty();
     rounds.forEach((fault, all) ->
         assertThat(all).as(fault.name()).allMatch(one -> isWithinLimits(fault, one)));
+  }
+
+  @Test
+  public void byDefaultEachClientReconnectsOnceAndLosesNoRow() throws Exception {
+    try (ProxiedSet set = ProxiedSet.create(kind(), "sessions");
+        var clients = new KeptClients(set)) {
+      for (StagedFault fault : FAULTS) {
+        KeptClients.Noticed noticed = stage(fault, set, clients);
+        System.out.printf("%s in session mode: %s%n", fault, noticed);
+
+        clients.verifyRows();
+        assertThat(noticed.mostFailedStatementsOfOneClient()).as("%s", noticed).isOne();
+      }
+    }
   }
 
   /**

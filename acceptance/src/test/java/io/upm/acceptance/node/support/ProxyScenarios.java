@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenarios that apply to every proxy. They share one database, and each leaves it healthy. */
+/**
+ * The scenarios that apply to every proxy, with transaction pooling. They share one database, and
+ * each leaves it healthy.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class ProxyScenarios {
   public ProxiedSet set;
@@ -42,9 +45,25 @@ public abstract class ProxyScenarios {
     return manifest;
   }
 
+  /** Returns the parameters that the proxy has between tests. */
+  public Map<String, Object> usualParameters() {
+    return kind().transactionPooling();
+  }
+
+  /** Gives the proxy its usual parameters, with these changes. */
+  public void setParameters(Map<String, Object> changes) {
+    var parameters = new HashMap<>(usualParameters());
+    parameters.putAll(changes);
+    set.setProxyField("parameters", parameters);
+  }
+
   @BeforeAll
   public void create() throws Exception {
-    set = ProxiedSet.create(kind(), "scenarios", this::adaptExample);
+    set =
+        ProxiedSet.create(
+            kind(),
+            "scenarios",
+            manifest -> ProxiedSet.withProxyParameters(adaptExample(manifest), usualParameters()));
     cluster = set.cluster;
   }
 
@@ -152,10 +171,10 @@ public abstract class ProxyScenarios {
   @Test
   public void aParameterIsAppliedAndRevertedLive() throws Exception {
     try (var clients = new KeptClients(set)) {
-      set.setProxyField("parameters", Map.of(clientLimit().toUpperCase(Locale.ROOT), " 777 "));
+      setParameters(Map.of(clientLimit().toUpperCase(Locale.ROOT), " 777 "));
       cluster.await(
           "both units have it", () -> set.proxyPods().stream().allMatch(this::limitsTo777));
-      set.setProxyField("parameters", Map.of());
+      setParameters(Map.of());
       cluster.await(
           "both units have the default",
           () -> set.proxyPods().stream().noneMatch(this::limitsTo777));
@@ -222,7 +241,8 @@ public abstract class ProxyScenarios {
               set.proxyPods().isEmpty()
                   && cluster.pod(set.proxy + "-0").isEmpty()
                   && cluster.find(kind().sync, set.proxy).isEmpty());
-      cluster.edit("UnitSet", set.name, spec -> spec.put("proxy", Map.of()));
+      cluster.edit(
+          "UnitSet", set.name, spec -> spec.put("proxy", Map.of("parameters", usualParameters())));
       awaitHealthy();
       assertThat(run(direct, "SELECT 1")).isEqualTo("1");
     }

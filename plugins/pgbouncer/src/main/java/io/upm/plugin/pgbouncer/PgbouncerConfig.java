@@ -36,6 +36,17 @@ final class PgbouncerConfig implements ConfigRenderer {
 
   static final String CLIENT_TLS_MODE = "client_tls_sslmode";
 
+  static final String POOL_MODE = "pool_mode";
+  static final String SESSION_MODE = "session";
+
+  /**
+   * In session mode, a full pool would make the next client wait for another to disconnect. So the
+   * database's {@code max_connections} is the only limit, and unused connections are soon returned
+   * to it, for other pools. That is also within the 5 s that DROP DATABASE waits.
+   */
+  private static final Map<String, String> SESSION_DEFAULTS =
+      Map.of("default_pool_size", "0", "server_idle_timeout", "3");
+
   private static final List<Parameter> PARAMETERS = ParameterTable.read(PgbouncerConfig.class);
 
   static ParameterCatalog catalog(EngineVersion version) {
@@ -86,6 +97,11 @@ final class PgbouncerConfig implements ConfigRenderer {
         || normalized.getOrDefault(CLIENT_TLS_MODE, "").matches("(?i)require|verify-.*");
   }
 
+  /** Whether each client keeps its server connection until it disconnects. */
+  static boolean isSessionMode(Map<String, String> settings) {
+    return settings.getOrDefault(POOL_MODE, "").strip().equalsIgnoreCase(SESSION_MODE);
+  }
+
   private static boolean isOn(@Nullable String value) {
     return value != null && value.matches("(?i)on|true|1");
   }
@@ -108,7 +124,7 @@ final class PgbouncerConfig implements ConfigRenderer {
             new Problem(
                 "spec.parameters." + CLIENT_TLS_MODE,
                 mode,
-                "require, verify-ca or verify-full, because require_tls is on"));
+                "require, verify-ca or verify-full, because require_tls is on; or set that to false"));
   }
 
   @Override
@@ -165,6 +181,9 @@ final class PgbouncerConfig implements ConfigRenderer {
     Map<String, String> given = new HashMap<>(catalog.normalize(input.parameters()));
     if (isOn(given.remove(REQUIRE_TLS))) {
       given.putIfAbsent(CLIENT_TLS_MODE, "require");
+    }
+    if (isSessionMode(given)) {
+      SESSION_DEFAULTS.forEach(given::putIfAbsent);
     }
     given.putIfAbsent(CLIENT_TLS_MODE, hasCertificate(input.instance()) ? "prefer" : "disable");
     var settings = new TreeMap<String, String>();

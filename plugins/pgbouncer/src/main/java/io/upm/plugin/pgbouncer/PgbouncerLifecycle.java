@@ -82,6 +82,9 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
     try {
+      for (Pooler pooler : Pooler.values()) {
+        control.console(instance, pooler).closeSessionsAfterTransactions();
+      }
       control.console(instance, Pooler.READ_ONLY).run("SHUTDOWN WAIT_FOR_SERVERS");
     } catch (IOException ignored) {
       // It isn't running, or has ended before it answered.

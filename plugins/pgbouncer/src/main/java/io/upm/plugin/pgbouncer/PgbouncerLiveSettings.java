@@ -47,6 +47,11 @@ record PgbouncerLiveSettings(PoolerControl control) implements LiveParameters {
       // RELOAD fails as a whole if the file has a name that PgBouncer doesn't know.
       set(instance, values.stream().filter(one -> !catalog.lists(one.name())).toList(), previous);
       loadOrRevert(instance, settings, values, previous);
+      if (PgbouncerConfig.isSessionMode(settings) && !PgbouncerConfig.isSessionMode(previous)) {
+        for (Pooler pooler : Pooler.values()) {
+          control.console(instance, pooler).discardSharedSessions();
+        }
+      }
     } catch (IOException e) {
       throw PluginException.retryable("PgBouncer doesn't answer: " + e.getMessage(), e);
     }

@@ -2,6 +2,7 @@ package io.upm.plugin.pgbouncer;
 
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
+import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
@@ -13,6 +14,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
@@ -82,6 +84,16 @@ public final class PgbouncerPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return PgbouncerConfig.insteadOf(name, version);
+  }
+
+  @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return PgbouncerRevisedDefaults.all();
+  }
+
+  @Override
+  public List<AgentAction<?>> actions(AgentContext context) {
+    return List.of(PgbouncerRevisedDefaults.affectedClients());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.ProxyTarget;
 import io.upm.plugin.kit.proxy.RoutingChange;
+import io.upm.plugin.kit.proxy.RunningTransactions;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.kit.topology.SpecProblems;
@@ -29,6 +30,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes PgBouncer units follow the observed roles of a PostgresReplication. */
 final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, PgbouncerObservation> {
@@ -38,6 +44,13 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration INSTALL_TIMEOUT = Duration.ofSeconds(6);
+
+  private static final Duration DRAIN_POLL = Duration.ofMillis(10);
+
+  private static final String TRANSACTIONS =
+      "SELECT pid, xact_start FROM pg_stat_activity WHERE xact_start IS NOT NULL AND pid::text = ANY (string_to_array(?, ','))";
+
+  private static final Logger LOG = LoggerFactory.getLogger(PgbouncerSync.class);
 
   @Override
   public TopologyDescriptor<PgbouncerSyncSpec> descriptor() {
@@ -155,6 +168,45 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
       installLookupRole(step, spec, database, nodes);
       return;
     }
+    long deadline = System.nanoTime() + Duration.ofSeconds(spec.drainSeconds()).toNanos();
+    Set<String> sessions = ConcurrentHashMap.newKeySet();
+    try {
+      route(step, spec, database, nodes, sessions::add);
+    } finally {
+      if (!sessions.isEmpty()) {
+        awaitTransactions(String.join(",", sessions), database, nodes, deadline);
+      }
+    }
+  }
+
+  /** The switchover rolls back the transactions that remain, or that can't be read. */
+  private static void awaitTransactions(
+      String processIds, FollowedTopology database, Nodes nodes, long deadline) {
+    Endpoint primary = ProxyTarget.of(database).orElseThrow();
+    try (SqlSession session = LookupRole.connect(nodes, primary, READ_TIMEOUT)) {
+      RunningTransactions.await(
+          () -> {
+            session.within(READ_TIMEOUT);
+            return session.rows(TRANSACTIONS, processIds).stream().map(String::valueOf).toList();
+          },
+          deadline,
+          DRAIN_POLL);
+    } catch (SQLException | PluginException e) {
+      LOG.warn("The drain can't read the transactions on {}: {}", primary.name(), e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * @param onSessions gets the process ids that a pooler in session mode has left to drain
+   */
+  private static void route(
+      Step step,
+      PgbouncerSyncSpec spec,
+      FollowedTopology database,
+      Nodes nodes,
+      Consumer<String> onSessions) {
     ProxySteps.run(
         step,
         nodes,
@@ -174,7 +226,11 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
                     request.put(
                         PoolerState.SUCCESSOR, PoolerRouting.targetOf(next.host(), next.port())));
           }
-          return nodes.control(node, request);
+          String sessions = nodes.control(node, request).getOrDefault(PoolerState.SESSIONS, "");
+          if (!sessions.isEmpty()) {
+            onSessions.accept(sessions);
+          }
+          return true;
         });
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,26 @@ final class PoolerConsole implements AutoCloseable {
     return isPaused() && run("SHOW SERVERS").isEmpty();
   }
 
+  List<String> serverProcessIds() throws IOException {
+    return run("SHOW SERVERS").stream().map(row -> row.getOrDefault("remote_pid", "0")).toList();
+  }
+
+  /**
+   * Completes a change to session mode. The server connections have other clients' state, and
+   * PgBouncer no longer prepares a client's statements on them.
+   */
+  void discardSharedSessions() throws IOException {
+    run("RECONNECT");
+    disconnectFromOldTarget();
+    disconnect(client -> !"0".equals(client.get("prepared_statements")));
+  }
+
+  /** Keeps idle clients in session mode from delaying a shutdown. */
+  void closeSessionsAfterTransactions() throws IOException {
+    run("SET server_fast_close = 1");
+    run("RECONNECT");
+  }
+
   /**
    * Disconnects the clients that still have a connection to a previous target. Idle and waiting
    * clients stay.
@@ -100,12 +121,15 @@ final class PoolerConsole implements AutoCloseable {
             .filter(server -> "1".equals(server.get("close_needed")))
             .map(server -> server.getOrDefault("link", ""))
             .toList();
-    if (links.isEmpty()) {
-      return;
+    if (!links.isEmpty()) {
+      disconnect(client -> links.contains(client.get("ptr")));
     }
+  }
+
+  private void disconnect(Predicate<Map<String, String>> isChosen) throws IOException {
     for (Map<String, String> client : run("SHOW CLIENTS")) {
       try {
-        if (links.contains(client.get("ptr"))) {
+        if (isChosen.test(client)) {
           run("KILL_CLIENT " + client.get("id"));
         }
       } catch (ConsoleSession.RefusedException ignored) {

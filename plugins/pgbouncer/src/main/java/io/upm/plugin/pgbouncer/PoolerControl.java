@@ -9,7 +9,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,10 +73,16 @@ final class PoolerControl implements AutoCloseable {
         reconcileQuietly(instance, Pooler.READ_ONLY);
       }
     }
-    if (drainSeconds != null) {
+    boolean keepsSessions = drainSeconds != null && files(instance).isSessionMode();
+    if (drainSeconds != null && !keepsSessions) {
       awaitDrained(instance, Duration.ofSeconds(Long.parseLong(drainSeconds)));
     }
     Map<String, String> stored = files(instance).readState();
+    if (keepsSessions) {
+      // PgBouncer doesn't show which sessions are in a transaction, so the runtime asks the
+      // primary.
+      stored.put(PoolerState.SESSIONS, String.join(",", sessionsOnPrimary(instance)));
+    }
     if (successor != null) {
       Thread.ofVirtual().name("pgbouncer-preload").start(() -> preload(instance, successor));
     }
@@ -146,6 +154,17 @@ final class PoolerControl implements AutoCloseable {
         Thread.sleep(DRAIN_POLL);
       }
     }
+  }
+
+  private List<String> sessionsOnPrimary(Instance instance) throws IOException {
+    PoolerRouting routing = files(instance).effectiveState().routing();
+    var processIds = new ArrayList<String>();
+    for (Pooler pooler : Pooler.values()) {
+      if (routing.usesPrimary(pooler)) {
+        processIds.addAll(console(instance, pooler).serverProcessIds());
+      }
+    }
+    return processIds;
   }
 
   synchronized void endExpiredHold(Instance instance) {

@@ -39,6 +39,11 @@ record PoolerFiles(Instance instance, Accounts accounts) {
     return directory().resolve(PgbouncerConfig.FILE);
   }
 
+  boolean isSessionMode() {
+    return Files.exists(settings())
+        && PgbouncerConfig.isSessionMode(PlainSettings.read(settings()));
+  }
+
   private Path stateFile() {
     return directory().resolve("state");
   }

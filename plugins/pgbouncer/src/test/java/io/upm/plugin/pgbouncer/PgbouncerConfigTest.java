@@ -47,6 +47,8 @@ class PgbouncerConfigTest {
   @ParameterizedTest
   @CsvSource({
     "Pool-Mode, ' Session ', pool_mode = session",
+    "pool_mode, Session, default_pool_size = 0",
+    "pool_mode, transaction, default_pool_size = 20",
     "logConnections, yes, log_connections = 1",
     "default_pool_size, 010, default_pool_size = 10",
     "pkt_buf, 8 KiB, pkt_buf = 8192",

@@ -3,6 +3,7 @@ package io.upm.plugin.pgbouncer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.kit.proxy.RoutingChange;
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
@@ -17,9 +18,11 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -27,6 +30,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,7 +116,59 @@ class PgbouncerStandbyIT {
     }
   }
 
-  /** This is why a connection Secret has {@code direct-jdbc-url}. */
+  /** A drain that waited for the idle session would take its full time. */
+  @Test
+  void aDrainInSessionModeWaitsOnlyForRunningTransactions() throws Exception {
+    try (var east = proxy(eastBox, "upm_pooler_east", Map.of("pool_mode", "session"))) {
+      follow(east, PRIMARY, EAST, READY);
+      awaitReads(east, eastBox);
+      try (Connection idle = connect(eastBox.port(), 20);
+          Connection open = connect(eastBox.port(), 20);
+          var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        idle.createStatement().execute("TABLE t");
+        open.createStatement().execute("BEGIN; INSERT INTO t VALUES (7)");
+        east.reportRoles(
+            "PostgresReplication",
+            FollowedSamples.of(Phase.SWITCHOVER, "P--"),
+            servers.address(),
+            EAST);
+
+        Future<?> drain = threads.submit(east::turn);
+
+        assertThatThrownBy(() -> drain.get(1, TimeUnit.SECONDS))
+            .isInstanceOf(TimeoutException.class);
+        open.createStatement().execute("COMMIT; BEGIN; TABLE t");
+        drain.get(3, TimeUnit.SECONDS);
+        assertThat(reads(eastBox.port())).as("a new session is held").isFalse();
+      }
+    }
+  }
+
+  @Test
+  void inSessionModeOnlyTheDatabaseLimitsTheClients() throws Exception {
+    run("psql -c 'CREATE DATABASE scratch'");
+    var clients = new ArrayList<Connection>();
+    try (var east = proxy(eastBox, "upm_pooler_east", Map.of("pool_mode", "session"))) {
+      follow(east, PRIMARY, EAST, READY);
+      awaitReads(east, eastBox);
+      String url = "jdbc:postgresql://127.0.0.1:%s/scratch?user=app&password=app&socketTimeout=20";
+      try {
+        while (clients.size() < 30) {
+          clients.add(new Driver().connect(url.formatted(eastBox.port()), new Properties()));
+          clients.getLast().createStatement().execute("SELECT 1");
+        }
+      } finally {
+        for (Connection client : clients) {
+          client.close();
+        }
+      }
+
+      // This fails unless the pool closes its unused connections within 5 s.
+      run("psql -c 'DROP DATABASE scratch'");
+    }
+  }
+
+  /** In transaction mode, this is why a connection Secret has {@code direct-jdbc-url}. */
   @Test
   void flywayDisturbsPooledClientsUnlessItBypassesThePool() throws Exception {
     run("psql -c 'GRANT CREATE ON DATABASE postgres TO app'");
@@ -232,10 +289,16 @@ class PgbouncerStandbyIT {
 
   private static ProxyBench<PgbouncerSyncSpec> proxy(EngineBox box, String role)
       throws IOException {
+    return proxy(box, role, Map.of());
+  }
+
+  private static ProxyBench<PgbouncerSyncSpec> proxy(
+      EngineBox box, String role, Map<String, String> parameters) throws IOException {
     var login = new PgbouncerSyncSpec.Login("secret", "user", Optional.empty());
     var units = List.of(new ListedServer("proxy-0", box.address(), box.port()));
-    var spec = new PgbouncerSyncSpec(units, "db", login, login, role, 5);
-    var proxy = new ProxyBench<>(new PgbouncerPlugin(), box, new PgbouncerSync(), spec);
+    var spec =
+        new PgbouncerSyncSpec(units, "db", login, login, role, RoutingChange.MAX_DRAIN_SECONDS);
+    var proxy = new ProxyBench<>(new PgbouncerPlugin(), box, new PgbouncerSync(), spec, parameters);
     proxy.credentials.put(PgbouncerSyncSpec.DATABASE, superuser("secret"));
     proxy.credentials.put(
         PgbouncerSyncSpec.POOLER, new Credential("admin", Password.of("of " + box.address())));

@@ -2,6 +2,7 @@ package io.upm.plugin.proxysql;
 
 import io.upm.plugin.proxysql.engine.ProxysqlConfig;
 import io.upm.plugin.proxysql.engine.ProxysqlLifecycle;
+import io.upm.plugin.proxysql.engine.ProxysqlRevisedDefaults;
 import io.upm.plugin.proxysql.engine.ProxysqlSetVariable;
 import io.upm.plugin.proxysql.sync.ProxysqlSync;
 import io.upm.spi.EnginePlugin;
@@ -16,6 +17,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
@@ -64,6 +66,11 @@ public final class ProxysqlPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return ProxysqlRevisedDefaults.all();
+  }
+
+  @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     Port port = ProxysqlEngine.CLIENT_PORT;
     String uri =
@@ -96,7 +103,7 @@ public final class ProxysqlPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    return List.of(new ProxysqlSetVariable());
+    return List.of(new ProxysqlSetVariable(), ProxysqlRevisedDefaults.affectedClients());
   }
 
   @Override

@@ -18,6 +18,9 @@ public final class AdminSql {
   /** The query rule that is active from the start of a drain until writes resume. */
   public static final int DRAIN_RULE = -1;
 
+  /** The variable that lets clients share server connections. */
+  public static final String MULTIPLEXING = "mysql-multiplexing";
+
   public static final String LOAD_VARIABLES = "LOAD MYSQL VARIABLES TO RUNTIME";
   public static final String LOAD_SERVERS = "LOAD MYSQL SERVERS TO RUNTIME";
   public static final String LOAD_RULES = "LOAD MYSQL QUERY RULES TO RUNTIME";

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.PlainSettings;
 import io.upm.plugin.proxysql.ProxysqlEngine;
+import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -46,6 +47,14 @@ public final class ProxysqlConfig implements ConfigRenderer {
           "mysql-query_cache_size_MB",
           "mysql-query_retries_on_failure",
           "mysql-threads");
+
+  /**
+   * Without multiplexing, ProxySQL still repeats a read on another server connection, where
+   * LAST_INSERT_ID() is 0, unless the session has a recent INSERT. So every INSERT counts as
+   * recent. And unused connections must not take up the database's {@code max_connections}.
+   */
+  private static final Map<String, String> SESSION_DEFAULTS =
+      Map.of("mysql-auto_increment_delay_multiplex", "1000000", "mysql-free_connections_pct", "1");
 
   public static ParameterCatalog catalog(EngineVersion version) {
     return ParameterCatalog.of(
@@ -137,6 +146,9 @@ public final class ProxysqlConfig implements ConfigRenderer {
     TUNED.forEach(
         name -> catalog.find(name).ifPresent(one -> variables.put(name, one.defaultValue())));
     variables.putAll(spell(catalog, input.parameters()));
+    if ("false".equals(variables.get(AdminSql.MULTIPLEXING))) {
+      SESSION_DEFAULTS.forEach(variables::putIfAbsent);
+    }
     return List.of(new ConfigFile(FILE, PlainSettings.render(variables), false));
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.plugin.kit.proxy.RunningTransactions;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.client.WireSession;
 import io.upm.spi.topology.Endpoint;
@@ -21,7 +22,32 @@ final class ProxysqlDrain {
   /** UPM's default for how long ProxySQL keeps an idle session on its connection, and a margin. */
   private static final Duration RELEASE_TIMEOUT = Duration.ofMillis(2100);
 
+  private static final String TRANSACTIONS =
+      "SELECT trx_mysql_thread_id, trx_started FROM information_schema.innodb_trx WHERE trx_mysql_thread_id <> 0";
+
+  /** InnoDB refreshes that table only if nobody has read it for 100 ms. */
+  private static final Duration TRANSACTION_POLL = Duration.ofMillis(120);
+
   private ProxysqlDrain() {}
+
+  /** Without multiplexing, a session never releases its server connection. */
+  static boolean keepsSessions(WireSession admin) throws SQLException {
+    return admin
+        .value(
+            "SELECT variable_value FROM GLOBAL_VARIABLES WHERE variable_name = "
+                + AdminSql.text(AdminSql.MULTIPLEXING))
+        .equals("false");
+  }
+
+  /** Waits for the primary's transactions, because ProxySQL doesn't show those of its sessions. */
+  static boolean awaitTransactions(WireSession primary, long deadline)
+      throws SQLException, InterruptedException {
+    RunningTransactions.await(
+        () -> primary.run(TRANSACTIONS).stream().map(String::valueOf).toList(),
+        deadline,
+        TRANSACTION_POLL);
+    return true;
+  }
 
   static void run(WireSession admin, ServerPlan plan) throws SQLException, InterruptedException {
     admin.runAll(AdminSql.beginDrain());

@@ -33,8 +33,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes ProxySQL follow the observed roles and the users of a MySQL topology. */
 public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, ProxysqlObservation> {
@@ -42,6 +45,8 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ProxysqlSync.class);
 
   @Override
   public TopologyDescriptor<ProxysqlSyncSpec> descriptor() {
@@ -159,9 +164,39 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
       return;
     }
     var sessions = new SyncSessions(nodes, STATEMENT_TIMEOUT);
+    long deadline = System.nanoTime() + Duration.ofSeconds(spec.routing().drainSeconds()).toNanos();
+    var hasSessionsToDrain = new AtomicBoolean();
+    try {
+      changeProxies(step, spec, database, sessions, () -> hasSessionsToDrain.set(true));
+    } finally {
+      if (hasSessionsToDrain.get()) {
+        awaitTransactions(ProxyTarget.of(database).orElseThrow(), nodes, deadline);
+      }
+    }
+  }
+
+  /** The switchover rolls back the transactions that remain, or that can't be read. */
+  private static void awaitTransactions(Endpoint primary, Nodes nodes, long deadline) {
+    try {
+      new SyncSessions(nodes, READ_TIMEOUT)
+          .onMysql(primary, mysql -> ProxysqlDrain.awaitTransactions(mysql, deadline));
+    } catch (SQLException | PluginException e) {
+      LOG.warn("The drain can't read the transactions on {}: {}", primary.name(), e.getMessage());
+    }
+  }
+
+  /**
+   * @param onSessionsLeft runs if a proxy without multiplexing has left its sessions to drain
+   */
+  private static void changeProxies(
+      Step step,
+      ProxysqlSyncSpec spec,
+      FollowedTopology database,
+      SyncSessions sessions,
+      Runnable onSessionsLeft) {
     ProxySteps.run(
         step,
-        nodes,
+        sessions.nodes(),
         node ->
             sessions.onProxy(
                 node,
@@ -175,7 +210,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                                 AdminSql.setVariable(
                                     "mysql-server_version", readVersion(database, sessions)),
                                 AdminSql.LOAD_VARIABLES));
-                    default -> route(node, admin, spec, database);
+                    default -> route(node, admin, spec, database, onSessionsLeft);
                   }
                   return true;
                 }));
@@ -192,7 +227,11 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
   }
 
   private static void route(
-      Node proxy, WireSession admin, ProxysqlSyncSpec spec, FollowedTopology database)
+      Node proxy,
+      WireSession admin,
+      ProxysqlSyncSpec spec,
+      FollowedTopology database,
+      Runnable onSessionsLeft)
       throws SQLException, InterruptedException {
     var plan =
         new ServerPlan(
@@ -204,10 +243,13 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     if (plan.conflict().isPresent()) {
       throw PluginException.user(plan.conflict().get());
     }
-    if (plan.change() == RoutingChange.DRAIN) {
-      ProxysqlDrain.run(admin, plan);
-    } else {
+    if (plan.change() != RoutingChange.DRAIN) {
       admin.runAll(plan.statements());
+    } else if (ProxysqlDrain.keepsSessions(admin)) {
+      admin.runAll(plan.statements());
+      onSessionsLeft.run();
+    } else {
+      ProxysqlDrain.run(admin, plan);
     }
   }
 

@@ -44,6 +44,7 @@ class ProxysqlConfigTest {
   @ParameterizedTest
   @CsvSource({
     "MYSQL_MULTIPLEXING, ' off', mysql-multiplexing = false",
+    "mysql-multiplexing, false, mysql-auto_increment_delay_multiplex = 1000000",
     "mysql-max_allowed_packet, 1 MiB, mysql-max_allowed_packet = 1048576",
     "mysql-from_the_future, x, mysql-from_the_future = x"
   })
