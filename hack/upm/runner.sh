@@ -9,7 +9,7 @@ declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integ
 # everything at once. The short suites come first, in two lanes. Then the long suites that need no engine use the CPU time that the tests on nodes
 # leave. Servers in containers would starve beside two tests on nodes, so they wait for those that run one at a time.
 declare_tests() {
-  local engine short_suites on_nodes=$INSTALLED for_agent="java go" for_hub="java programs" for_cli="java programs servers" for_second=
+  local engine short_suites on_nodes=$INSTALLED for_agent="java go" for_hub="java programs" for_second=
   if any_due needs_hub; then HUB=1; else HUB=0; fi
   declare_up do_java_tests
   # Even an idle cluster slows down the other steps, so it starts when the short suites are nearly done.
@@ -31,7 +31,6 @@ declare_tests() {
   step hub_mysql "MySQL for the hub's tests" packages java
   step previous_release "UPM 0.2.0 for tests" packages java
   step last_release "UPM 0.3.0 for tests" packages java
-  if is_due cli/ReleasedToolIT; then for_cli+=" previous_release"; fi
   if any_due needs_hub_mysql; then for_hub+=" hub_mysql"; fi
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
@@ -92,7 +91,7 @@ declare_tests() {
   suite upgrade "java programs agent runtime servers previous_release last_release" "upgrade from 0.2.0 and 0.3.0"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
-  if ! has_only_quick cli; then suite cli "$for_cli" "command line tool"; fi
+  if ! has_only_quick cli; then suite cli "java programs servers" "command line tool"; fi
   if ! has_only_quick hub; then suite hub "$for_hub" "hub"; fi
 
   LANE=$after_nodes
@@ -256,7 +255,7 @@ test_maven() {
     . "$LOGS/containers.env"
   fi
   if [[ $SUITE == hub ]] || ((HUB)); then use_hub_test_tools; fi
-  if [[ $SUITE == cli ]]; then use_cli_test_tools; fi
+  if [[ $SUITE == cli ]]; then PATH=$KUBERNETES_DIR:$PATH; fi
   export_image_version UPM_MYSQL_NEWEST mysql-9.7
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi

@@ -92,7 +92,7 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [MysqlRecoverCommandIT]=plugins/mysql/src/test/resources/awkward [PostgresRecoverCommandIT]=plugins/postgresql/src/test/resources/awkward
   [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward [TutorialIT]=docs/tutorial.md [BackupCatalogIT]=acceptance/released/bucket
   [BucketAuthenticationIT]="acceptance/released/bucket plugins/mysql/src/main plugins/postgresql/src/main"
-  [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md
+  [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md
   [KafkaDeclaredToolsIT]="docs/kafka/topics.md docs/kafka/mirroring.md")
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.

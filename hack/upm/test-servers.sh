@@ -141,11 +141,6 @@ do_last_release() {
   "$REPO/hack/upm/previous-release" "$LAST_RELEASE_DIR" 0.3.0
 }
 
-use_cli_test_tools() {
-  PATH=$KUBERNETES_DIR:$PATH
-  if [[ -e $PREVIOUS_RELEASE_DIR/.complete ]]; then export UPM_RELEASED_TOOL=$PREVIOUS_RELEASE_DIR/target/tool; fi
-}
-
 # Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.
 hub_unit_tests_on_mysql() {
   test_maven --projects upm-hub "-Dupm.reports=$LOGS/reports/hub-on-mysql" -DtempDir=surefire-hub -Dupm.hub.store=mysql surefire:test 2>&1 |
