@@ -2998,7 +2998,7 @@ spec:
                     type: string
                 type: object
               conditions:
-                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology. EndOfLife: only present while the version gets no more fixes. Standby: only present for a standby of another set, and for its source. SingleFailureDomain: only present while one node or zone has all units. SharedPodTemplates: only present while the set has or awaits some."
+                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology. EndOfLife: only present while the version gets no more fixes. UnsafeDefaults and OutdatedDefaults: only present while the set lacks defaults that a new one gets; the reason has their names. Standby: only present for a standby of another set, and for its source. SingleFailureDomain: only present while one node or zone has all units. SharedPodTemplates: only present while the set has or awaits some."
                 items:
                   properties:
                     lastTransitionTime:
@@ -3039,12 +3039,163 @@ spec:
                   mode:
                     description: Mode while spec.topology.mode is omitted.
                     type: string
+                  networkPolicy:
+                    description: "The policy of the set that this one is a copy of, while spec.networkPolicy is omitted."
+                    properties:
+                      clients:
+                        description: "Who may connect to the engine's client ports, as in a NetworkPolicy's ingress rule. Defaults to all Pods of the set's namespace."
+                        items:
+                          properties:
+                            ipBlock:
+                              properties:
+                                cidr:
+                                  type: string
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.cidr"
+                                except:
+                                  items:
+                                    type: string
+                                  type: array
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.except"
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock"
+                            namespaceSelector:
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.key"
+                                      operator:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.operator"
+                                      values:
+                                        items:
+                                          type: string
+                                        type: array
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.values"
+                                    type: object
+                                  type: array
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions"
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  type: object
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchLabels"
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector"
+                            podSelector:
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.key"
+                                      operator:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.operator"
+                                      values:
+                                        items:
+                                          type: string
+                                        type: array
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.values"
+                                    type: object
+                                  type: array
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions"
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  type: object
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchLabels"
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector"
+                          type: object
+                        maxItems: 32
+                        type: array
+                      monitoring:
+                        description: Who may read the metrics. Defaults to all Pods of the cluster.
+                        items:
+                          properties:
+                            ipBlock:
+                              properties:
+                                cidr:
+                                  type: string
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.cidr"
+                                except:
+                                  items:
+                                    type: string
+                                  type: array
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.except"
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock"
+                            namespaceSelector:
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.key"
+                                      operator:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.operator"
+                                      values:
+                                        items:
+                                          type: string
+                                        type: array
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.values"
+                                    type: object
+                                  type: array
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions"
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  type: object
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchLabels"
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector"
+                            podSelector:
+                              properties:
+                                matchExpressions:
+                                  items:
+                                    properties:
+                                      key:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.key"
+                                      operator:
+                                        type: string
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.operator"
+                                      values:
+                                        items:
+                                          type: string
+                                        type: array
+                                        description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.values"
+                                    type: object
+                                  type: array
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions"
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  type: object
+                                  description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchLabels"
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector"
+                          type: object
+                        maxItems: 32
+                        type: array
+                    type: object
                   replicatedMode:
                     description: The value of mode once the set has several ready units.
                     type: string
                   requireTls:
                     description: Whether the variable SSL_MODE turns require_tls on while that parameter is omitted.
                     type: boolean
+                  safety:
+                    description: "Names of the defaults that can lock out a client, and that the set and its proxy have."
+                    items:
+                      type: string
+                    type: array
                   secret:
                     description: Secret with the generated passwords while spec.secret is omitted.
                     type: string

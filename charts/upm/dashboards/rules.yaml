@@ -57,6 +57,14 @@
         runbook: "docs/operate/standby.md#troubleshooting"
         summary: "The standby {{ $labels.set_namespace }}/{{ $labels.set }} is more than five minutes behind its source"
         description: "A promotion would lose the newer commits. Check the source, and run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
+    - alert: UpmUnsafeDefaults
+      expr: 'max by (set_namespace, set) (upm_unsafe_default) > 0'
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        runbook: "docs/operate/defaults.md"
+        summary: "{{ $labels.set_namespace }}/{{ $labels.set }} keeps an unsafe default of an older version"
+        description: "Adopt the safe value, or write the old one into the spec. To see the risk, run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmBackupFolderShared
       expr: 'max by (set_namespace, set) (upm_backup_folder_shared) > 0'
       for: 5m

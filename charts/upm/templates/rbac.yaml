@@ -48,10 +48,10 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
-  # For spec.networkPolicy of a UnitSet.
+  # The policy of a UnitSet. The default one yields to the namespace's other policies, so those are watched.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
-    verbs: [get, create, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # The objects that a Project creates. They are never deleted, because a namespace's contents outlive its Project. A terminating
   # namespace is updated when its last unit has stopped, and one with a protected UnitSet is labelled.
   - apiGroups: [""]

@@ -26,6 +26,9 @@ public final class ConditionTypes {
    */
   public static final String OUTDATED_DEFAULTS = "OutdatedDefaults";
 
+  /** Like {@link #OUTDATED_DEFAULTS}, for those that prevent a wrong result, a loss or a leak. */
+  public static final String UNSAFE_DEFAULTS = "UnsafeDefaults";
+
   /** A Unit's database process is running. */
   public static final String ENGINE_RUNNING = "EngineRunning";
 

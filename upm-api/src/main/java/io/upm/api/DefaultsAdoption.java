@@ -12,20 +12,43 @@ public final class DefaultsAdoption {
 
   /** Returns the names in the set's annotation. The result ignores case. */
   public static SortedSet<String> requested(UnitSet set) {
-    return parse(
-        Optional.ofNullable(set.getMetadata().getAnnotations())
-            .map(all -> all.get(Names.ANNOTATION_ADOPT_DEFAULTS))
-            .orElse(""));
+    return parse(annotation(set, Names.ANNOTATION_ADOPT_DEFAULTS).orElse(""));
   }
 
-  /** Returns the names in the set's status. The result ignores case. */
+  /** Returns the names that the set has from its original; empty if it doesn't name one. */
+  public static Optional<SortedSet<String>> inherited(UnitSet set) {
+    return annotation(set, Names.ANNOTATION_INHERITED_DEFAULTS).map(DefaultsAdoption::parse);
+  }
+
+  /** Returns the names of the lacking defaults that are not unsafe. The result ignores case. */
   public static SortedSet<String> outdated(UnitSet set) {
-    return parse(condition(set).map(Condition::getReason).orElse(""));
+    return namesIn(set, ConditionTypes.OUTDATED_DEFAULTS);
   }
 
-  public static Optional<Condition> condition(UnitSet set) {
+  /** Returns the names of the lacking defaults that are unsafe. The result ignores case. */
+  public static SortedSet<String> unsafe(UnitSet set) {
+    return namesIn(set, ConditionTypes.UNSAFE_DEFAULTS);
+  }
+
+  /** Returns the names of all defaults that the set lacks. The result ignores case. */
+  public static SortedSet<String> lacking(UnitSet set) {
+    SortedSet<String> names = outdated(set);
+    names.addAll(unsafe(set));
+    return names;
+  }
+
+  /** Returns one of the two conditions that list lacking defaults. */
+  public static Optional<Condition> condition(UnitSet set, String type) {
     return Optional.ofNullable(set.getStatus())
-        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.OUTDATED_DEFAULTS));
+        .flatMap(status -> Conditions.find(status.conditions(), type));
+  }
+
+  private static SortedSet<String> namesIn(UnitSet set, String type) {
+    return parse(condition(set, type).map(Condition::getReason).orElse(""));
+  }
+
+  private static Optional<String> annotation(UnitSet set, String key) {
+    return Optional.ofNullable(set.getMetadata().getAnnotations()).map(all -> all.get(key));
   }
 
   /** Splits a list at commas and spaces. The result ignores case. */

@@ -48,19 +48,39 @@ public record DefaultsStatus(
         @Nullable String emptyDir,
     @JsonPropertyDescription(
             "Whether the variable SSL_MODE turns require_tls on while that parameter is omitted.")
-        @Nullable Boolean requireTls) {
+        @Nullable Boolean requireTls,
+    @JsonPropertyDescription(
+            "Names of the defaults that can lock out a client, and that the set and its proxy have.")
+        List<String> safety,
+    @JsonPropertyDescription(
+            "The policy of the set that this one is a copy of, while spec.networkPolicy is omitted.")
+        @Nullable NetworkPolicySpec networkPolicy) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
       new DefaultsStatus(
           null, null, null, null, null, null, null, null, null, null, null, Map.of(), null, null,
-          null);
+          null, List.of(), null);
 
   public DefaultsStatus {
+    safety = Lists.copy(safety);
     volumeSizes = Lists.copy(volumeSizes);
   }
 
   public DefaultsStatus withServiceAccountName(@Nullable String name) {
+    return with(name, safety, networkPolicy);
+  }
+
+  public DefaultsStatus withSafety(List<String> names) {
+    return with(serviceAccountName, names, networkPolicy);
+  }
+
+  public DefaultsStatus withNetworkPolicy(@Nullable NetworkPolicySpec policy) {
+    return with(serviceAccountName, safety, policy);
+  }
+
+  private DefaultsStatus with(
+      @Nullable String account, List<String> names, @Nullable NetworkPolicySpec policy) {
     return new DefaultsStatus(
         version,
         mode,
@@ -72,11 +92,13 @@ public record DefaultsStatus(
         secret,
         tls,
         certificateSecret,
-        name,
+        account,
         volumeSizes,
         sharedService,
         emptyDir,
-        requireTls);
+        requireTls,
+        names,
+        policy);
   }
 
   /** Whether the set was created for an engine without accounts, topology or data. */
@@ -136,6 +158,9 @@ public record DefaultsStatus(
     }
     if (spec.serviceAccountName() == null) {
       effective.serviceAccountName(serviceAccountName);
+    }
+    if (spec.networkPolicy() == null) {
+      effective.networkPolicy(networkPolicy);
     }
     if (Boolean.TRUE.equals(requireTls) && SslMode.requiresTls(spec)) {
       var parameters = new LinkedHashMap<>(spec.parameters());

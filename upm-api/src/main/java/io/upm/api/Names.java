@@ -198,6 +198,9 @@ public final class Names {
   /** The name of the Pod's port for the agent's metrics. */
   public static final String PORT_AGENT_HTTP = "upm-http";
 
+  /** The port on which the runtime calls an agent. */
+  public static final int AGENT_GRPC_PORT = 2214;
+
   /** The hash of the Unit template without the fields that can be changed in a running Pod. */
   public static final String ANNOTATION_BASE = "unit-operator/unit.base-hash";
 
@@ -245,6 +248,12 @@ public final class Names {
 
   /** On a UnitSet: the names of the newer defaults that it adopts, separated by commas. */
   public static final String ANNOTATION_ADOPT_DEFAULTS = "upm.io/adopt-defaults";
+
+  /**
+   * On a UnitSet: the names in its original's {@code status.defaults.safety}, separated by commas.
+   * A set that is created with this annotation gets no others by itself.
+   */
+  public static final String ANNOTATION_INHERITED_DEFAULTS = "upm.io/inherited-defaults";
 
   /** On a Unit: the parameter defaults that its set was created with or has adopted, as JSON. */
   public static final String ANNOTATION_DEFAULT_PARAMETERS = "upm.io/defaults-parameters";

@@ -54,6 +54,7 @@ public record UnitSetStatus(
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"
                 + " without a topology. EndOfLife: only present while the version gets no more fixes."
+                + " UnsafeDefaults and OutdatedDefaults: only present while the set lacks defaults that a new one gets; the reason has their names."
                 + " Standby: only present for a standby of another set, and for its source."
                 + " SingleFailureDomain: only present while one node or zone has all units. SharedPodTemplates: only present while the set has or awaits some.")
         List<Condition> conditions) {

@@ -47,25 +47,18 @@ class CrdsTest {
    * kubectl explain}.
    */
   private static final Map<String, String> FOREIGN =
-      Map.of(
-          "spec.tolerations",
-          "pod.spec.tolerations",
-          "spec.extraContainers",
-          "pod.spec.containers",
-          "spec.networkPolicy.clients",
-          "networkpolicy.spec.ingress.from",
-          "spec.networkPolicy.monitoring",
-          "networkpolicy.spec.ingress.from",
-          "spec.env",
-          "pod.spec.containers.env",
-          "spec.extraVolume.volume",
-          "pod.spec.volumes",
-          "spec.topologySpreadConstraints.labelSelector",
-          "deployment.spec.selector",
-          "spec.template.spec",
-          "pod.spec",
-          "spec.volumeClaimTemplates.spec",
-          "persistentvolumeclaim.spec");
+      Map.ofEntries(
+          Map.entry("spec.tolerations", "pod.spec.tolerations"),
+          Map.entry("spec.extraContainers", "pod.spec.containers"),
+          Map.entry("spec.networkPolicy.clients", "networkpolicy.spec.ingress.from"),
+          Map.entry("status.defaults.networkPolicy.clients", "networkpolicy.spec.ingress.from"),
+          Map.entry("status.defaults.networkPolicy.monitoring", "networkpolicy.spec.ingress.from"),
+          Map.entry("spec.networkPolicy.monitoring", "networkpolicy.spec.ingress.from"),
+          Map.entry("spec.env", "pod.spec.containers.env"),
+          Map.entry("spec.extraVolume.volume", "pod.spec.volumes"),
+          Map.entry("spec.topologySpreadConstraints.labelSelector", "deployment.spec.selector"),
+          Map.entry("spec.template.spec", "pod.spec"),
+          Map.entry("spec.volumeClaimTemplates.spec", "persistentvolumeclaim.spec"));
 
   private static final Map<String, String> FOREIGN_IN_TEMPLATES =
       Map.of(

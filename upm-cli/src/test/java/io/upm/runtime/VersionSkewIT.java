@@ -7,13 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.upm.api.DefaultsAdoption;
 import io.upm.api.Names;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
@@ -22,7 +20,6 @@ import io.upm.cli.ToolRun;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.testing.NewerCrd;
 import io.upm.runtime.testing.TestCluster;
-import io.upm.spi.engine.RevisedDefault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,41 +119,6 @@ class VersionSkewIT extends WithControllers {
 
     apply("newer", "spec/units=1");
     scene.awaitReady("newer", 1);
-  }
-
-  @Test
-  void anOlderSetListsAndAdoptsNewerDefaultsWithoutNewPods() {
-    apply("db", "spec/units=1", "spec/parameters={}");
-    scene.awaitReady("db", 1);
-    scene
-        .runtime()
-        .engine()
-        .offers("1.2.3")
-        .revise(new RevisedDefault("Links", "It has more links.", Map.of("max_links", "7")));
-    // A certificate that is added later is not verified.
-    apply("db", "spec/units=1", "spec/parameters={}", "spec/tls={enabled: true}");
-    upm("scale", "db", "--units", "1", "--timeout", "1m").expect(0);
-    Map<String, String> pods = scene.uids();
-
-    assertThat(upm("status", "db").expect(0).out())
-        .contains("Links, VerifyPeers", "upm adopt-defaults db");
-    assertThat(upm("adopt-defaults", "db", "--dry-run", "--yes").expect(0).out())
-        .contains("max_links=7");
-    assertThat(upm("adopt-defaults", "db", "Lnks", "--yes").err())
-        .contains("\"Lnks\"", "Links, VerifyPeers");
-    upm("adopt-defaults", "db").expect(2);
-    assertThat(DefaultsAdoption.requested(cluster.get(UnitSet.class, "db"))).isEmpty();
-
-    upm("adopt-defaults", "db", "links", "--yes", "--timeout", "1m").expect(0);
-    assertThat(stored("Unit", "db-0").at("/spec/parameters/max_links").asText()).isEqualTo("7");
-    assertThat(DefaultsAdoption.outdated(cluster.get(UnitSet.class, "db")))
-        .containsExactly("VerifyPeers");
-    upm("adopt-defaults", "db", "--yes", "--timeout", "1m").expect(0);
-
-    assertThat(cluster.get(Secret.class, Names.serverCertificateSecret("db")).getData())
-        .containsKey("verify-peers");
-    assertThat(upm("status", "db").out()).doesNotContain("adopt-defaults");
-    assertThat(scene.same("db-0", pods)).isTrue();
   }
 
   @Test

@@ -381,6 +381,7 @@ public final class Main {
     metrics.backups(schedules.ages());
     metrics.recoveryWindows(schedules.recoveryWindows(units.index()));
     metrics.sharedFolders(units.index().setsWithSharedFolder());
+    metrics.unsafeDefaults(sets.unsafeDefaults());
     metrics.unitSets(sets.readiness());
     metrics.units(units.index().phases());
     metrics.agents(agents.states());

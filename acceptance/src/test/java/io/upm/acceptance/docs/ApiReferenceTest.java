@@ -37,6 +37,8 @@ class ApiReferenceTest {
           Map.entry("spec.pod.topologySpreadConstraints.labelSelector", "meta/v1 LabelSelector"),
           Map.entry("spec.tolerations", "core/v1 Toleration"),
           Map.entry("spec.networkPolicy.clients", "networking/v1 NetworkPolicyPeer"),
+          Map.entry("status.defaults.networkPolicy.clients", "networking/v1 NetworkPolicyPeer"),
+          Map.entry("status.defaults.networkPolicy.monitoring", "networking/v1 NetworkPolicyPeer"),
           Map.entry("spec.networkPolicy.monitoring", "networking/v1 NetworkPolicyPeer"),
           Map.entry("spec.template.spec", "core/v1 PodSpec"),
           Map.entry("spec.volumeClaimTemplates.spec", "core/v1 PersistentVolumeClaimSpec"),

@@ -1,17 +1,30 @@
 package io.upm.cli.change;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.DefaultsAdoption;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.BaseCommand;
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Printable;
 import io.upm.cli.support.WaitOptions;
+import io.upm.view.ViewException;
+import io.upm.view.operation.SetEdit;
+import io.upm.view.planner.DefaultsPlanner;
+import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.OperationPlan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt-defaults",
     description = {
-      "Gives an older UnitSet the defaults of a new one. It shows what changes, asks, and waits until that is in effect. It says so if a parameter needs a restart."
+      "Gives older UnitSets and their proxies the defaults of new ones. It shows what changes and which connected clients are affected, asks, and waits until that is in effect. It says so if a parameter needs a restart."
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -30,57 +43,202 @@ import picocli.CommandLine.Parameters;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footer = {"  upm adopt-defaults demo", "  upm adopt-defaults demo SlowQueryLog --yes"})
+    footer = {
+      "  upm adopt-defaults demo",
+      "  upm adopt-defaults -A --dry-run",
+      "  upm adopt-defaults -l stage=test RequireTls --yes"
+    })
 public final class AdoptDefaultsCommand extends BaseCommand {
+  private static final int PARALLEL_REVIEWS = 8;
+
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  private String name;
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the UnitSet. Omit it with -A or -l.")
+  private @Nullable String first;
 
   @Parameters(
       index = "1..*",
       paramLabel = "DEFAULT",
       description = "The defaults to adopt. Default: all that upm status lists.")
-  private List<String> selected = List.of();
+  private List<String> others = List.of();
+
+  @Option(
+      names = {"-A", "--all-namespaces"},
+      description = "Selects the UnitSets of all namespaces.")
+  private boolean allNamespaces;
+
+  @Option(
+      names = {"-l", "--selector"},
+      paramLabel = "SELECTOR",
+      description = "Selects the UnitSets with these labels, as in kubectl.")
+  private @Nullable String selector;
 
   @Option(names = "--dry-run", description = "Shows the plan, and changes nothing.")
   private boolean dryRun;
 
   @Override
   public Integer call() throws InterruptedException {
+    if (first == null && !selectsMany()) {
+      throw new CliException(ExitCodes.USAGE, "name a UnitSet, or select several with -A or -l");
+    }
     try (KubernetesClient client = connection.open()) {
-      var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
-      UnitSet set = change.read(name);
-      Set<String> outdated = DefaultsAdoption.outdated(set);
-      if (outdated.isEmpty()) {
-        change.print(name + " reports no outdated defaults.");
+      List<DefaultsPlanner> databases = selectsMany() ? select(client) : List.of(named(client));
+      List<DatabaseAdoption> adoptions = adoptions(client, databases);
+      if (adoptions.isEmpty()) {
+        print(
+            selectsMany()
+                ? "None of the %d selected UnitSets has a default to adopt."
+                    .formatted(databases.size())
+                : first + " has no default to adopt.");
         return ExitCodes.OK;
       }
-      Set<String> names =
-          selected.isEmpty() ? outdated : DefaultsAdoption.parse(String.join(",", selected));
-      OperationPlan plan = change.planner(set).adoptDefaults(names);
-      change.print(name + " lacks these defaults:");
-      DefaultsAdoption.condition(set)
-          .orElseThrow()
-          .getMessage()
-          .lines()
-          .forEach(line -> change.print("  " + Printable.line(line)));
-      change.print("To be adopted: " + String.join(", ", names));
-      change.runner().preview(plan);
+      Map<DatabaseAdoption, OperationPlan> plans = review(adoptions);
       if (dryRun) {
         return ExitCodes.OK;
       }
       confirmation.requireYes("Go ahead?");
-      plan.writes().forEach(change.runner()::send);
-      // An annotation changes no generation, so only the condition shows that it was seen.
-      return change.awaitUnlessHeld(
-          set.getMetadata().getName(),
-          now ->
-              now.set().stream()
-                  .flatMap(one -> DefaultsAdoption.outdated(one).stream())
-                  .noneMatch(names::contains));
+      return carryOut(plans);
     }
+  }
+
+  private boolean selectsMany() {
+    return allNamespaces || selector != null;
+  }
+
+  private DefaultsPlanner named(KubernetesClient client) {
+    SetChange change = changeIn(client, connection.namespace(client));
+    return DefaultsPlanner.of(change.runner().cluster(), change.read(String.valueOf(first)));
+  }
+
+  private List<DefaultsPlanner> select(KubernetesClient client) {
+    var sets = client.resources(UnitSet.class);
+    List<UnitSet> found =
+        (allNamespaces ? sets.inAnyNamespace() : sets.inNamespace(connection.namespace(client)))
+            .list(new ListOptionsBuilder().withLabelSelector(selector).build())
+            .getItems();
+    List<DefaultsPlanner> databases =
+        found.stream()
+            .filter(set -> set.getSpec() != null && SetEdit.databaseOf(set).isEmpty())
+            .map(set ->
+                DefaultsPlanner.of(
+                    new NamespaceReader(client, set.getMetadata().getNamespace()), set))
+            .toList();
+    if (databases.isEmpty() && selector != null) {
+      throw new CliException(ExitCodes.NOT_FOUND, "no UnitSet matches the selector " + selector);
+    }
+    return databases;
+  }
+
+  private List<DatabaseAdoption> adoptions(KubernetesClient client, List<DefaultsPlanner> all) {
+    var words = new ArrayList<>(others);
+    if (selectsMany() && first != null) {
+      words.add(first);
+    }
+    Set<String> selected = DefaultsAdoption.parse(String.join(",", words));
+    requireKnown(selected, all);
+    var adoptions = new ArrayList<DatabaseAdoption>();
+    for (DefaultsPlanner planner : all) {
+      Set<String> names = planner.lacking();
+      names.removeIf(name -> !selected.isEmpty() && !selected.contains(name));
+      if (!names.isEmpty()) {
+        adoptions.add(
+            new DatabaseAdoption(planner, changeIn(client, planner.cluster().namespace()), names));
+      }
+    }
+    return adoptions;
+  }
+
+  /** A name that is adopted already is no mistake, so that a script can be run again. */
+  private static void requireKnown(Set<String> selected, List<DefaultsPlanner> all) {
+    Set<String> lacking = DefaultsAdoption.parse("");
+    Set<String> adopted = DefaultsAdoption.parse("");
+    for (DefaultsPlanner planner : all) {
+      lacking.addAll(planner.lacking());
+      planner
+          .sets()
+          .forEach(set -> {
+            adopted.addAll(DefaultsAdoption.requested(set));
+            adopted.addAll(set.recordedDefaults().orElse(DefaultsStatus.NONE).safety());
+          });
+    }
+    for (String name : selected) {
+      if (!lacking.contains(name) && !adopted.contains(name)) {
+        throw new ViewException(
+            ViewException.Kind.INVALID,
+            "no selected UnitSet lacks a default \"%s\". %s"
+                .formatted(
+                    name,
+                    lacking.isEmpty()
+                        ? "They have all defaults."
+                        : "Use any of: " + String.join(", ", lacking)));
+      }
+    }
+  }
+
+  private Map<DatabaseAdoption, OperationPlan> review(List<DatabaseAdoption> adoptions) {
+    spec.commandLine().getErr().println("Checking the connected clients ...");
+    spec.commandLine().getErr().flush();
+    adoptions.stream()
+        .gather(Gatherers.mapConcurrent(PARALLEL_REVIEWS, DatabaseAdoption::review))
+        .forEachOrdered(lines -> lines.forEach(this::print));
+    var plans = new LinkedHashMap<DatabaseAdoption, OperationPlan>();
+    for (DatabaseAdoption adoption : adoptions) {
+      OperationPlan plan = adoption.plan();
+      adoption.change().runner().preview(plan);
+      plans.put(adoption, plan);
+    }
+    return plans;
+  }
+
+  /** All sets get their change before the first is awaited, and a failure holds back no other. */
+  private int carryOut(Map<DatabaseAdoption, OperationPlan> plans) throws InterruptedException {
+    var sent = new ArrayList<DatabaseAdoption>();
+    plans.forEach((adoption, plan) -> {
+      try {
+        plan.writes().forEach(adoption.change().runner()::send);
+        sent.add(adoption);
+      } catch (KubernetesClientException e) {
+        reportFailure(adoption, e);
+      }
+    });
+    int finished = 0;
+    for (DatabaseAdoption adoption : sent) {
+      try {
+        adoption.await();
+        finished++;
+      } catch (KubernetesClientException | ViewException | CliException e) {
+        reportFailure(adoption, e);
+      }
+    }
+    return finished == plans.size() ? ExitCodes.OK : ExitCodes.FAILURE;
+  }
+
+  private void reportFailure(DatabaseAdoption adoption, RuntimeException failure) {
+    if (!selectsMany()) {
+      throw failure;
+    }
+    var set = adoption.planner().database().getMetadata();
+    spec.commandLine()
+        .getErr()
+        .println(
+            Printable.line(
+                "error: %s/%s: %s"
+                    .formatted(set.getNamespace(), set.getName(), failure.getMessage())));
+    spec.commandLine().getErr().flush();
+  }
+
+  private SetChange changeIn(KubernetesClient client, String namespace) {
+    return new SetChange(client, namespace, spec.commandLine(), waiting);
+  }
+
+  private void print(String line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
   }
 }

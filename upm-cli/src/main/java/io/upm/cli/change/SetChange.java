@@ -24,7 +24,6 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -92,19 +91,25 @@ final class SetChange {
   int apply(String name, Consumer<SetEdit> change, String summary) throws InterruptedException {
     String edited = patch(name, change);
     print(summary);
-    return awaitUnlessHeld(edited, _ -> true);
-  }
-
-  /** Waits until a change is in effect, unless the set holds it back or the user doesn't wait. */
-  int awaitUnlessHeld(String edited, Predicate<Snapshot> also) throws InterruptedException {
-    Snapshot now = new ClusterReader(client).read(namespace, edited);
-    Optional<String> held =
-        now.set().flatMap(set -> SetChangeProgress.holdsChanges(set, now.units()));
-
-    if (held.isEmpty() && waiting.waits()) {
-      awaitWithProxy(edited, also).forEach(this::printResult);
+    if (shouldAwait(edited)) {
+      awaitWithProxy(edited, _ -> true).forEach(this::printResult);
     }
     return ExitCodes.OK;
+  }
+
+  /** Waits until a change of one set is in effect, and a further condition holds. */
+  void awaitSetUnlessHeld(String name, Predicate<Snapshot> also) throws InterruptedException {
+    if (shouldAwait(name)) {
+      printResult(
+          await(name, snapshot -> SetChangeProgress.isDone(snapshot) && also.test(snapshot)));
+    }
+  }
+
+  /** Whether the user waits, and the set doesn't hold changes back. */
+  private boolean shouldAwait(String name) {
+    Snapshot now = new ClusterReader(client).read(namespace, name);
+    return waiting.waits()
+        && now.set().flatMap(set -> SetChangeProgress.holdsChanges(set, now.units())).isEmpty();
   }
 
   /**

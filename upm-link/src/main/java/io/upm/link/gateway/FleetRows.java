@@ -118,8 +118,13 @@ final class FleetRows {
 
   private FeedItem row(String key) {
     FeedItem.SetSummary set = sets.get(key);
+    if (set == null) {
+      return FeedItem.ofSet(key, null);
+    }
+    FeedItem.Related others = merge(related.getOrDefault(key, Map.of()).values());
+    // The set's own warning is old and lasts, so it must not hide a new problem.
     return FeedItem.ofSet(
-        key, set == null ? null : set.with(merge(related.getOrDefault(key, Map.of()).values())));
+        key, set.with(others.warning().isEmpty() ? merge(List.of(others, set.related())) : others));
   }
 
   private static FeedItem.Related merge(Collection<FeedItem.Related> all) {

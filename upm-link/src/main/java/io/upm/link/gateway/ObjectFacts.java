@@ -50,6 +50,7 @@ public final class ObjectFacts {
                 isTrue(condition(set, ConditionTypes.PROGRESSING))
                     ? condition(set, ConditionTypes.PROGRESSING)
                     : FeedItem.JSON.missingNode());
+    JsonNode unsafe = condition(set, ConditionTypes.UNSAFE_DEFAULTS);
     String dataSize =
         set.at("/spec/storages")
             .valueStream()
@@ -72,7 +73,11 @@ public final class ObjectFacts {
         set.at("/spec/storageSize").asText(dataSize),
         text(set, "/spec/resources/limits/memory", "/status/defaults/memory"),
         text(set, "/metadata/creationTimestamp"),
-        FeedItem.Related.NONE);
+        new FeedItem.Related(
+            "",
+            false,
+            unsafe.path("message").asText(),
+            unsafe.path("lastTransitionTime").asText()));
   }
 
   static FeedItem.ProjectSummary project(JsonNode project) {

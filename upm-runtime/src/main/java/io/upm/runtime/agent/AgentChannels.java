@@ -15,6 +15,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.upm.api.Names;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.IssuedCertificate;
 import java.io.ByteArrayInputStream;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentChannels implements AutoCloseable {
   /** The gRPC port of agents. */
-  static final int PORT = 2214;
+  static final int PORT = Names.AGENT_GRPC_PORT;
 
   private static final int EVENT_LOOPS = 2;
   private static final int CONNECT_MILLIS = 2000;

@@ -30,9 +30,7 @@ import java.util.function.UnaryOperator;
 public final class ServerCertificates {
   private static final String CONTENT = "certificate";
 
-  /**
-   * With this file beside the certificate, replicas and the runtime verify it. Older sets lack it.
-   */
+  /** With this file beside the certificate, replicas and the runtime verify it. */
   private static final String VERIFY_PEERS = NodeTls.VERIFY_PEERS;
 
   private final KubernetesClient client;
@@ -47,11 +45,6 @@ public final class ServerCertificates {
    * @param trusted the CA certificates that clients must trust, in PEM
    */
   public record Issued(Secret ca, String trusted) {
-    /** Whether replicas and the runtime verify the server's certificate. */
-    public boolean isVerified() {
-      return ca.getData().containsKey(VERIFY_PEERS);
-    }
-
     /** Omits the key. */
     @Override
     public String toString() {
@@ -69,13 +62,12 @@ public final class ServerCertificates {
   /**
    * Creates the Secrets, and issues a certificate if it is due or has other names than the spec.
    *
-   * @param verify whether to turn verification on. It is never turned off
    * @param problems gets the message for an invalid request to rotate the CA
    */
-  public Issued ensure(UnitSet set, boolean verify, Consumer<String> problems) {
+  public Issued ensure(UnitSet set, Consumer<String> problems) {
     return ensure(
         set,
-        ensureCa(set, verify),
+        ensureCa(set),
         root -> CaRotation.advance(client, root, clock.instant(), problems),
         issued -> ServerCa.hasNames(issued, names(set)));
   }
@@ -85,7 +77,7 @@ public final class ServerCertificates {
    * of the CA waits, because the connection Secret of a halted set is not updated.
    */
   public Issued renew(UnitSet set) {
-    return ensure(set, ensureCa(set, /* verify= */ false), root -> root, _ -> true);
+    return ensure(set, ensureCa(set), root -> root, _ -> true);
   }
 
   private Issued ensure(
@@ -111,11 +103,7 @@ public final class ServerCertificates {
                       .filter(ca::isCurrent)
                       .filter(matchesSpec)
                       .orElseGet(() -> ca.issue(name, names(set))));
-          if (issued.isVerified()) {
-            values.put(VERIFY_PEERS, "true");
-          } else {
-            values.remove(VERIFY_PEERS);
-          }
+          values.put(VERIFY_PEERS, "true");
           return values;
         });
     write(
@@ -141,37 +129,16 @@ public final class ServerCertificates {
     }
   }
 
-  private Secret ensureCa(UnitSet set, boolean verify) {
+  private Secret ensureCa(UnitSet set) {
     String name = Names.caSecret(set.getMetadata().getName());
     Secret live =
         secrets
             .findGenerated(set, name)
             .orElseGet(() ->
                 secrets.create(
-                    GeneratedSecrets.build(
-                        set, name, CONTENT, newRoot(verify || isVerified(set)))));
-    Map<String, String> added =
-        verify && !live.getData().containsKey(VERIFY_PEERS)
-            ? Map.of(VERIFY_PEERS, "true")
-            : Map.of();
-    secrets.extend(live, added, List.of(Owners.reference(set)));
-    return added.isEmpty() ? live : client.resource(live).require();
-  }
-
-  /** The replacement of a deleted CA must not turn verification off. */
-  private boolean isVerified(UnitSet set) {
-    return secrets
-        .findGenerated(set, Names.serverCertificateSecret(set.getMetadata().getName()))
-        .filter(server -> SecretData.values(server).containsKey(VERIFY_PEERS))
-        .isPresent();
-  }
-
-  private Map<String, String> newRoot(boolean verifiesPeers) {
-    var values = new TreeMap<>(ServerCa.newRoot(clock.instant()));
-    if (verifiesPeers) {
-      values.put(VERIFY_PEERS, "true");
-    }
-    return values;
+                    GeneratedSecrets.build(set, name, CONTENT, ServerCa.newRoot(clock.instant()))));
+    secrets.extend(live, Map.of(), List.of(Owners.reference(set)));
+    return live;
   }
 
   /**

@@ -34,6 +34,7 @@ public final class RuntimeMetrics {
   private final MultiGauge restorableTimes;
   private final MultiGauge recoveryGaps;
   private final MultiGauge sharedFolders;
+  private final MultiGauge unsafeDefaults;
   private final Map<String, Map<String, Long>> phases = new ConcurrentHashMap<>();
 
   public RuntimeMetrics(MeterRegistry registry) {
@@ -70,6 +71,10 @@ public final class RuntimeMetrics {
     this.sharedFolders =
         MultiGauge.builder("upm_backup_folder_shared")
             .description("A set in another cluster has the same backup folder; always 1")
+            .register(registry);
+    this.unsafeDefaults =
+        MultiGauge.builder("upm_unsafe_default")
+            .description("A set lacks this default, which prevents a loss or a leak; always 1")
             .register(registry);
     this.dueTimes =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
@@ -111,6 +116,18 @@ public final class RuntimeMetrics {
         inNamespace.forEach(set ->
             rows.add(MultiGauge.Row.of(Tags.of("set_namespace", namespace, "set", set), 1))));
     sharedFolders.register(rows, true);
+  }
+
+  /** A safe default that a set lacks. */
+  public record UnsafeDefault(String namespace, String set, String name) {
+    private MultiGauge.Row<Number> row() {
+      return MultiGauge.Row.of(Tags.of("set_namespace", namespace, "set", set, "name", name), 1);
+    }
+  }
+
+  /** Replaces the unsafe defaults of all sets. */
+  public void unsafeDefaults(List<UnsafeDefault> all) {
+    unsafeDefaults.register(all.stream().map(UnsafeDefault::row).toList(), true);
   }
 
   /** Replaces the metrics of all schedules. */

@@ -25,6 +25,8 @@ import io.upm.runtime.unit.UnitView;
 import io.upm.runtime.unitset.AddOnDecision;
 import io.upm.runtime.unitset.DefaultsTable;
 import io.upm.runtime.unitset.ObservedSet;
+import io.upm.runtime.unitset.OriginalSets;
+import io.upm.runtime.unitset.SafetyDefaults;
 import io.upm.runtime.unitset.SetDefaulting;
 import io.upm.runtime.unitset.SetReferences;
 import io.upm.spi.config.ConfigFile;
@@ -115,8 +117,15 @@ public final class PlanReader {
             topology(snapshot, name),
             () -> references.defaultsOfRetainedVolume(desired, engine));
     defaults = references.withStoreIdentity(desired, defaults, units);
-    UnitSet effective =
-        new DefaultsTable(SetDefaulting.apply(desired, defaults), engine, units).effectiveSet();
+    defaults =
+        SafetyDefaults.choose(
+            desired,
+            defaults,
+            engine,
+            plugins.all(),
+            units,
+            () -> new OriginalSets(client).of(desired));
+    UnitSet effective = DefaultsTable.effectiveSet(desired, engine, units, defaults);
     ObservedSet.References referenced = references.read(effective, defaults, engine);
     var view =
         new ObservedSet(

@@ -104,9 +104,7 @@ public final class DecideUnitSet {
                       .withDefaults(view.defaults())
                       .withPodOptions(
                           new SetPlan.PodOptions(
-                              view.sharedTemplates(),
-                              DefaultsTable.of(view)
-                                  .has(DefaultsTable.RuntimeDefault.ZONE_SPREAD))));
+                              view.sharedTemplates(), DefaultsTable.of(view).spreadsOverZones())));
     };
   }
 

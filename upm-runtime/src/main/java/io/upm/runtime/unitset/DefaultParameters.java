@@ -56,9 +56,11 @@ record DefaultParameters(List<Revision> revisions) {
     return new DefaultParameters(Stream.concat(revisions.stream(), added).toList());
   }
 
-  Map<String, String> values() {
+  Map<String, String> valuesWithout(List<String> suspended) {
     var values = new TreeMap<String, String>();
-    revisions.forEach(one -> values.putAll(one.parameters()));
+    revisions.stream()
+        .filter(one -> !suspended.contains(one.name()))
+        .forEach(one -> values.putAll(one.parameters()));
     return values;
   }
 }

@@ -47,20 +47,20 @@ final class DisruptionBudgetSource {
     return source.list(namespace, budget -> true).toList();
   }
 
-  private static Set<ResourceID> affectedSets(
-      IndexerResourceCache<UnitSet> sets, PodDisruptionBudget budget) {
-    Optional<String> owner = owner(budget);
+  /** Returns the set that controls the object, or else all sets of its namespace. */
+  static Set<ResourceID> affectedSets(IndexerResourceCache<UnitSet> sets, HasMetadata object) {
+    Optional<String> owner = owner(object);
     if (owner.isPresent()) {
-      return Set.of(new ResourceID(owner.get(), budget.getMetadata().getNamespace()));
+      return Set.of(new ResourceID(owner.get(), object.getMetadata().getNamespace()));
     }
-    return sets.list(budget.getMetadata().getNamespace(), set -> true)
+    return sets.list(object.getMetadata().getNamespace(), set -> true)
         .map(ResourceID::fromResource)
         .collect(Collectors.toSet());
   }
 
-  /** Returns the UnitSet that controls the budget. Such a budget selects no other set's units. */
-  static Optional<String> owner(PodDisruptionBudget budget) {
-    return Owners.controllerOf(budget)
+  /** Returns the UnitSet that controls the object. Such an object selects no other set's units. */
+  static Optional<String> owner(HasMetadata object) {
+    return Owners.controllerOf(object)
         .filter(owner -> HasMetadata.getKind(UnitSet.class).equals(owner.getKind()))
         .map(OwnerReference::getName);
   }

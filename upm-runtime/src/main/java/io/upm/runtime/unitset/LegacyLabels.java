@@ -4,7 +4,9 @@ import io.upm.api.Names;
 import io.upm.api.SecretSpec;
 import io.upm.api.SecretSpec.CipherSpec;
 import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.runtime.validation.SecretRules;
 import io.upm.runtime.validation.SetSubject;
@@ -34,7 +36,9 @@ public record LegacyLabels(Optional<String> mode, boolean projectKey) {
 
   /** Returns a note if the mode label is ignored, because it was added to an existing set. */
   static Optional<String> ignoredLabelNote(ObservedSet view) {
-    return modeFromLabel(view)
+    return view.engines()
+        .engine()
+        .flatMap(engine -> modeFromLabel(view.set(), engine))
         .filter(_ -> !specSetsMode(view) && mode(view).isEmpty())
         .filter(mode -> !mode.topologyKind().isEmpty())
         .map(mode ->
@@ -47,11 +51,16 @@ public record LegacyLabels(Optional<String> mode, boolean projectKey) {
     if (specSetsMode(view)) {
       return Optional.empty();
     }
+    return view.engines().engine().flatMap(engine -> modeOf(view.set(), engine, view.units()));
+  }
+
+  /** Returns the mode of a set whose spec has none. */
+  static Optional<String> modeOf(UnitSet set, Engine engine, List<Unit> units) {
     Optional<String> existingMode =
-        view.units().stream().flatMap(unit -> modeByLabel(unit).stream()).findFirst();
-    return modeFromLabel(view)
+        units.stream().flatMap(unit -> modeByLabel(unit).stream()).findFirst();
+    return modeFromLabel(set, engine)
         .map(Mode::name)
-        .filter(_ -> view.units().isEmpty() || existingMode.isPresent())
+        .filter(_ -> units.isEmpty() || existingMode.isPresent())
         .or(() -> existingMode);
   }
 
@@ -62,11 +71,10 @@ public record LegacyLabels(Optional<String> mode, boolean projectKey) {
   }
 
   /** A label whose value isn't one of the engine's modes has no special meaning. */
-  private static Optional<Mode> modeFromLabel(ObservedSet view) {
-    Map<String, String> labels = view.set().getMetadata().getLabels();
+  private static Optional<Mode> modeFromLabel(UnitSet set, Engine engine) {
+    Map<String, String> labels = set.getMetadata().getLabels();
     String label = normalize(labels == null ? "" : labels.getOrDefault(Names.LABEL_MODE, ""));
-    return view.engines().engine().stream()
-        .flatMap(engine -> engine.descriptor().modes().stream())
+    return engine.descriptor().modes().stream()
         .filter(mode -> normalize(mode.name()).equals(label))
         .findFirst();
   }

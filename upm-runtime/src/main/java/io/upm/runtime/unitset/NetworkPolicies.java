@@ -13,21 +13,74 @@ import io.upm.api.Owners;
 import io.upm.api.UnitSet;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.Port;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
 
 /** Builds the NetworkPolicy of a set, which limits incoming connections. Has no side effects. */
 final class NetworkPolicies {
   private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+  private static final int MAX_PORT = 65_535;
 
   private NetworkPolicies() {}
 
   static NetworkPolicy of(
       UnitSet set, NetworkPolicySpec spec, EngineDescriptor engine, String runtimeNamespace) {
-    String name = set.getMetadata().getName();
     NetworkPolicyPeer namespace =
         new NetworkPolicyPeerBuilder().withNewPodSelector().endPodSelector().build();
     NetworkPolicyPeer cluster =
         new NetworkPolicyPeerBuilder().withNewNamespaceSelector().endNamespaceSelector().build();
+    return build(
+        set,
+        runtimeNamespace,
+        List.of(
+            rule(
+                spec.clients().isEmpty() ? List.of(namespace) : spec.clients(),
+                engine.ports().stream().filter(Port::client).map(Port::name).toList()),
+            rule(
+                spec.monitoring().isEmpty() ? List.of(cluster) : spec.monitoring(),
+                List.of(Names.PORT_AGENT_HTTP))));
+  }
+
+  /**
+   * Builds the policy of a set without {@code spec.networkPolicy}. It names the ranges between the
+   * internal ports, so that the ports of extra containers and of a service mesh stay open.
+   *
+   * @param portNumbers the ports that differ from the engine's default, by name
+   */
+  static NetworkPolicy closingInternalPorts(
+      UnitSet set,
+      EngineDescriptor engine,
+      Map<String, Integer> portNumbers,
+      String runtimeNamespace) {
+    var closed = new TreeSet<>(List.of(Names.AGENT_GRPC_PORT, MAX_PORT + 1));
+    // The user's own topology object may have members outside the namespace.
+    if (set.getSpec().topology() != null) {
+      engine.ports().stream()
+          .filter(port -> !port.client())
+          .forEach(port -> closed.add(portNumbers.getOrDefault(port.name(), port.number())));
+    }
+    var open = new ArrayList<NetworkPolicyPort>();
+    int first = 1;
+    for (int port : closed) {
+      if (first < port) {
+        open.add(new NetworkPolicyPort(port - 1, new IntOrString(first), "TCP"));
+      }
+      first = port + 1;
+    }
+    open.add(new NetworkPolicyPort(null, null, "UDP"));
+    return build(set, runtimeNamespace, List.of(new NetworkPolicyIngressRule(List.of(), open)));
+  }
+
+  /** Whether this is a policy of {@link #closingInternalPorts}. */
+  static boolean admitsAllClients(NetworkPolicy policy) {
+    return policy.getSpec().getIngress().stream().anyMatch(rule -> rule.getFrom().isEmpty());
+  }
+
+  private static NetworkPolicy build(
+      UnitSet set, String runtimeNamespace, List<NetworkPolicyIngressRule> ofOthers) {
+    String name = set.getMetadata().getName();
     return new NetworkPolicyBuilder()
         .withNewMetadata()
         .withName(Names.networkPolicy(name))
@@ -40,14 +93,8 @@ final class NetworkPolicies {
         .addToMatchLabels(Names.LABEL_SET, name)
         .endPodSelector()
         .withPolicyTypes("Ingress")
-        .withIngress(
-            rule(List.of(units(), runtime(runtimeNamespace)), List.of()),
-            rule(
-                spec.clients().isEmpty() ? List.of(namespace) : spec.clients(),
-                engine.ports().stream().filter(Port::client).map(Port::name).toList()),
-            rule(
-                spec.monitoring().isEmpty() ? List.of(cluster) : spec.monitoring(),
-                List.of(Names.PORT_AGENT_HTTP)))
+        .withIngress(rule(List.of(units(), runtime(runtimeNamespace)), List.of()))
+        .addAllToIngress(ofOthers)
         .endSpec()
         .build();
   }

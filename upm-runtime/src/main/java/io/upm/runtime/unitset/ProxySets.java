@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.upm.api.Conditions;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProxySpec;
@@ -48,7 +49,7 @@ final class ProxySets {
    * @param live the UnitSet that has the proxy's name
    * @return a message for each failure
    */
-  List<String> reconcile(UnitSet database, Optional<UnitSet> live) {
+  List<String> reconcile(UnitSet database, DefaultsStatus defaults, Optional<UnitSet> live) {
     if (database.getSpec().proxy() == null) {
       live.filter(set -> Owners.controls(database, set) && !set.isMarkedForDeletion())
           .ifPresent(set -> client.resource(set).delete());
@@ -57,7 +58,16 @@ final class ProxySets {
     return switch (ProxyPlan.plan(database, engines, live)) {
       case SetValidation.Verdict.Invalid invalid ->
           invalid.problems().stream().map(Problem::sentence).toList();
-      case SetValidation.Verdict.Valid valid -> apply(database, valid.plan(), live);
+      case SetValidation.Verdict.Valid valid -> {
+        SetPlan plan = valid.plan();
+        plan.set()
+            .getMetadata()
+            .getAnnotations()
+            .put(
+                Names.ANNOTATION_INHERITED_DEFAULTS,
+                String.join(",", SafetyDefaults.forProxy(defaults, plan.engine())));
+        yield apply(database, plan, live);
+      }
     };
   }
 

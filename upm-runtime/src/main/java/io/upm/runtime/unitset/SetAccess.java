@@ -1,14 +1,10 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.BindingStatus;
-import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
-import io.upm.api.NetworkPolicySpec;
-import io.upm.api.Owners;
 import io.upm.api.SecretSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
@@ -19,7 +15,6 @@ import io.upm.runtime.connection.GeneratedSecrets;
 import io.upm.runtime.connection.ServerCertificates;
 import io.upm.runtime.connection.ServerCertificates.Issued;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SecretKeys;
@@ -30,12 +25,11 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Maintains what gives access to a UnitSet: generated passwords, the server certificate, the
- * administrator's connection Secret and the NetworkPolicy.
+ * Maintains what gives access to a UnitSet: generated passwords, the server certificate and the
+ * administrator's connection Secret.
  *
  * <p>None of these is watched. The passwords and the CA are checked every minute, and everything
  * else when an input changes, when {@link UnitProgress} suggests that a Secret is missing, and
@@ -44,13 +38,10 @@ import java.util.concurrent.atomic.AtomicReference;
 final class SetAccess {
   static final Duration CHECK_INTERVAL = SecretKeys.LONG_TTL.plusSeconds(1);
 
-  private final KubernetesClient client;
-  private final String runtimeNamespace;
   private final SecretKeys secretKeys;
   private final GeneratedPasswords passwords;
   private final ServerCertificates certificates;
   private final ConnectionSecrets connections;
-  private final Applier applier;
   private final RecentResults<Check> recent;
 
   /**
@@ -58,9 +49,8 @@ final class SetAccess {
    *
    * @param failures a message for each failure that a user can fix
    * @param binding the connection Secret, if there is one
-   * @param unverified whether the set has a certificate from UPM that nobody verifies
    */
-  record Outcome(List<String> failures, Optional<BindingStatus> binding, boolean unverified) {}
+  record Outcome(List<String> failures, Optional<BindingStatus> binding) {}
 
   /** A successful check, and how far the units have got since. */
   private record Check(
@@ -72,22 +62,19 @@ final class SetAccess {
     }
   }
 
-  SetAccess(KubernetesClient client, InstantSource clock, String runtimeNamespace) {
-    this.client = client;
-    this.runtimeNamespace = runtimeNamespace;
+  SetAccess(KubernetesClient client, InstantSource clock) {
     this.secretKeys = new SecretKeys(client);
     var secrets = new GeneratedSecrets(client, SetActor.FIELD_MANAGER);
     this.passwords = new GeneratedPasswords(client, secrets);
     this.certificates = new ServerCertificates(client, secrets, clock);
     this.connections = new ConnectionSecrets(client, secrets);
-    this.applier = new Applier(client, SetActor.FIELD_MANAGER);
     this.recent = new RecentResults<>(clock, ConnectionSecrets.CHECK_INTERVAL);
   }
 
   Outcome reconcile(ObservedSet view, SetDecision decision) {
     UnitSet set = view.set();
     Optional<BindingStatus> last = Optional.ofNullable(set.getStatus()).map(UnitSetStatus::binding);
-    boolean halted = !decision.problems().isEmpty() || !decision.haltReason().isEmpty();
+    boolean halted = decision.isHalted();
     List<Object> inputs = inputs(view, halted);
     UnitProgress progress = UnitProgress.of(view.units());
     boolean hasOwnCa = view.defaults().certificateSecret() != null;
@@ -151,7 +138,6 @@ final class SetAccess {
         set.getMetadata().getGeneration(),
         halted,
         GeneratedPasswords.rotationOf(set),
-        DefaultsAdoption.requested(set),
         view.defaults(),
         view.references().ports(),
         passwordVersion,
@@ -178,15 +164,12 @@ final class SetAccess {
 
   /** The units of a paused or invalid set keep running, so their certificate must not expire. */
   private Outcome renewCertificate(ObservedSet view, Optional<BindingStatus> binding) {
-    var unverified = new AtomicBoolean();
     var writes = new RefusableWrites();
     if (!view.units().isEmpty()
         && view.set().recordedDefaults().map(DefaultsStatus::certificateSecret).isPresent()) {
-      writes.run(
-          "the server certificate",
-          () -> unverified.set(!remember(certificates.renew(view.set())).isVerified()));
+      writes.run("the server certificate", () -> remember(certificates.renew(view.set())));
     }
-    return new Outcome(writes.failures(), binding, unverified.get());
+    return new Outcome(writes.failures(), binding);
   }
 
   private Outcome check(ObservedSet view, Engine engine) {
@@ -195,17 +178,12 @@ final class SetAccess {
     ensurePasswords(view, writes);
     var result = new AtomicReference<Issued>();
     if (view.defaults().certificateSecret() != null) {
-      boolean verify = DefaultsTable.of(view).has(DefaultsTable.RuntimeDefault.VERIFY_PEERS);
       writes.run(
           "the server certificate",
-          () -> result.set(remember(certificates.ensure(set, verify, writes::refuse))));
+          () -> result.set(remember(certificates.ensure(set, writes::refuse))));
     }
-    writes.run("the NetworkPolicy", () -> reconcileNetworkPolicy(view, engine));
     Optional<Issued> issued = Optional.ofNullable(result.get());
-    return new Outcome(
-        writes.failures(),
-        publishConnection(view, engine, issued),
-        issued.filter(one -> !one.isVerified()).isPresent());
+    return new Outcome(writes.failures(), publishConnection(view, engine, issued));
   }
 
   private Issued remember(Issued issued) {
@@ -228,26 +206,5 @@ final class SetAccess {
             view.set(), engine, view.references().ports(), view.defaults().sharesService()),
         groupCa,
         issued.filter(_ -> usesIssued).map(Issued::trusted));
-  }
-
-  private void reconcileNetworkPolicy(ObservedSet view, Engine engine) {
-    UnitSet set = view.set();
-    NetworkPolicySpec spec = set.getSpec().networkPolicy();
-    if (spec == null && set.getMetadata().getGeneration() <= 1) {
-      return;
-    }
-    var resource =
-        client
-            .network()
-            .v1()
-            .networkPolicies()
-            .inNamespace(set.getMetadata().getNamespace())
-            .withName(Names.networkPolicy(set.getMetadata().getName()));
-    Optional<NetworkPolicy> live = Optional.ofNullable(resource.get());
-    if (spec != null) {
-      applier.applyTo(NetworkPolicies.of(set, spec, engine.descriptor(), runtimeNamespace), live);
-    } else if (live.filter(policy -> Owners.controls(set, policy)).isPresent()) {
-      resource.delete();
-    }
   }
 }

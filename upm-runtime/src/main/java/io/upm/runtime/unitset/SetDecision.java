@@ -99,4 +99,9 @@ public record SetDecision(
         NO_ROLLOUT,
         Optional.empty());
   }
+
+  /** Whether the set is invalid, paused or without its plugin, so that nothing is changed. */
+  boolean isHalted() {
+    return !problems.isEmpty() || !haltReason.isEmpty();
+  }
 }

@@ -1,8 +1,10 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
+import io.upm.api.SetTopologySpec;
 import io.upm.api.SslMode;
 import io.upm.api.TlsSpec;
 import io.upm.api.Unit;
@@ -99,7 +101,7 @@ public final class SetDefaulting {
     var defaulting = new SetDefaulting(set, engine.get(), units, topology);
     return defaulting.update(
         recorded.orElseGet(
-            () -> defaulting.isNew() ? defaulting.initial(ofRetainedVolume) : DefaultsStatus.NONE));
+            () -> isNew(set, units) ? defaulting.initial(ofRetainedVolume) : DefaultsStatus.NONE));
   }
 
   /** Returns the record in an annotation of a Unit or PVC; empty if it is missing or malformed. */
@@ -132,7 +134,7 @@ public final class SetDefaulting {
         : problem;
   }
 
-  private boolean isNew() {
+  static boolean isNew(UnitSet set, List<Unit> units) {
     return units.isEmpty() && (set.getStatus() == null || set.getStatus().units() == 0);
   }
 
@@ -144,10 +146,7 @@ public final class SetDefaulting {
 
   private DefaultsStatus initial(Supplier<Optional<DefaultsStatus>> ofRetainedVolume) {
     Optional<SetDefaults> offered = engine.unitSetDefaults();
-    Boolean tls =
-        offered.filter(SetDefaults::tls).isPresent() && !isProxyOrTestRestore()
-            ? Boolean.TRUE
-            : null;
+    Boolean tls = offersCertificate() ? Boolean.TRUE : null;
     boolean stateless = StatelessEngines.isStateless(engine, spec);
     Boolean sharedService = stateless ? Boolean.TRUE : null;
     if (!isShortManifest() && !(stateless && omitsDataVolume())) {
@@ -166,7 +165,9 @@ public final class SetDefaulting {
           Map.of(),
           sharedService,
           null,
-          requireTls(spec.version()));
+          requireTls(spec.version()),
+          List.of(),
+          /* networkPolicy= */ null);
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
     Optional<DefaultsStatus> retained = ofRetainedVolume.get();
@@ -197,14 +198,16 @@ public final class SetDefaulting {
         retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()),
         sharedService,
         /* emptyDir= */ null,
-        requireTls(spec.version().isEmpty() ? version : spec.version()));
+        requireTls(spec.version().isEmpty() ? version : spec.version()),
+        List.of(),
+        /* networkPolicy= */ null);
   }
 
   /** Only a new set gets this, because an existing one may have clients without TLS. */
   private @Nullable Boolean requireTls(@Nullable String version) {
     boolean applies =
         SslMode.requiresTls(spec)
-            && !isProxyOrTestRestore()
+            && !isProxyOrTestRestore(set)
             && Optional.ofNullable(version)
                 .flatMap(text -> engine.supportedVersion(spec.toBuilder().version(text).build()))
                 .filter(parsed -> engine.parameters(parsed).lists(SslMode.PARAMETER))
@@ -232,13 +235,15 @@ public final class SetDefaulting {
         recorded.cpu(),
         spec.storageSize() == null ? null : engine.descriptor().dataVolume().name(),
         recorded.secret(),
-        recorded.tls(),
+        tls(recorded),
         issuesCertificate(recorded) ? Names.serverCertificateSecret(name()) : null,
         recorded.serviceAccountName(),
         GrownSizes.of(spec, recorded.volumeSizes(), units),
         recorded.sharedService(),
         emptyDir(recorded),
-        recorded.requireTls());
+        recorded.requireTls(),
+        recorded.safety(),
+        recorded.networkPolicy());
   }
 
   /** A parameter that enables persistence removes the emptyDir, so validation asks for a volume. */
@@ -328,7 +333,7 @@ public final class SetDefaulting {
   private boolean issuesCertificate(DefaultsStatus recorded) {
     TlsSpec tls = spec.tls();
     boolean enabled =
-        tls == null ? Boolean.TRUE.equals(recorded.tls()) : !Boolean.FALSE.equals(tls.enabled());
+        tls == null ? Boolean.TRUE.equals(tls(recorded)) : !Boolean.FALSE.equals(tls.enabled());
     return enabled
         && spec.certificateSecret() == null
         && spec.certificateProfile() == null
@@ -336,9 +341,23 @@ public final class SetDefaulting {
   }
 
   /** Both get their certificate from the database that they belong to. */
-  private boolean isProxyOrTestRestore() {
-    return labels().containsKey(Names.LABEL_TRIAL)
-        || (spec.topology() != null && spec.topology().backend() != null);
+  static boolean isProxyOrTestRestore(UnitSet set) {
+    SetTopologySpec topology = set.getSpec().topology();
+    return Objects.requireNonNullElse(set.getMetadata().getLabels(), Map.of())
+            .containsKey(Names.LABEL_TRIAL)
+        || (topology != null && topology.backend() != null);
+  }
+
+  private @Nullable Boolean tls(DefaultsStatus recorded) {
+    return DefaultsAdoption.requested(set).contains(DefaultsTable.CERTIFICATE)
+            && offersCertificate()
+        ? Boolean.TRUE
+        : recorded.tls();
+  }
+
+  private boolean offersCertificate() {
+    return engine.unitSetDefaults().filter(SetDefaults::tls).isPresent()
+        && !isProxyOrTestRestore(set);
   }
 
   private Limits fallbackResources() {

@@ -27,6 +27,7 @@ final class SetObserver {
   private static final Duration WARM_UP = Duration.ofSeconds(30);
 
   private final SetReferences references;
+  private final OriginalSets originals;
   private final EngineRegistry engines;
   private final TopologyObjects topologies;
   private final AddOns addOns;
@@ -42,6 +43,7 @@ final class SetObserver {
       AddOns addOns,
       InstantSource clock) {
     this.references = new SetReferences(client);
+    this.originals = new OriginalSets(client);
     this.engines = engines;
     this.topologies = topologies;
     this.addOns = addOns;
@@ -73,8 +75,10 @@ final class SetObserver {
             topology,
             () -> references.defaultsOfRetainedVolume(stored, engine));
     defaults = references.withStoreIdentity(stored, defaults, units);
-    UnitSet set =
-        new DefaultsTable(SetDefaulting.apply(stored, defaults), engine, units).effectiveSet();
+    defaults =
+        SafetyDefaults.choose(
+            stored, defaults, engine, engines.all(), units, () -> originals.of(stored));
+    UnitSet set = DefaultsTable.effectiveSet(stored, engine, units, defaults);
     ObservedSet.References referenced = references.read(set, defaults, engine);
     return new ObservedSet(
         referenced.backup().applyTo(set, engine),

@@ -15,8 +15,10 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.upm.api.BackupSchedule;
+import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Reasons;
@@ -55,6 +57,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,9 +99,11 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final LastPrimary lastPrimary;
   private final InstantSource clock;
   private final Events events;
+  private final String runtimeNamespace;
   private final LegacyOperator legacyOperator = new LegacyOperator();
   private volatile @Nullable IndexerResourceCache<UnitSet> sets;
   private volatile @Nullable InformerEventSource<BackupSchedule, UnitSet> ownSchedules;
+  private volatile @Nullable SetNetworkPolicies networkPolicies;
   private volatile boolean stopping;
   private final ReconcileTrigger<UnitSet> trigger = new ReconcileTrigger<>("unitset-nudges");
   private final TemplateRollout sharedTemplates = new TemplateRollout(trigger::requestReconcile);
@@ -109,7 +114,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       EngineRegistry engines,
       TopologyObjects topologies,
       String runtimeNamespace) {
-    this.access = new SetAccess(environment.client(), environment.clock(), runtimeNamespace);
+    this.access = new SetAccess(environment.client(), environment.clock());
+    this.runtimeNamespace = runtimeNamespace;
     this.addOns = new AddOns(environment.client());
     this.observer =
         new SetObserver(environment.client(), engines, topologies, addOns, environment.clock());
@@ -149,6 +155,26 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       cache.list().forEach(set -> readiness.merge(isReady(set), 1L, Long::sum));
     }
     return readiness;
+  }
+
+  /** Returns the safe defaults that the sets lack. */
+  public List<RuntimeMetrics.UnsafeDefault> unsafeDefaults() {
+    return Stream.ofNullable(sets)
+        .flatMap(IndexerResourceCache::list)
+        .flatMap(this::unsafeDefaultsOf)
+        .toList();
+  }
+
+  private Stream<RuntimeMetrics.UnsafeDefault> unsafeDefaultsOf(UnitSet set) {
+    String namespace = set.getMetadata().getNamespace();
+    String name = set.getMetadata().getName();
+    Set<String> lacking = DefaultsAdoption.unsafe(set);
+    // A topology object of the user's own may replicate the units.
+    if (DefaultsAdoption.condition(set, ConditionTypes.INDEPENDENT_UNITS).isPresent()
+        && !topologies.fitness(namespace).containsKey(Names.unit(name, 0))) {
+      lacking.add(ConditionTypes.INDEPENDENT_UNITS);
+    }
+    return lacking.stream().map(one -> new RuntimeMetrics.UnsafeDefault(namespace, name, one));
   }
 
   /** Returns the engine, version and plugin version that each UnitSet uses. */
@@ -220,12 +246,15 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
                     .forEach(trigger::requestReconcile)));
     var budgets = new DisruptionBudgetSource(context);
     observer.watch(budgets);
+    var policies = new SetNetworkPolicies(context, runtimeNamespace);
+    networkPolicies = policies;
     var sources =
         new ArrayList<EventSource<?, UnitSet>>(
             List.of(
                 children(Unit.class, context),
                 children(Service.class, context),
                 budgets.source(),
+                policies.source(),
                 trigger.source()));
     if (ServedKinds.isServed(client, Names.BACKUP_VERSION, "backupschedules")) {
       InformerEventSource<BackupSchedule, UnitSet> source = children(BackupSchedule.class, context);
@@ -365,28 +394,27 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     SetAccess.Outcome accessOutcome = access.reconcile(view, decision);
     var failures = new ArrayList<>(earlierFailures);
     failures.addAll(accessOutcome.failures());
+    failures.addAll(Objects.requireNonNull(networkPolicies).reconcile(view, decision.isHalted()));
     failures.addAll(deletionGuard.reconcile(view.set(), view.units()));
     failures.addAll(act(view, decision));
     lastPrimary.record(view);
     Duration next =
         recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
     UnitSetStatus status = sharedTemplates.report(view, SetReport.status(view, decision, failures));
+    for (DesiredCondition lacking : LackingDefaults.conditions(DefaultsTable.of(view))) {
+      status = SetReport.withCondition(view, status, lacking);
+    }
     return statusWriter.write(
-        view.set(),
-        DefaultsTable.of(view)
-            .condition(accessOutcome.unverified())
-            .map(outdated -> SetReport.withCondition(view, status, outdated))
-            .orElse(status)
-            .withBinding(accessOutcome.binding().orElse(null)),
-        Optional.of(next));
+        view.set(), status.withBinding(accessOutcome.binding().orElse(null)), Optional.of(next));
   }
 
   private List<String> act(ObservedSet view, SetDecision decision) {
     UnitSet set = view.set();
     var failures = new ArrayList<>(actor.act(view, decision));
-    if (decision.problems().isEmpty() && decision.haltReason().isEmpty()) {
+    if (!decision.isHalted()) {
       var proxy = new ResourceID(ProxyPlan.nameFor(set), set.getMetadata().getNamespace());
-      failures.addAll(proxies.reconcile(set, Objects.requireNonNull(sets).get(proxy)));
+      failures.addAll(
+          proxies.reconcile(set, view.defaults(), Objects.requireNonNull(sets).get(proxy)));
       failures.addAll(reconcileBackupSchedules(view, decision));
     }
     // A database reverts edits of its proxy, and recreates the proxy's Secret.

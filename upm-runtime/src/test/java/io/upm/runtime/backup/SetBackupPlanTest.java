@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.TestManifests;
@@ -214,11 +215,15 @@ class SetBackupPlanTest {
     engine.backupProfileOfNewSets(new BackupProfile("copy", "polish", Map.of("destination", "TO")));
     UnitSet set = set("backup: {store: s3}");
     List<Unit> units = List.of(new Unit());
-    new DefaultsTable(set, Optional.of(engine), units).recordOn(units);
-    assertThat(new DefaultsTable(set, Optional.of(engine), units).effectiveSet()).isSameAs(set);
+    new DefaultsTable(set, Optional.of(engine), units, DefaultsStatus.NONE).recordOn(units);
+    assertThat(DefaultsTable.effectiveSet(set, Optional.of(engine), units, DefaultsStatus.NONE).getSpec())
+        .isEqualTo(set.getSpec());
 
-    new DefaultsTable(set, Optional.of(engine), List.of()).recordOn(units);
-    assertThat(new DefaultsTable(set, Optional.of(engine), units).effectiveSet().getSpec().backup())
+    new DefaultsTable(set, Optional.of(engine), List.of(), DefaultsStatus.NONE).recordOn(units);
+    assertThat(
+            DefaultsTable.effectiveSet(set, Optional.of(engine), units, DefaultsStatus.NONE)
+                .getSpec()
+                .backup())
         .hasFieldOrPropertyWithValue("logSchedule", "continuous");
   }
 
@@ -229,8 +234,8 @@ class SetBackupPlanTest {
     Function<List<Unit>, List<String>> variables =
         units -> {
           UnitSet set =
-              new DefaultsTable(set("backup: {store: s3}"), Optional.of(engine), units)
-                  .effectiveSet();
+              DefaultsTable.effectiveSet(
+                  set("backup: {store: s3}"), Optional.of(engine), units, DefaultsStatus.NONE);
           return resolve(set, Optional.of(STORE), Optional.of(KEYS))
               .applyTo(set, Optional.of(engine))
               .getSpec()

@@ -2,6 +2,7 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Names;
 import io.upm.runtime.kube.CanonicalJson;
@@ -97,12 +98,38 @@ class DefaultsTableTest {
         .containsExactly(false, false, false, true);
   }
 
+  @Test
+  void anOlderSetGetsAnAutomaticDefaultAtOnce() {
+    world.run();
+    world.engine.revise(LINKS.automatic());
+    world.run();
+
+    assertThat(world.unit(0).getSpec().parameters()).containsOnlyKeys("max_links");
+    assertThat(outdated()).isEmpty();
+  }
+
+  @Test
+  void aDefaultThatBecomesOptInStaysOnlyWhereItWasRequested() {
+    world.engine.revise(LINKS);
+    world.run();
+
+    world.engine.revise(LINKS.optIn());
+    world.run();
+    assertThat(world.unit(0).getSpec().parameters()).isEmpty();
+    assertThat(outdated()).isEmpty();
+
+    adopt("Links");
+    assertThat(world.unit(0).getSpec().parameters()).containsOnlyKeys("max_links");
+  }
+
   private void adopt(String names) {
     world.set.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_ADOPT_DEFAULTS, names));
     world.run();
   }
 
   private Optional<DesiredCondition> outdated() {
-    return DefaultsTable.of(world.view()).condition(/* unverified= */ false);
+    return LackingDefaults.conditions(DefaultsTable.of(world.view())).stream()
+        .filter(one -> one.type().equals(ConditionTypes.OUTDATED_DEFAULTS))
+        .findFirst();
   }
 }

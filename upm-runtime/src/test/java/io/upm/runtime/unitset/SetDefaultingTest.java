@@ -126,7 +126,7 @@ class SetDefaultingTest {
     world.engine.offers("1.2.3");
     world.step();
     assertThat(world.changing()).isEmpty();
-    assertThat(world.set.getStatus().defaults()).isNull();
+    assertThat(world.view().defaults().tls()).isNull();
 
     world.edit("spec/units=1", "spec/tls={enabled: true}").run();
     assertThat(volumes(world)).contains("certificate");

@@ -14,6 +14,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.addon.AddOnKind;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
@@ -82,6 +83,9 @@ final class SetWorld {
   /** The defaults on the PVC of a deleted set. */
   Optional<DefaultsStatus> retained = Optional.empty();
 
+  /** The set whose data this one continues. */
+  Optional<OriginalSet> original = Optional.empty();
+
   UnitSet set;
   SetDecision.TopologyStep topologyStep = new SetDecision.TopologyStep.NoChange();
 
@@ -105,12 +109,11 @@ final class SetWorld {
             List.copyOf(units.values()),
             topology,
             () -> retained);
+    Optional<Engine> own = engine.find(set.getSpec().type());
+    List<Unit> existing = List.copyOf(units.values());
+    defaults = SafetyDefaults.choose(set, defaults, own, engine.all(), existing, () -> original);
     return new ObservedSet(
-        new DefaultsTable(
-                SetDefaulting.apply(set, defaults),
-                engine.find(set.getSpec().type()),
-                List.copyOf(units.values()))
-            .effectiveSet(),
+        DefaultsTable.effectiveSet(set, own, existing, defaults),
         new ObservedSet.Engines(
             engine.all().stream().map(one -> one.descriptor().engine()).toList(),
             engine.find(set.getSpec().type())),

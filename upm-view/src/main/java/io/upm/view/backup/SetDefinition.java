@@ -5,11 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
+import io.upm.api.DefaultsAdoption;
+import io.upm.api.DefaultsStatus;
+import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
@@ -24,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +48,11 @@ public record SetDefinition(JsonNode tree) {
 
   /** Lists the fields that a replacement lacks. 0.3.0 stored neither this nor the policies. */
   private static final String NOT_KEPT = "notKept";
+
+  /** The names in {@code status.defaults.safety}. A set of 0.4.0 or earlier had none. */
+  private static final String SAFETY = "safety";
+
+  private static final String ADOPTED = "adopted";
 
   private static final Pattern SECRET_NAME =
       Pattern.compile(
@@ -86,11 +98,18 @@ public record SetDefinition(JsonNode tree) {
     set.recordedDefaults()
         .filter(defaults -> !defaults.volumeSizes().isEmpty())
         .ifPresent(_ -> useGrownSizes(spec, set.effectiveSpec().storages()));
+    set.recordedDefaults()
+        .map(DefaultsStatus::networkPolicy)
+        .ifPresent(inherited -> spec.putIfAbsent("networkPolicy", JSON.valueToTree(inherited)));
 
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
     tree.put(CatalogCodec.SET_CREATED, set.getMetadata().getCreationTimestamp());
     SpecFields.lostByReplacement(written).forEach(tree.putArray(NOT_KEPT)::add);
+    set.recordedDefaults().stream()
+        .flatMap(defaults -> defaults.safety().stream())
+        .forEach(name -> tree.withArrayProperty(SAFETY).add(name));
+    DefaultsAdoption.requested(set).forEach(name -> tree.withArrayProperty(ADOPTED).add(name));
     for (HasMetadata object : declared) {
       JsonNode declaration = JSON.valueToTree(object).path("spec");
       // A database's owner is created by its Database.
@@ -120,6 +139,17 @@ public record SetDefinition(JsonNode tree) {
           "storages",
           JSON.valueToTree(effective.subList(spec.has("storageSize") ? 1 : 0, effective.size())));
     }
+  }
+
+  /** In the cluster, it is on the call that took the backup, and later on the Backup. */
+  public static Optional<SetDefinition> recordedOn(
+      Backup backup, Function<String, Optional<GrpcCall>> findCall) {
+    HasMetadata holder =
+        Optional.ofNullable(backup.getStatus())
+            .map(BackupStatus::call)
+            .<HasMetadata>flatMap(findCall)
+            .orElse(backup);
+    return parse(holder.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION));
   }
 
   /** Returns empty if the backup has none, or a damaged one. */
@@ -213,6 +243,26 @@ public record SetDefinition(JsonNode tree) {
         tree.path("spec"));
   }
 
+  /** Returns the names of the defaults that can lock out a client, and that the set had. */
+  public List<String> safetyDefaults() {
+    return names(SAFETY);
+  }
+
+  /** Gives the manifest of a derived set the original's defaults, unless it names its own. */
+  public void addDefaultsTo(ObjectNode metadata) {
+    ObjectNode annotations = metadata.withObjectProperty("annotations");
+    annotations.putIfAbsent(
+        Names.ANNOTATION_INHERITED_DEFAULTS, TextNode.valueOf(String.join(",", safetyDefaults())));
+    if (!names(ADOPTED).isEmpty()) {
+      annotations.putIfAbsent(
+          Names.ANNOTATION_ADOPT_DEFAULTS, TextNode.valueOf(String.join(",", names(ADOPTED))));
+    }
+  }
+
+  private List<String> names(String field) {
+    return tree.path(field).valueStream().map(JsonNode::asText).toList();
+  }
+
   /** Whether a missing policy means that the set had none. */
   public boolean recordsPolicies() {
     return tree.has(NOT_KEPT);
@@ -220,7 +270,7 @@ public record SetDefinition(JsonNode tree) {
 
   /** Returns the original's fields that a replacement doesn't get. */
   public List<String> fieldsNotKept() {
-    return tree.path(NOT_KEPT).valueStream().map(JsonNode::asText).toList();
+    return names(NOT_KEPT);
   }
 
   /** Returns this definition with the policies of a later one. */
@@ -231,6 +281,8 @@ public record SetDefinition(JsonNode tree) {
         .withObjectProperty("spec")
         .remove(SpecFields.POLICIES)
         .setAll(policies.retain(SpecFields.POLICIES));
+    later.safetyDefaults().forEach(merged.putArray(SAFETY)::add);
+    later.names(ADOPTED).forEach(merged.putArray(ADOPTED)::add);
     return new SetDefinition(merged.set(NOT_KEPT, later.tree.get(NOT_KEPT)));
   }
 

@@ -36,8 +36,8 @@ public enum SpecFields {
   SPREAD(
       EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST, TEST_RESTORE),
       "podAntiAffinityPreset topologySpreadConstraints"),
-  /** A temporary set has the original's data and passwords, so it admits no other clients. */
-  NETWORK_POLICY(EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST, TEST_RESTORE), "networkPolicy"),
+  /** Each derived set has the original's data and passwords, so it admits no other clients. */
+  NETWORK_POLICY(EnumSet.allOf(Purpose.class), "networkPolicy"),
   POD_POLICY(
       EnumSet.of(REPLACEMENT, MOVE, MOVE_TEST), "tls updateStrategy minReadySeconds resizePolicy"),
   /** A test writes nothing to the bucket, and is deleted with its volumes. */

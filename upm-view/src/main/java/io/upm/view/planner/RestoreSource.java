@@ -1,6 +1,5 @@
 package io.upm.view.planner;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.GrpcCall;
@@ -52,20 +51,13 @@ public record RestoreSource(
         .orElse(choice.base());
   }
 
-  /** In the cluster, it is on the call that took the backup, and later on the Backup. */
   private Optional<SetDefinition> definitionOf(NamespaceReader cluster, StoredBackup backup) {
     if (bucket.isPresent()) {
       return SetDefinition.parse(backup.position().get(BackupDescriptor.DEFINITION));
     }
     return cluster
         .find(Backup.class, backup.id())
-        .map(one ->
-            Optional.ofNullable(one.getStatus().call())
-                .<HasMetadata>flatMap(call -> cluster.find(GrpcCall.class, call))
-                .orElse(one))
-        .flatMap(one ->
-            SetDefinition.parse(
-                one.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION)));
+        .flatMap(one -> SetDefinition.recordedOn(one, call -> cluster.find(GrpcCall.class, call)));
   }
 
   /** Returns the retention that the lost set had last, if its Backup objects remain. */

@@ -4,15 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.ClaimRetentionSpec;
-import io.upm.api.DefaultsAdoption;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.view.Snapshot;
-import io.upm.view.ViewException;
-import io.upm.view.operation.Patches;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
@@ -21,7 +18,6 @@ import io.upm.view.status.UnitSetRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,31 +54,6 @@ public record SetPlanner(
       SetChangeProgress.holdsChanges(database.orElse(set), units).ifPresent(plan::warn);
     }
     return plan;
-  }
-
-  /**
-   * Plans the adoption of newer defaults.
-   *
-   * @throws ViewException if a name is neither outdated nor adopted already
-   */
-  public OperationPlan adoptDefaults(Set<String> names) {
-    Set<String> outdated = DefaultsAdoption.outdated(set);
-    Set<String> requested = DefaultsAdoption.requested(set);
-    for (String name : names) {
-      if (requested.add(name) && !outdated.contains(name)) {
-        throw new ViewException(
-            ViewException.Kind.INVALID,
-            "%s has no outdated default \"%s\". Use any of: %s"
-                .formatted(name(), name, String.join(", ", outdated)));
-      }
-    }
-    var plan =
-        new OperationPlan().write(ObjectWrite.merge(set, Patches.defaultsAdoption(requested)));
-    List<Unit> units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, name()));
-    SetChangeProgress.holdsChanges(set, units).ifPresent(plan::warn);
-    return plan.warnIf(
-        UpdateStrategySpec.orDefault(set.getSpec().updateStrategy()).restartsForParameters(),
-        "The set's updateStrategy restarts the units if a parameter needs that.");
   }
 
   private Optional<String> neededRestart(JsonNode parameters) {

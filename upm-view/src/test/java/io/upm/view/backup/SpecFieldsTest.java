@@ -25,7 +25,7 @@ class SpecFieldsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "COPY, image",
+    "COPY, image networkPolicy",
     "REPLACEMENT, image backup networkPolicy deletionProtection",
     "MOVE, image backup networkPolicy deletionProtection secret ofALaterRelease",
     "MOVE_TEST, image networkPolicy ofALaterRelease",

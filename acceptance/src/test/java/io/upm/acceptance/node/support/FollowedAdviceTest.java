@@ -31,8 +31,9 @@ class FollowedAdviceTest {
   /** The scenario suite finds advice by its command. Scenario 2 follows this one. */
   private static final Set<String> FOLLOWED_BY_SCENARIOS = Set.of("RETRY_RESTORE");
 
-  /** VersionSkewIT follows this one on a control plane, where a plugin can get new defaults. */
-  private static final String FOLLOWED_WITHOUT_NODE = "ADOPT_DEFAULTS";
+  /** AdoptDefaultsIT follows these on a control plane, where a plugin can get new defaults. */
+  private static final Set<String> FOLLOWED_WITHOUT_NODE =
+      Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS");
 
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
@@ -48,7 +49,7 @@ class FollowedAdviceTest {
   @Test
   void eachHintIsFollowedOrListedHere() throws IOException {
     var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
-    followed.add(FOLLOWED_WITHOUT_NODE);
+    followed.addAll(FOLLOWED_WITHOUT_NODE);
     for (JavaClass test : new ClassFileImporter().importPackages("io.upm.acceptance.node")) {
       List<String> hints = declaredHints(test.reflect());
       if (!hints.isEmpty()) {

@@ -96,6 +96,7 @@ record MovedObjects(
   private ObjectNode emptySet() {
     ObjectNode manifest = copyOf(set());
     manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);
+    SetDefinition.of(set(), List.of()).addDefaultsTo(manifest.withObjectProperty("metadata"));
     ObjectNode spec = SpecFields.keptBy(SpecFields.Purpose.MOVE, manifest.path("spec"));
     manifest.set("spec", deferSafeguards ? spec.remove(SpecFields.SAFEGUARD.names()) : spec);
     pinDefaults(spec);
@@ -117,6 +118,9 @@ record MovedObjects(
         .filter(effective::has)
         .forEach(field -> spec.set(field, effective.get(field)));
     DefaultsStatus defaults = set().recordedDefaults().orElse(DefaultsStatus.NONE);
+    if (defaults.networkPolicy() != null) {
+      spec.set("networkPolicy", effective.get("networkPolicy"));
+    }
     if (!defaults.volumeSizes().isEmpty()) {
       SetDefinition.useGrownSizes(spec, set().effectiveSpec().storages());
     }

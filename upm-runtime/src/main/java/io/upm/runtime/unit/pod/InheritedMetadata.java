@@ -23,6 +23,7 @@ public final class InheritedMetadata {
           Names.ANNOTATION_DEFAULTS,
           Names.ANNOTATION_DEFAULT_PARAMETERS,
           Names.ANNOTATION_ADOPT_DEFAULTS,
+          Names.ANNOTATION_INHERITED_DEFAULTS,
           Names.ANNOTATION_SHARED_TEMPLATES,
           Names.ANNOTATION_INPUTS,
           Names.ANNOTATION_PARAMETERS,

@@ -41,7 +41,6 @@ public final class PodObjects {
   /** The part of the grace period that is reserved for the agent after the engine has stopped. */
   private static final long AGENT_RESERVE_SECONDS = 20;
 
-  private static final int GRPC_PORT = 2214;
   public static final int HTTP_PORT = 2215;
 
   /** Only the owner and the group may read. */
@@ -212,7 +211,7 @@ public final class PodObjects {
 
   private static List<ContainerPort> ports(Container template) {
     var ports = new ArrayList<ContainerPort>(template.getPorts());
-    ports.add(port("upm-agent", GRPC_PORT));
+    ports.add(port("upm-agent", Names.AGENT_GRPC_PORT));
     ports.add(port(Names.PORT_AGENT_HTTP, HTTP_PORT));
     return ports;
   }
