@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.hub.HubTestClient.Answer;
 import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -140,6 +141,34 @@ abstract class UnitSetApiCases extends OnRecordedHub {
     } finally {
       patch("engines/redis-0.2.0", annotation.formatted("null"));
     }
+  }
+
+  @Test
+  void listsShowsAndDeletesASetThatIsTooDeep() {
+    patch(
+        "shop/unitsets/archive",
+        "{'spec':{'units':7,'parameters':%s1%s}}"
+            .formatted("{'a':".repeat(1100), "}".repeat(1100)));
+
+    eventually(() -> assertHas(named(viewer.get("/unitsets"), "archive"), "{'units':7}"));
+    assertThat(owner.get(SHOP + "/unitsets/archive").ok().toString())
+        .contains("UnitSet shop/archive can't be read");
+    owner.delete(SHOP + "/unitsets/archive?confirm=archive").ok();
+    eventually(() -> assertThat(viewer.get("/unitsets").each("name")).doesNotContain("archive"));
+  }
+
+  @Test
+  void marksAPreviewWhosePlanHasFailed() {
+    String patch = json("{'spec':{'parameters':{'application_name':'%s'}}}");
+
+    JsonNode failed =
+        owner.patch(ORDERS + "?dryRun", patch.formatted(RecordedCluster.UNPLANNABLE)).ok();
+
+    assertHas(failed, "{'planFailed':true}");
+    assertThat(failed.at("/plan/0/notes").toString()).contains("not known which Pods");
+    assertThat(failed.path("warnings").toString()).contains("needs more memory");
+    assertThat(owner.patch(ORDERS + "?dryRun", patch.formatted("shop")).ok().has("planFailed"))
+        .isFalse();
   }
 
   @Test

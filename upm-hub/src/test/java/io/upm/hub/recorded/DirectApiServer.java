@@ -1,8 +1,10 @@
 package io.upm.hub.recorded;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
+import io.upm.api.ApiServerJsonFactory;
 import io.upm.hub.api.HubJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +22,7 @@ public final class DirectApiServer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final int MAX_RETRIES = 300;
+  private static final JsonMapper JSON = new JsonMapper(new ApiServerJsonFactory());
 
   /** A response of any status. */
   public record Answer(int status, JsonNode body) {
@@ -110,7 +113,7 @@ public final class DirectApiServer implements AutoCloseable {
       return new Answer(
           response.statusCode(),
           response.body().startsWith("{")
-              ? HubJson.MAPPER.readTree(response.body())
+              ? JSON.readTree(response.body())
               : HubJson.object().put("message", response.body()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * one that {@code UPM_CONTROL_PLANE} names. {@code recorded/README.md} lists the objects.
  */
 public final class RecordedCluster implements AutoCloseable {
+  /** The plan of an object that contains this text fails. */
+  public static final String UNPLANNABLE = "unplannable";
+
   public static final List<String> PROJECTS = List.of("shop", "analytics", "sandbox");
 
   /** The placeholder for every password and key. */

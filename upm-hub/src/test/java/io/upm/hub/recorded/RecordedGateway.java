@@ -60,7 +60,9 @@ final class RecordedGateway implements ClusterGateway {
     Matcher log = LOG.matcher(request.path());
     return switch (request.kind()) {
       case PLAN ->
-          GatewayResponse.of(200, answer(RecordedFiles.parseJson(request.body())).toString());
+          request.body().contains(RecordedCluster.UNPLANNABLE)
+              ? GatewayResponse.of(500, "The plan needs more memory than the runtime has.")
+              : GatewayResponse.of(200, answer(RecordedFiles.parseJson(request.body())).toString());
       case METRICS -> metrics(request.path());
       default -> log.matches() ? log(request, log) : real.send(request);
     };
