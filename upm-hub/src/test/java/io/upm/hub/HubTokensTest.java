@@ -34,6 +34,21 @@ class HubTokensTest extends WithRunningHub {
   }
 
   @Test
+  void aPasswordResetRevokesTheAccountsTokens() {
+    HubTestClient ofAda = token(fixture.user(admin, "ada"), Map.of("name", "ci"));
+    HubTestClient ofAdmin = token(admin, Map.of("name", "ci"));
+    ofAda.get("/me").ok();
+
+    admin.patch("/users/ada", Map.of("password", "another long password")).ok();
+    ofAda.get("/me").problem(Reason.UNAUTHENTICATED);
+
+    anonymous.post("/session/link", Map.of("token", fixture.newLink())).ok();
+    ofAdmin.get("/me").ok();
+    anonymous.signInWithLink(fixture.newLink(), "another long password");
+    ofAdmin.get("/me").problem(Reason.UNAUTHENTICATED);
+  }
+
+  @Test
   void aTokenLosesTheRightsThatItsOwnerLoses() {
     HubTestClient ci = token(fixture.user(admin, "ada", "administrators"), Map.of("name", "ci"));
     ci.get("/users").ok();

@@ -77,6 +77,7 @@ final class LinkLogin {
                   hash.ifPresent(newHash -> {
                     AccountTable.setPassword(handle, admin, newHash);
                     SessionTable.endAll(handle, admin);
+                    TokenTable.revokeAll(handle, admin);
                     LoginThrottle.reset(handle, admin);
                   });
                   return SessionTable.start(handle, admin, call.address(), services.now());

@@ -112,6 +112,7 @@ final class UserRoutes {
                     handle, current, changed(call.caller(), current, fields), services.now());
                 hash.ifPresent(newHash -> {
                   AccountTable.resetPassword(handle, current, newHash, services.now());
+                  TokenTable.revokeAll(handle, current);
                   LoginThrottle.reset(handle, current);
                 });
                 if (hash.isPresent() || after.disabled()) {
