@@ -2,6 +2,7 @@ package io.upm.hub;
 
 import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.audit.AuditMaintenance;
+import io.upm.hub.identity.CurrentCredentials;
 import io.upm.hub.identity.RestoredSessions;
 import io.upm.hub.store.MaintenanceFailure;
 import io.upm.hub.store.StoreArchive;
@@ -16,6 +17,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
@@ -78,15 +80,22 @@ final class HubMaintenance {
     try (StoreArchive archive = StoreArchive.read(backup)) {
       Instant time = archive.time();
       report.accept(AuditMaintenance.describe(archive));
+      var replaced = new ArrayList<CurrentCredentials>();
       long rows =
           StoreRestore.replace(
               store,
               archive,
+              current -> {
+                if (AuditMaintenance.continues(current, archive)) {
+                  replaced.add(new CurrentCredentials(current));
+                }
+              },
               restored -> {
                 String summary = "Restore the hub's data from the backup of %s.".formatted(time);
                 AuditMaintenance.continueChain(
                     archive, restored, Intent.inHub("hub.restore", "hub", summary, ""));
                 RestoredSessions.endAll(restored);
+                replaced.forEach(credentials -> credentials.applyTo(restored));
                 RestoredTickets.skipNumbers(restored);
                 int runs = RestoredRuns.suspend(restored, time, Instant.now());
                 if (runs > 0) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,28 @@ class HubBackupTest extends WithRunningHub {
       assertThat(again.get("/audit?filter=action:hub.restore").each("outcome"))
           .containsExactly("succeeded");
       assertThat(again.get("/audit/verify").ok().path("intact").asBoolean()).isTrue();
+    }
+  }
+
+  @Test
+  void aRestoreBringsBackNoWithdrawnCredential() throws InterruptedException {
+    HubTestClient kept = HubFixture.token(admin, Map.of("name", "kept"));
+    HubTestClient revoked = HubFixture.token(fixture.user(admin, "bob"), Map.of("name", "ci"));
+    fixture.user(admin, "gone");
+    byte[] backup = backUp(TestStore.in(data));
+    admin.patch("/users/bob", Map.of("password", "another long password")).ok();
+    admin.delete("/users/gone").ok();
+
+    restore(TestStore.in(data), backup, 0);
+
+    fixture.hub.awaitRestore();
+    try (var restarted = new HubFixture(data)) {
+      int port = restarted.hub.port();
+      assertThat(kept.atPort(port).get("/users").each("name")).contains("gone");
+      revoked.atPort(port).get("/me").problem(Reason.UNAUTHENTICATED);
+      login(restarted.anonymous, "gone", HubFixture.PASSWORD).problem(Reason.UNAUTHENTICATED);
+      login(restarted.anonymous, "bob", HubFixture.PASSWORD).problem(Reason.UNAUTHENTICATED);
+      login(restarted.anonymous, "bob", "another long password").ok();
     }
   }
 

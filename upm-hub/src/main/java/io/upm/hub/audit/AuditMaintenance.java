@@ -8,6 +8,7 @@ import io.upm.hub.store.StoreArchive;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jdbi.v3.core.Handle;
 
@@ -43,6 +44,25 @@ public final class AuditMaintenance {
     Instant now = Instant.now();
     long entry = AuditChain.appendIntent(copy, AuditRow.intent(now, COMMAND, intent));
     AuditChain.appendOutcome(copy, AuditRow.completion(now, entry, AuditRow.SUCCEEDED, ""));
+  }
+
+  /** Whether a store is a later state of the archive's, and not an older one or another hub's. */
+  public static boolean continues(Handle store, StoreArchive archive) {
+    return archive
+        .use(handle ->
+            handle
+                .select("SELECT seq, row_hash FROM audit_head WHERE id = 1")
+                .map((row, _) -> Map.entry(row.getLong(1), row.getString(2)))
+                .findOne())
+        .flatMap(head ->
+            store
+                .select(
+                    "SELECT seq FROM audit_log WHERE seq = ? AND row_hash = ?",
+                    head.getKey(),
+                    head.getValue())
+                .mapTo(Long.class)
+                .findOne())
+        .isPresent();
   }
 
   /** Refuses new entries, and so new changes, and waits for the outcomes of the open ones. */

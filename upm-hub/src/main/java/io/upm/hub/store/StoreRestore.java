@@ -23,10 +23,14 @@ public final class StoreRestore {
   /**
    * Returns the number of restored rows.
    *
+   * @param beforeLoad reads the data that are about to be replaced
    * @param beforeCommit checks and adjusts the restored data
    */
   public static long replace(
-      StoreSettings store, StoreArchive archive, Consumer<Handle> beforeCommit) {
+      StoreSettings store,
+      StoreArchive archive,
+      Consumer<Handle> beforeLoad,
+      Consumer<Handle> beforeCommit) {
     if (store.mysql().isEmpty() && isDamaged(store.sqliteFile())) {
       moveAside(store.sqliteFile());
     }
@@ -38,6 +42,7 @@ public final class StoreRestore {
             SqliteFence.remove(handle);
           }
           StoreTransactions.writeGeneration(handle, UUID.randomUUID().toString());
+          beforeLoad.accept(handle);
           long rows = load(archive, handle, store.key());
           beforeCommit.accept(handle);
           return rows;
