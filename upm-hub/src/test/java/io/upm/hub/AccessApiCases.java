@@ -166,6 +166,37 @@ abstract class AccessApiCases extends OnRecordedHub {
   }
 
   @Test
+  void showsThePasswordsInParametersOnlyToThoseWhoMayChangeThem() {
+    var parameters =
+        Map.of(
+            "init_sql", "CREATE DATABASE shop;\nCREATE USER app\nPASSWORD 'hunter2';",
+            "pg_hba", "host all all all ldap ldapbasedn=dc=a ldapbindpasswd=\"a hunter2\"");
+    var patch = Map.of("spec", Map.of("parameters", parameters));
+    for (Answer change :
+        List.of(
+            owner.post(
+                ApiProbe.SHOP + "/unitsets?dryRun",
+                Map.of("name", "new", "engine", "postgresql", "parameters", parameters)),
+            owner.post(ORDERS + "/plan", patch),
+            owner.patch(ORDERS + "/parameters?dryRun", Map.of("parameters", parameters)),
+            owner.patch(ORDERS, patch),
+            admin.get("/audit"))) {
+      assertThat(change.ok().toString()).contains("CREATE USER app").doesNotContain("hunter2");
+    }
+
+    for (HubTestClient user : List.of(viewer, developer, operator)) {
+      ApiProbe.all(hub).stream()
+          .filter(probe -> !probe.isChange())
+          .forEach(probe ->
+              assertThat(probe.sendAs(user).text()).as("%s", probe).doesNotContain("hunter2"));
+      assertThat(user.withHeader("Accept", "application/yaml").get(ORDERS).text())
+          .contains("CREATE USER app")
+          .doesNotContain("hunter2");
+    }
+    assertThat(owner.get(ORDERS + "/parameters").text()).contains("hunter2");
+  }
+
+  @Test
   void showsTheWarningOfAProjectWithoutPodSecurity() {
     String condition =
         "{'type':'%s','status':'%s','reason':'Any','message':'%s','lastTransitionTime':'2026-11-22T02:01:00Z'}";

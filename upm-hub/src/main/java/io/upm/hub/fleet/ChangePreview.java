@@ -111,7 +111,7 @@ public final class ChangePreview {
 
   /** Returns the created objects as they were requested, and the changed ones as they would be. */
   public String manifest() {
-    return manifest(UnaryOperator.identity());
+    return manifest(Redaction::inParameters);
   }
 
   /** Returns the same objects, each after a filter such as a redaction. */

@@ -2,6 +2,7 @@ package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.view.ShellWords;
+import io.upm.view.plan.Redaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,8 @@ public final class ShellCommand {
   }
 
   public static ShellCommand patch(String resource, String name, JsonNode patch) {
-    return kubectl("patch", resource, name, "--type", "merge", "-p", patch.toString());
+    return kubectl(
+        "patch", resource, name, "--type", "merge", "-p", Redaction.inParameters(patch).toString());
   }
 
   public ShellCommand add(String... arguments) {

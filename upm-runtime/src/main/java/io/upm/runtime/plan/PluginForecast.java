@@ -98,7 +98,7 @@ public final class PluginForecast {
     if (before.isPresent() && after.isEmpty()) {
       String use =
           configured
-              .map(value -> Redaction.isSecret(name) ? "set" : "set to " + value)
+              .map(value -> Redaction.isSecret(name) ? "set" : "set to " + Redaction.inValue(value))
               .orElse("known");
       return Optional.of(new FieldChange("parameter " + name, use, "dropped"));
     }

@@ -58,7 +58,8 @@ public record SetDefinition(JsonNode tree) {
       Pattern.compile(
           "(?i).*(pass(word|wd|phrase)?|pwd|secret|token|auth|credentials?|[._-]key|init_?sql)");
   private static final Pattern SECRET_VALUE =
-      Pattern.compile("(?is).*(:[^/]*@|password|identified).*");
+      Pattern.compile(
+          "(?is).*(:[^/]*@|password|identified|(bindpasswd|radiussecrets)=\"?+(?!\\$\\{secret:)).*");
 
   /** An ACL rule that adds or removes a password or its hash. */
   private static final Pattern PASSWORD_RULE = Pattern.compile("(^|[\\s(])[<>#!]");

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Compares two versions of an object in the fields that users write. It does no I/O. */
 public final class FieldChanges {
@@ -73,7 +74,10 @@ public final class FieldChanges {
       }
     } else {
       boolean hidden = secret || isSecret(path);
-      changes.add(new FieldChange(path, text(before, hidden), text(after, hidden)));
+      UnaryOperator<String> mask =
+          path.contains(".parameters.") ? Redaction::inValue : UnaryOperator.identity();
+      changes.add(
+          new FieldChange(path, mask.apply(text(before, hidden)), mask.apply(text(after, hidden))));
     }
   }
 

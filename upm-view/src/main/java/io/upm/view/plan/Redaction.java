@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,15 +44,22 @@ public final class Redaction {
 
   /**
    * A string, which may be cut off. A backslash may or may not escape, so it hides the rest of the
-   * line.
+   * line. So does an opening quote that is itself escaped, as in JSON or a configuration file.
    */
   private static final String QUOTED =
-      "(?:(?:E|U&)?(?:(?:'[^'\\\\]*+')++(?!')|'[^']*+'.*|'.*)|\"(?:[^\"\\\\]++|\\\\.)*+\"|\".*|\\$\\w*\\$.*)";
+      "(?:(?:E|U&)?(?:''.*|\\\\++['\"].*|(?:'[^'\\\\]*+')++(?!')|'[^']*+'.*|'.*)|\"(?:[^\"\\\\]++|\\\\.)*+\"|\".*|\\$\\w*\\$.*)";
+
+  /** A parameter's reference to a key of a Secret is no secret itself. */
+  private static final String NO_REFERENCE = "(?!['\"\\\\]*+\\$\\{secret:)";
+
+  /** White space, also as an escape sequence. */
+  private static final String BLANK = "(?:\\s|\\\\++[nrt])";
 
   /** YES and NO are excluded, because engines log whether a password was used. */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
-          "([\"']?(?<![\\w.-])[\\w.-]*(?:password|passwd|pwd|passphrase|token|secret)[\\w.-]*[\"']?\\s*[=:]\\s*)"
+          "([\"']?(?<![\\w.-])(?<!\\$\\{)[\\w.-]*(?:password|passwd|pwd|passphrase|token|secret)[\\w.-]*[\"']?\\s*[=:]\\s*)"
+              + NO_REFERENCE
               + "(?!(?:YES|NO)\\b)("
               + QUOTED
               + "|[^\\s,;}\"']+)",
@@ -60,13 +68,33 @@ public final class Redaction {
   /** Matches what precedes a password in SQL, and the password. */
   private static final Pattern STATEMENT =
       Pattern.compile(
-          "(\\b(?:PASSWORD(?:\\s+FOR\\s+\\S+\\s*=|\\s*\\()?|IDENTIFIED(?:\\s+WITH\\s+\\S+)?\\s+(?:BY|AS))\\s*)"
-              + "(?<=[\\s=(])(?:0x\\p{XDigit}+|"
+          "((?:\\b|(?<=\\\\[nrt]))(?:PASSWORD(?: +FOR +\\S+ *=| *\\()?|IDENTIFIED(?: +WITH +\\S+?)? +(?:BY|AS)) *)"
+                  .replaceAll(" ([+*])", Matcher.quoteReplacement(BLANK) + "$1+")
+              + "(?<=[\\s=(]|\\\\[nrt])"
+              + NO_REFERENCE
+              + "(?:0x\\p{XDigit}+|"
               + QUOTED
               + ")(?:\\s+REPLACE\\s+"
               + QUOTED
               + ")?",
           Pattern.CASE_INSENSITIVE);
+
+  /**
+   * Matches a script's variable, which is the usual way to name a password before its statement.
+   */
+  private static final Pattern VARIABLE =
+      Pattern.compile(
+          "(\\\\set\\s+\\w+\\s+|SET\\s+@\\w+\\s*:?=\\s*)" + NO_REFERENCE + QUOTED,
+          Pattern.CASE_INSENSITIVE);
+
+  /**
+   * Matches the secret options of a host-based access rule, whose values may have any character.
+   */
+  private static final Pattern ACCESS_RULE_OPTION =
+      Pattern.compile(
+          "((?:ldapbindpasswd|radiussecrets)=)"
+              + NO_REFERENCE
+              + "(?:(?<=\"ldapbindpasswd=|\"radiussecrets=)[^\"\\n]*+|(?:\"[^\"\\n]*+\"?|,[ \\t]*+|[^\\s\",]++)++)");
 
   /** Matches commands whose remaining words have a password, unquoted. */
   private static final Pattern COMMAND =
@@ -132,6 +160,8 @@ public final class Redaction {
   public String text(String text) {
     String redacted = PRIVATE_KEY.matcher(text).replaceAll(MASK);
     redacted = STATEMENT.matcher(redacted).replaceAll("$1" + MASK);
+    redacted = VARIABLE.matcher(redacted).replaceAll("$1" + MASK);
+    redacted = ACCESS_RULE_OPTION.matcher(redacted).replaceAll("$1" + MASK);
     redacted = COMMAND.matcher(redacted).replaceAll("$1" + MASK);
     redacted = ASSIGNMENT.matcher(redacted).replaceAll("$1" + MASK);
     redacted = URL_CREDENTIALS.matcher(redacted).replaceAll("$1" + MASK + "$3");
@@ -162,6 +192,27 @@ public final class Redaction {
       return redactTree(fields);
     }
     return redactTree(copy);
+  }
+
+  /**
+   * Returns a copy of a manifest or patch in which only the secrets within the values of parameters
+   * are masked, such as the passwords of a script. The rest can still be applied.
+   */
+  public static JsonNode inParameters(JsonNode object) {
+    JsonNode copy = object.deepCopy();
+    for (JsonNode parameters : copy.findValues("parameters")) {
+      for (Map.Entry<String, JsonNode> parameter : parameters.properties()) {
+        if (parameter.getValue().isTextual()) {
+          parameter.setValue(TextNode.valueOf(inValue(parameter.getValue().textValue())));
+        }
+      }
+    }
+    return copy;
+  }
+
+  /** Masks the secrets within the value of a parameter. */
+  public static String inValue(String value) {
+    return new Redaction(List.of()).text(value);
   }
 
   private static void mask(JsonNode data) {

@@ -19,7 +19,7 @@ class SetDefinitionTest {
                   spec:
                     type: acme
                     units: 3
-                    parameters: {cache: 1G, login_plugin: sha2_password, init_sql: hidden, ldap: "bind password=hidden"}
+                    parameters: {cache: 1G, login_plugin: sha2_password, init_sql: hidden, ldap: "bind password=hidden", rules: "ldap ldapbindpasswd=hidden"}
                     env: [{name: NO_PROXY, value: local}, {name: HTTPS_PROXY, value: "http://me:hidden@proxy"}, {name: AWS_SECRET_ACCESS_KEY, value: hidden}, {name: ARCH_MODE, value: pair}]
                     extraVolume:
                       - {volumeMountPath: /a, volume: {name: words, configMap: {name: words}}}

@@ -2,8 +2,11 @@ package io.upm.view.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordSyntaxTest {
   private final Redaction redaction = new Redaction(List.of());
@@ -28,6 +31,38 @@ class PasswordSyntaxTest {
                 "curl -u elastic:hunter2 https://example.com"))
         .map(redaction::text)
         .noneMatch(text -> text.contains("hunter2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE DATABASE shop;\nCREATE USER app\n\tPASSWORD\n'hunter2';",
+        "CREATE USER app IDENTIFIED\nWITH sha256_password\nBY \"hunter2\";",
+        "\\set pw 'hunter2'\nCREATE USER app PASSWORD :'pw';",
+        "SELECT 1;\nSET @pw := 'hunter2';",
+        "CREATE SUBSCRIPTION s CONNECTION 'host=a password=hunter2' PUBLICATION p;",
+        "host all all all ldap ldapbindpasswd=a;hunter2 ldapbasedn=dc=a",
+        "host all all all ldap ldapbindpasswd=\"a hunter2\"",
+        "host all all all ldap \"ldapbindpasswd=a hunter2\"",
+        "host all all all radius radiussecrets=a, hunter2",
+        "host all all all radius radiussecrets=\"\"\"a\"\",\"\"b hunter2\"\"\""
+      })
+  void masksAParameterAlsoInJsonAndInAConfigurationFile(String value) {
+    String setting = value.replace("\\", "\\\\").replace("'", "''").replace("\n", "\\n");
+
+    assertThat(List.of(value, TextNode.valueOf(value).toString(), "a = '%s'".formatted(setting)))
+        .map(redaction::text)
+        .noneMatch(text -> text.contains("hunter2"));
+  }
+
+  @Test
+  void keepsReferencesToASecret() {
+    assertThat(
+            List.of(
+                "CREATE USER app PASSWORD '${secret:app}';",
+                "CREATE SUBSCRIPTION s CONNECTION 'host=a password=${secret:app-password}';",
+                "host all all all ldap ldapbindpasswd=${secret:ldap} ldapbasedn=dc=a"))
+        .allSatisfy(text -> assertThat(redaction.text(text)).isEqualTo(text));
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.QuantityText;
+import io.upm.view.plan.Redaction;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.KnownEngine;
 import java.util.List;
@@ -177,7 +178,9 @@ public final class NewSetRequest {
         .option("--storage-class", request.storageClass())
         .option("--memory", tuning.memory())
         .option("--cpu", tuning.cpu());
-    tuning.parameters().forEach((key, value) -> command.add("-p", key + "=" + value));
+    tuning
+        .parameters()
+        .forEach((key, value) -> command.add("-p", key + "=" + Redaction.inValue(value)));
   }
 
   private void addPlacement() {

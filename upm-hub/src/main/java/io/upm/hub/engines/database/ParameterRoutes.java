@@ -13,6 +13,7 @@ import io.upm.api.UnitStatus;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.telemetry.ActivityRoutes;
@@ -78,9 +79,9 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
           definitions.putIfAbsent(parameterKey(one.name()), one);
           names.putIfAbsent(parameterKey(one.name()), one.name());
         });
-    set.spec()
-        .parameters()
-        .forEach((name, value) -> {
+    RequestedSet.withoutSecrets(
+            set.cluster(), set.project(), HubJson.MAPPER.valueToTree(set.spec().parameters()))
+        .forEachEntry((name, value) -> {
           desired.put(parameterKey(name), value.isValueNode() ? value.asText() : value.toString());
           names.putIfAbsent(parameterKey(name), name);
         });
@@ -125,7 +126,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
                 .flatMap(ParameterRoutes::sync)
                 .flatMap(sync -> sync.effective().entrySet().stream())
                 .filter(entry -> parameterKey(entry.getKey()).equals(parameterKey(name)))
-                .map(Map.Entry::getValue)
+                .map(entry -> Redaction.inValue(entry.getValue()))
                 .findFirst()
                 .orElse(null);
     return new ParameterItem(
@@ -187,7 +188,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
                       names.add(name);
                       if (fields.has(typed)) {
                         edit.parameter(name, fields.text(typed).orElse(""));
-                        command.add(name + "=" + fields.text(typed).orElse(""));
+                        command.add(name + "=" + Redaction.inValue(fields.text(typed).orElse("")));
                       } else {
                         SetOperation.refusalOf(() -> edit.removeParameter(name))
                             .ifPresent(reason -> {

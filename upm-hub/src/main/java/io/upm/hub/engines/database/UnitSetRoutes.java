@@ -38,7 +38,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       UnitSetRow row,
       String writable,
       StatusView status,
-      ObjectNode spec,
+      JsonNode spec,
       @Nullable String pluginVersion,
       @Nullable String managedBy,
       @Nullable String proxyOf,
@@ -63,13 +63,15 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
   }
 
   private ApiReply yaml(ApiCall call) {
+    UserCluster cluster = sets.fleet().of(call);
     JsonNode object =
-        sets.fleet()
-            .of(call)
+        cluster
             .findJson(
                 ResourcePath.of(UnitSet.class).object(call.path("project"), call.path("name")))
             .orElseThrow(() -> ApiProblem.notFound("UnitSet", call.path("name")));
-    byte[] text = ManifestText.yaml(ManifestText.authored(object)).getBytes(StandardCharsets.UTF_8);
+    JsonNode visible =
+        RequestedSet.withoutSecrets(cluster, call.path("project"), ManifestText.authored(object));
+    byte[] text = ManifestText.yaml(visible).getBytes(StandardCharsets.UTF_8);
     return ApiReply.streamed("application/yaml", output -> output.write(text));
   }
 
@@ -94,7 +96,10 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                 .orElse(row),
             SetStatusReader.writable(snapshot, status),
             status,
-            UserCluster.toJson(set.copyWith(set.effectiveSpec())).withObjectProperty("spec"),
+            RequestedSet.withoutSecrets(
+                cluster,
+                project,
+                UserCluster.toJson(set.copyWith(set.effectiveSpec())).path("spec")),
             pinned.isEmpty() ? null : pinned,
             GitOpsTools.managing(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),

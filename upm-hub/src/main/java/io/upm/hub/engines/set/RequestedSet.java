@@ -24,6 +24,7 @@ import io.upm.view.plan.Redaction;
 import io.upm.view.planner.KnownEngine;
 import io.upm.view.planner.SetPlanner;
 import io.upm.view.status.UnitSetRole;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,16 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   static boolean maySeeData(UserCluster cluster, String project) {
     return cluster.may(HubPermission.DEVELOP, project)
         || cluster.may(HubPermission.OPERATE, project);
+  }
+
+  /**
+   * Masks the passwords in a set's manifest or a part of it, such as those of a script. Whoever may
+   * change the set sees them, because an edit sends a whole value back.
+   */
+  public static JsonNode withoutSecrets(UserCluster cluster, String project, JsonNode manifest) {
+    return cluster.may(HubPermission.OWN, project)
+        ? manifest
+        : new Redaction(List.of()).object(manifest);
   }
 
   /** Hides what an action has reported from a viewer, because it can quote rows in any form. */
