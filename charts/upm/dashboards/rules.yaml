@@ -73,6 +73,14 @@
         runbook: "docs/operate/backup-folder.md"
         summary: "{{ $labels.set_namespace }}/{{ $labels.set }} has the same backup folder as a set in another cluster"
         description: "A copy gets no backups, and its logs fill its volumes. A replacement applies no retention until it takes the folder over. To see what to do, run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
+    - alert: UpmBackupsUnprotected
+      expr: 'max by (object_namespace, kind, name) (upm_backup_unprotected) > 0'
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        runbook: "docs/operate/backup-authentication.md#existing-stores"
+        summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} doesn't encrypt or authenticate backups, and its spec doesn't say so"
+        description: "Its conditions name the field to set: kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}"
     - alert: UpmStandbyRecordRefused
       expr: 'max by (set_namespace, set) (upm_standby_record_refused) > 0'
       for: 5m

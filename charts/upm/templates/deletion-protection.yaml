@@ -65,7 +65,45 @@ spec:
       messageExpression: >-
         'UnitSet ' + string(variables.set) + ' has deletion protection. Set its spec.deletionProtection to false first.'
         + (variables.isPvc ? ' To delete only this PVC, annotate it with upm.io/allow-data-loss=true.' : '')
-{{- range list "sets" "data" }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: upm-deletion-protection-keys
+  labels: {{- include "upm.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        resources: [namespaces, secrets]
+        operations: [DELETE]
+      - apiGroups: [""]
+        apiVersions: [v1]
+        resources: [secrets]
+        operations: [UPDATE]
+  matchConditions:
+    - name: annotated-by-the-runtime
+      expression: "oldObject.metadata.?annotations.orValue({}).exists(key, key.startsWith('unsaved-key.upm.io/'))"
+    - name: loses-a-key
+      expression: >-
+        request.operation == 'DELETE' || oldObject.?data.orValue({}).exists(name, name.startsWith('encryptionKey')
+        && !object.?data.orValue({}).exists(other, other.startsWith('encryptionKey') && object.data[other] == oldObject.data[name]))
+  variables:
+    - name: home
+      expression: "request.resource.resource == 'namespaces' ? oldObject : dyn(namespaceObject)"
+    - name: reason
+      expression: "oldObject.metadata.annotations.filter(key, key.startsWith('unsaved-key.upm.io/'))[0]"
+  validations:
+    # A namespace whose deletion has begun can't be kept any more, and would never finish.
+    - expression: >-
+        has(variables.home.metadata.deletionTimestamp) || variables.home.metadata.?annotations[?'upm.io/allow-data-loss'].orValue('') == 'true'
+      reason: Forbidden
+      messageExpression: >-
+        string(oldObject.metadata.annotations[variables.reason])
+        + ' (If nobody needs the backups, run instead: kubectl annotate namespace ' + string(variables.home.metadata.name) + ' upm.io/allow-data-loss=true)'
+{{- range list "sets" "data" "keys" }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

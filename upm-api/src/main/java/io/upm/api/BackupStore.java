@@ -40,6 +40,18 @@ public final class BackupStore extends UpmResource<BackupStoreSpec, BackupStoreS
   private static final long serialVersionUID = 1L;
 
   /**
+   * Returns the spec with the default of {@code requireAuthentication} that status has recorded.
+   */
+  public BackupStoreSpec effectiveSpec() {
+    BackupStoreSpec spec = getSpec();
+    return spec.leavesAuthenticationOpen()
+            && getStatus() != null
+            && Conditions.isTrue(getStatus().conditions(), BackupStoreStatus.AUTHENTICATED)
+        ? spec.withProtection(spec.encryption(), true)
+        : spec;
+  }
+
+  /**
    * Overridden because fabric8 would otherwise search for a constructor each time it reads an
    * object.
    */

@@ -151,6 +151,9 @@ public record BackupStoreSpec(
   /** The action parameter that turns encryption on. */
   public static final String ENCRYPTION = "encryption";
 
+  /** The key of the Secret that encrypts. Previous keys have a dot and a number after it. */
+  public static final String ENCRYPTION_KEY = "encryptionKey";
+
   /** Returns the prefix of all keys: empty, or without a leading slash and with a trailing one. */
   public String keyPrefix() {
     return Arrays.stream(text(prefix).split("/", -1))
@@ -189,6 +192,32 @@ public record BackupStoreSpec(
         null,
         null,
         null);
+  }
+
+  /** Returns a copy with these values of the two fields. */
+  public BackupStoreSpec withProtection(
+      @Nullable String newEncryption, @Nullable Boolean newRequireAuthentication) {
+    return new BackupStoreSpec(
+        bucket,
+        prefix,
+        endpoint,
+        region,
+        secretRef,
+        compression,
+        newEncryption,
+        provider,
+        kmsKey,
+        storageClass,
+        proxy,
+        serviceAccountName,
+        metadataServer,
+        newRequireAuthentication,
+        asOf);
+  }
+
+  /** Whether the store encrypts, and doesn't say if it accepts unauthenticated backups. */
+  public boolean leavesAuthenticationOpen() {
+    return encrypts() && requireAuthentication == null;
   }
 
   /** Returns a warning if {@code asOf} is in the future, which usually means a wrong time zone. */

@@ -102,8 +102,23 @@ public final class Names {
   /** On the PVCs of a set's first unit: the unit that was its primary last. */
   public static final String ANNOTATION_LAST_PRIMARY = "upm.io/last-primary";
 
-  /** On a UnitSet: {@code true} allows its deletion although other sets need its data. */
+  /**
+   * On a UnitSet: {@code true} allows its deletion although other sets need its data. On a
+   * namespace, it allows deleting encryption keys that are not recorded as saved.
+   */
   public static final String ANNOTATION_ALLOW_DATA_LOSS = "upm.io/allow-data-loss";
+
+  /** On a Secret: the ids of the encryption keys that its user has saved, separated by commas. */
+  public static final String ANNOTATION_SAVED_KEYS = "upm.io/saved-keys";
+
+  /**
+   * On a Secret with an encryption key: {@code used} once it has encrypted a backup, else {@code
+   * unused}.
+   */
+  public static final String LABEL_ENCRYPTION_KEY = "upm.io/encryption-key";
+
+  /** On a Secret and its namespace, followed by the Secret's name: why they can't be deleted. */
+  public static final String ANNOTATION_PREFIX_UNSAVED_KEY = "unsaved-key.upm.io/";
 
   /** On a Unit: the actions that its set's {@code spec.backup} runs, separated by commas. */
   public static final String ANNOTATION_BACKUP_ACTIONS = "upm.io/backup-actions";

@@ -272,6 +272,14 @@ class MoveApiIT extends WithFreshRecording {
     }
 
     @Test
+    void refusesUnencryptedBackupsForAStoreThatRequiresAuthentication() {
+      patch(
+          "sandbox/backupstores/west",
+          "{'spec':{'encryption':'AES256','secretRef':{'name':'keys'},'requireAuthentication':true}}");
+      assertRefused("accepts only authenticated backups");
+    }
+
+    @Test
     void neverReplacesASecretOfTheTarget() {
       addSecret("sandbox", "orders-reader-password", "password: other");
 

@@ -1,6 +1,7 @@
 package io.upm.runtime;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
@@ -120,7 +121,7 @@ final class Controllers implements AutoCloseable {
       if (isCrdInstalled(client, Names.BACKUP_VERSION, SCHEDULES)) {
         register(reconcilers.schedules(), settings(scope));
         if (isCrdInstalled(client, Names.BACKUP_VERSION, "backupstores/status")) {
-          reconcilers.stores().ifPresent(stores -> register(stores, settings(scope)));
+          reconcilers.stores().ifPresent(stores -> registerStores(stores, scope));
         }
         if (ServedKinds.isServed(client, Recovery.class)) {
           reconcilers.recoveries().ifPresent(recoveries -> register(recoveries, settings(scope)));
@@ -133,6 +134,17 @@ final class Controllers implements AutoCloseable {
     if (isCrdInstalled(client, Names.PROVISION_VERSION, USERS)) {
       register(reconcilers.users(), settings(scope));
     }
+  }
+
+  private void registerStores(StoreReconciler stores, Scope scope) {
+    register(stores, settings(scope));
+    operator.register(
+        stores.keyGuard(),
+        config -> {
+          Controllers.<Secret>settings(scope).accept(config);
+          // A Secret has no generation, so the usual filter would hide a new key.
+          config.withOnUpdateFilter((_, _) -> true);
+        });
   }
 
   /**

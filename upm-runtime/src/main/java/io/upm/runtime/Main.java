@@ -128,6 +128,11 @@ public final class Main {
             new UnitSetReconciler(
                 environment(client, "unitset"), plugins, objects, config.namespace());
         var schedules = new ScheduleReconciler(environment(client, "backupschedule"), plugins);
+        var backups =
+            new BackupReconciler(environment(client, "backup"), plugins, units.index(), objects);
+        var stores =
+            new StoreReconciler(
+                environment(client, "backupstore"), agents, units.index(), schedules, backups);
         plugins.setLabelLookup(sets::labels);
         topologies.registerMetrics(registry);
         registerMetrics(authority, webhook.certificate());
@@ -148,15 +153,9 @@ public final class Main {
                             .filter(_ -> scope.watched().isEmpty()),
                         new GrpcCallReconciler(
                             environment(client, "grpccall"), agents, units.index(), objects),
-                        new BackupReconciler(
-                            environment(client, "backup"), plugins, units.index(), objects),
+                        backups,
                         schedules,
-                        Optional.of(
-                            new StoreReconciler(
-                                environment(client, "backupstore"),
-                                agents,
-                                units.index(),
-                                schedules)),
+                        Optional.of(stores),
                         Optional.of(new RecoveryReconciler(environment(client, "recovery"))),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
@@ -175,7 +174,7 @@ public final class Main {
                     config.metricsPort(),
                     controllers::livenessFailure,
                     this::notReady,
-                    () -> scrape(sets, units, agents, schedules));
+                    () -> scrape(sets, units, agents, schedules, stores));
             var publisher = new EnginePublisher(client, plugins);
             var scheduler = Executors.newSingleThreadScheduledExecutor()) {
           scheduleCertificateMaintenance(scheduler, client, authority, webhook, units);
@@ -377,8 +376,10 @@ public final class Main {
       UnitSetReconciler sets,
       UnitReconciler units,
       GrpcAgents agents,
-      ScheduleReconciler schedules) {
+      ScheduleReconciler schedules,
+      StoreReconciler stores) {
     metrics.backups(schedules.ages());
+    metrics.unprotectedBackups(stores.withOpenChoices(), schedules.withOpenChoices());
     metrics.recoveryWindows(schedules.recoveryWindows(units.index()));
     metrics.sharedFolders(units.index().setsWithSharedFolder());
     metrics.unsafeDefaults(sets.unsafeDefaults());

@@ -1,6 +1,7 @@
 package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.ProxySpec;
 import io.upm.view.catalog.RecoveryWindow;
@@ -301,13 +302,15 @@ public record StatusView(
   }
 
   /**
-   * Whether it is ready and has no problems except its engine's warnings. Those may concern
-   * settings that the user chose on purpose, so waiting doesn't clear them.
+   * Whether it is ready and has no problems except its engine's warnings and choices that the user
+   * has yet to state. Those concern settings, so waiting doesn't clear them.
    */
   public boolean readyDespiteWarnings() {
     return subject.ready()
         && (proxy == null || proxy.readyDespiteWarnings())
         && concerns.stream()
-            .allMatch(one -> one.condition().equals(ConditionTypes.HEALTHY + "=False"));
+            .allMatch(one ->
+                one.condition().equals(ConditionTypes.HEALTHY + "=False")
+                    || one.reason().equals(BackupStoreStatus.NOT_CHOSEN));
   }
 }

@@ -107,7 +107,7 @@ public final class StoreOptions {
   /** Opens a store's bucket, at its own endpoint unless another one is given. */
   public static BucketReader open(
       KubernetesClient client, BackupStore store, @Nullable String endpoint) {
-    BackupStoreSpec spec = store.getSpec();
+    BackupStoreSpec spec = store.effectiveSpec();
     String url = endpoint == null ? Objects.requireNonNullElse(spec.endpoint(), "") : endpoint;
     return new BucketReader(spec, url, credentials(client, store));
   }

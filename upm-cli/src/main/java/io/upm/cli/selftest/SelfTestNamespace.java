@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Names;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import java.net.HttpURLConnection;
@@ -64,6 +65,8 @@ record SelfTestNamespace(KubernetesClient client, String name, SelfTestSteps ste
                 .withNewMetadata()
                 .withName(name)
                 .addToLabels(LABEL, "true")
+                // Its encryption key is only a copy.
+                .addToAnnotations(Names.ANNOTATION_ALLOW_DATA_LOSS, "true")
                 .endMetadata()
                 .build())
         .create();

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
 import io.upm.api.EngineResource;
 import io.upm.api.EngineSpec;
 import io.upm.cli.command.LocalPlugins;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -105,8 +107,19 @@ record SelfTestPreflight(KubernetesClient client, String namespace, LocalPlugins
           Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get())
               .orElseThrow(() -> ViewException.notFound("Secret", name, namespace)));
     }
-    store.ifPresent(objects::add);
+    store.map(SelfTestPreflight::asNewStore).ifPresent(objects::add);
     return objects;
+  }
+
+  /** A new store must state its encryption, which an older one may omit. */
+  private static BackupStore asNewStore(BackupStore original) {
+    BackupStoreSpec spec = original.getSpec();
+    var copy = new BackupStore();
+    copy.setMetadata(original.getMetadata());
+    copy.setSpec(
+        spec.withProtection(
+            Objects.requireNonNullElse(spec.encryption(), "none"), spec.requireAuthentication()));
+    return copy;
   }
 
   private static CliException notInCluster(String noun, String name, Collection<String> existing) {

@@ -87,7 +87,7 @@ public record ManifestCheck(String folder, Outcome outcome, String detail) {
                   "fails authentication: it was changed after UPM wrote it. Put back its original version or delete it, and check who can write to the bucket.");
           case UNSIGNED ->
               Optional.of(
-                      "is not authenticated, and the BackupStore has spec.requireAuthentication. Use a newer backup, or remove that field if you trust the bucket's content.")
+                      "is not authenticated, and the BackupStore requires that. Use a newer backup, or set its spec.requireAuthentication to false if you trust the bucket's content.")
                   .filter(_ -> required);
           case UNKNOWN_KEY ->
               Optional.of(

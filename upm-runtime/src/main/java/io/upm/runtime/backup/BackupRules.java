@@ -74,7 +74,8 @@ public final class BackupRules {
                     + String.join(", ", engine.checks().keySet().stream().sorted().toList())));
   }
 
-  private static GrpcCallSpec call(BackupSpec spec) {
+  /** Returns the backup's call, without a unit. */
+  public static GrpcCallSpec call(BackupSpec spec) {
     return spec.call("", null);
   }
 }

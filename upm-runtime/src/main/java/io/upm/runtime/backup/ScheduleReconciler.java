@@ -20,8 +20,11 @@ import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStatus;
 import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreStatus;
+import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.UnitLabels;
+import io.upm.runtime.call.StoreCalls;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.Applier;
@@ -30,10 +33,12 @@ import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
 import io.upm.runtime.unit.UnitIndex;
+import io.upm.spi.Problem;
 import io.upm.view.backup.Retention;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
@@ -70,6 +75,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   private final InstantSource clock;
   private final EngineRegistry engines;
   private final Applier applier;
+  private final SecretKeys secrets;
   private final StatusWriter<BackupScheduleStatus, BackupSchedule> statuses;
   private final ReconcileTrigger<BackupSchedule> trigger =
       new ReconcileTrigger<>("backupschedule-nudges");
@@ -82,6 +88,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
     this.metrics = environment.metrics();
     this.clock = environment.clock();
     this.engines = engines;
+    this.secrets = new SecretKeys(environment.client());
     this.applier = new Applier(environment.client(), FIELD_MANAGER);
     this.statuses =
         new StatusWriter<>(
@@ -142,6 +149,19 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
             .list()
             .filter(schedule -> schedule.getSpec() != null)
             .map(schedule -> age(schedule, now))
+            .toList();
+  }
+
+  /** Returns the schedules whose backups are not encrypted, although their Secret has a key. */
+  public List<BackupSchedule> withOpenChoices() {
+    IndexerResourceCache<BackupSchedule> cache = schedules;
+    return cache == null
+        ? List.of()
+        : cache
+            .list(one ->
+                one.getStatus() != null
+                    && Conditions.find(one.getStatus().conditions(), BackupStoreStatus.ENCRYPTED)
+                        .isPresent())
             .toList();
   }
 
@@ -217,7 +237,23 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
           client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_KEEP_FOR, period)));
     }
     act(schedule, decision);
-    return statuses.write(schedule, ScheduleReport.status(view, decision), decision.recheck());
+    return statuses.write(
+        schedule,
+        ScheduleReport.status(view, decision, unstatedEncryption(schedule)),
+        decision.recheck());
+  }
+
+  /** Such a schedule keeps running, because unencrypted backups are better than none. */
+  private Optional<Problem> unstatedEncryption(BackupSchedule schedule) {
+    return StoreCalls.checkEncryptionIsStated(
+        "spec.backup",
+        BackupRules.call(schedule.getSpec().backup()),
+        engines,
+        name ->
+            secrets
+                .of(schedule.getMetadata().getNamespace(), name, SecretKeys.LONG_TTL)
+                .map(SecretKeys.Keys::names)
+                .orElse(Set.of()));
   }
 
   private ScheduleView observe(BackupSchedule schedule, Stream<Backup> backups) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Backup;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStatus;
+import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
@@ -29,7 +30,8 @@ final class ScheduleReport {
     return Set.of(READY, LAST_SUCCEEDED);
   }
 
-  static BackupScheduleStatus status(ScheduleView view, ScheduleDecision decision) {
+  static BackupScheduleStatus status(
+      ScheduleView view, ScheduleDecision decision, Optional<Problem> unstatedEncryption) {
     BackupScheduleStatus last = view.status();
     Optional<Backup> success = Retention.lastSuccess(view.backups());
     Long generation = view.schedule().getMetadata().getGeneration();
@@ -51,11 +53,14 @@ final class ScheduleReport {
         decision.next().map(Conditions::time).orElse(null),
         active,
         view.backups().size(),
-        conditions(view, last, generation));
+        conditions(view, last, generation, unstatedEncryption));
   }
 
   private static List<Condition> conditions(
-      ScheduleView view, @Nullable BackupScheduleStatus last, @Nullable Long generation) {
+      ScheduleView view,
+      @Nullable BackupScheduleStatus last,
+      @Nullable Long generation,
+      Optional<Problem> unstatedEncryption) {
     var wanted = new ArrayList<>(List.of(ready(view)));
     Retention.lastEnded(view.backups())
         .map(ScheduleReport::lastSucceeded)
@@ -65,6 +70,14 @@ final class ScheduleReport {
                     new DesiredCondition(
                         one.getType(), one.getStatus(), one.getReason(), one.getMessage())))
         .filter(_ -> !Retention.isSuperseded(view.schedule()))
+        .ifPresent(wanted::add);
+    unstatedEncryption
+        .map(problem ->
+            DesiredCondition.not(
+                BackupStoreStatus.ENCRYPTED,
+                BackupStoreStatus.NOT_CHOSEN,
+                "Backups are not encrypted, because %s is missing: %s."
+                    .formatted(problem.field(), problem.allowed())))
         .ifPresent(wanted::add);
     return Conditions.merge(
         last == null ? null : last.conditions(), wanted, generation, view.now());

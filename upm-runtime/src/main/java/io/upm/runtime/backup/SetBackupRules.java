@@ -22,7 +22,6 @@ public final class SetBackupRules {
   static final String PERIOD = "[1-9][0-9]{0,4}[hdw]";
   private static final String ACCESS_KEY = "accessKey";
   private static final String SECRET_KEY = "secretKey";
-  private static final String ENCRYPTION_KEY = "encryptionKey";
 
   private SetBackupRules() {}
 
@@ -163,10 +162,10 @@ public final class SetBackupRules {
           "its Secret %s needs both %s and %s, or neither if the Pods have a role"
               .formatted(secret, ACCESS_KEY, SECRET_KEY));
     }
-    return store.encrypts() && !keys.contains(ENCRYPTION_KEY)
+    return store.encrypts() && !keys.contains(BackupStoreSpec.ENCRYPTION_KEY)
         ? Optional.of(
             "its Secret %s needs the key %s, such as the output of: openssl rand -base64 32"
-                .formatted(secret, ENCRYPTION_KEY))
+                .formatted(secret, BackupStoreSpec.ENCRYPTION_KEY))
         : Optional.empty();
   }
 }

@@ -35,6 +35,8 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
   private static final String NOT_REPORTED = "NotReported";
   static final String NOT_CHECKED = "NotChecked";
   static final String NOT_IN_USE = "NotInUse";
+  static final List<String> TYPES =
+      List.of(DELETABLE, READABLE, WRITABLE, OVERWRITABLE, LIFECYCLE_SAFE, VERSIONED, LOCKED);
 
   /** This many runs of a schedule include its longest pause, such as a weekend. */
   private static final int SAMPLED_RUNS = 32;
@@ -52,7 +54,7 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
   }
 
   static List<DesiredCondition> allUnknown(String reason, String message) {
-    return Stream.of(DELETABLE, READABLE, WRITABLE, OVERWRITABLE, LIFECYCLE_SAFE, VERSIONED, LOCKED)
+    return TYPES.stream()
         .map(type -> new DesiredCondition(type, Conditions.UNKNOWN, reason, message))
         .toList();
   }

@@ -1,9 +1,15 @@
 package io.upm.runtime.backup;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.upm.agent.protocol.v1.ProbeStoreRequest;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
@@ -15,24 +21,30 @@ import io.upm.api.UnitLabels;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.store.EncryptionKeyGuard;
+import io.upm.runtime.store.StoreProtection;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.PluginException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports whether a BackupStore can be written, read and cleaned up, and its bucket's rules. An
  * agent tests that, because only a database's Pod has the identity and the network that backups
  * use. The test runs in the background, so an unreachable object store delays no other
- * reconciliation.
+ * reconciliation. {@link StoreProtection} has the conditions that need no test.
  */
 @ControllerConfiguration(name = "backupstore", fieldManager = "upm-backupstore")
 public final class StoreReconciler implements Reconciler<BackupStore> {
@@ -44,6 +56,10 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
   private final Agents agents;
   private final UnitIndex units;
   private final ScheduleReconciler schedules;
+  private final BackupReconciler backups;
+  private final ReconcileTrigger<BackupStore> trigger =
+      new ReconcileTrigger<>("backupstore-nudges");
+  private volatile @Nullable IndexerResourceCache<BackupStore> stores;
   private final StatusWriter<BackupStoreStatus, BackupStore> statuses;
 
   /** The running tests, by the store's UID and generation. */
@@ -54,11 +70,13 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
       ReconcilerEnvironment environment,
       Agents agents,
       UnitIndex units,
-      ScheduleReconciler schedules) {
+      ScheduleReconciler schedules,
+      BackupReconciler backups) {
     this.environment = environment;
     this.agents = agents;
     this.units = units;
     this.schedules = schedules;
+    this.backups = backups;
     this.statuses =
         new StatusWriter<>(
             environment.events(),
@@ -72,29 +90,91 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
             _ -> true);
   }
 
+  /** Returns the controller of the stores' Secrets, which updates their condition KeySaved. */
+  public EncryptionKeyGuard keyGuard() {
+    return new EncryptionKeyGuard(
+        environment.client(),
+        secret ->
+            cachedStores()
+                .filter(store ->
+                    store.getMetadata().getNamespace().equals(secret.getMetadata().getNamespace()))
+                .filter(store ->
+                    store
+                        .getSpec()
+                        .secretName()
+                        .equals(Optional.of(secret.getMetadata().getName())))
+                .forEach(trigger::requestReconcile));
+  }
+
+  /** Returns the stores whose spec doesn't state whether to encrypt or to authenticate. */
+  public List<BackupStore> withOpenChoices() {
+    return cachedStores()
+        .filter(store -> store.getStatus() != null && !store.getStatus().openChoices().isEmpty())
+        .toList();
+  }
+
+  private Stream<BackupStore> cachedStores() {
+    IndexerResourceCache<BackupStore> cache = stores;
+    return cache == null ? Stream.empty() : cache.list(store -> store.getSpec() != null);
+  }
+
+  @Override
+  public List<EventSource<?, BackupStore>> prepareEventSources(
+      EventSourceContext<BackupStore> context) {
+    stores = context.getPrimaryCache();
+    return List.of(trigger.source());
+  }
+
   @Override
   public UpdateControl<BackupStore> reconcile(BackupStore store, Context<BackupStore> context) {
     Long generation = store.getMetadata().getGeneration();
-    String key = store.getMetadata().getUid() + "/" + generation;
-    Optional<List<DesiredCondition>> result = probes.poll(key, () -> probe(store));
-    if (result.isEmpty()) {
-      return UpdateControl.<BackupStore>noUpdate().rescheduleAfter(POLL_INTERVAL);
-    }
-    List<DesiredCondition> found = result.get();
-    if (found.isEmpty()) {
-      return UpdateControl.<BackupStore>noUpdate().rescheduleAfter(RETRY_INTERVAL);
-    }
-    var status =
-        new BackupStoreStatus(
-            Conditions.merge(
-                store.getStatus() == null ? null : store.getStatus().conditions(),
-                found,
-                generation,
-                environment.clock().instant()));
+    List<Condition> previous =
+        store.getStatus() == null ? List.of() : store.getStatus().conditions();
+    Instant now = environment.clock().instant();
+    List<DesiredCondition> protection =
+        StoreProtection.conditions(
+            StoreProtection.effectiveSpec(environment.client(), store), guardKeys(store));
+    Optional<List<DesiredCondition>> probed =
+        probes.poll(store.getMetadata().getUid() + "/" + generation, () -> probe(store));
+    List<DesiredCondition> found = probed.orElse(List.of());
+    // The protection is reported at once. The bucket's conditions stay until a test has ended.
+    var conditions =
+        new ArrayList<>(
+            found.isEmpty()
+                ? previous.stream()
+                    .filter(one -> StoreConditions.TYPES.contains(one.getType()))
+                    .toList()
+                : Conditions.merge(previous, found, generation, now));
+    conditions.addAll(Conditions.merge(previous, protection, generation, now));
+    Duration recheck =
+        found.isEmpty() || StoreConditions.needsRetry(found) ? RETRY_INTERVAL : CHECK_INTERVAL;
     return statuses.write(
         store,
-        status,
-        Optional.of(StoreConditions.needsRetry(found) ? RETRY_INTERVAL : CHECK_INTERVAL));
+        new BackupStoreStatus(conditions),
+        Optional.of(probed.isEmpty() ? POLL_INTERVAL : recheck));
+  }
+
+  /** Has the store's Secret guarded, and returns it if backups need its encryption keys. */
+  private Optional<Secret> guardKeys(BackupStore store) {
+    KubernetesClient client = environment.client();
+    String namespace = store.getMetadata().getNamespace();
+    Optional<Secret> secret =
+        store
+            .getSpec()
+            .secretName()
+            .filter(name -> !name.isEmpty())
+            .map(name -> client.secrets().inNamespace(namespace).withName(name).get());
+    if (secret.isEmpty() || !store.getSpec().encrypts()) {
+      return secret.filter(EncryptionKeyGuard::isUsed);
+    }
+    if (backups
+        .backupsIn(namespace)
+        .anyMatch(backup -> StoreProtection.isStoredIn(backup, store))) {
+      EncryptionKeyGuard.markUsed(client, secret.get());
+    } else {
+      EncryptionKeyGuard.watch(client, secret.get());
+    }
+    return secret;
   }
 
   /**

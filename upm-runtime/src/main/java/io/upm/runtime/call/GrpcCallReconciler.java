@@ -40,6 +40,8 @@ import io.upm.runtime.kube.SavedOutcome;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.store.EncryptionKeyGuard;
+import io.upm.runtime.store.StoreProtection;
 import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitIndex;
@@ -265,7 +267,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                 .inNamespace(call.getMetadata().getNamespace())
                 .withName(name)
                 .get())
-        .map(BackupStore::getSpec);
+        .map(found -> StoreProtection.effectiveSpec(client, found));
   }
 
   private Optional<Blocker> findBlocker(
@@ -401,15 +403,17 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                     DocumentedParameters.translate(
                         spec.parameterTree(), one.actionParameters(spec.action()))))
             .orElseGet(spec::parameterTree);
+    Optional<Secret> keys =
+        begun ? Optional.empty() : spec.secretName().flatMap(name -> secret(call, name));
+    keys.filter(_ -> StoreCalls.encrypts(spec))
+        .ifPresent(secret -> EncryptionKeyGuard.markUsed(client, secret));
     Map<String, ByteString> secrets =
-        begun
-            ? Map.of()
-            : spec.secretName().flatMap(name -> secret(call, name)).stream()
-                .flatMap(secret -> secret.getData().entrySet().stream())
-                .collect(
-                    Collectors.toMap(
-                        Map.Entry::getKey,
-                        one -> ByteString.copyFrom(Base64.getDecoder().decode(one.getValue()))));
+        keys.stream()
+            .flatMap(secret -> secret.getData().entrySet().stream())
+            .collect(
+                Collectors.toMap(
+                    Map.Entry::getKey,
+                    one -> ByteString.copyFrom(Base64.getDecoder().decode(one.getValue()))));
     watches.start(
         CallQueue.unitOf(call),
         new OperationRequest(

@@ -7,12 +7,14 @@ import io.upm.api.BackupStatus;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.EngineRegistry;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.store.BackupManifest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,47 @@ public final class StoreCalls {
                 name,
                 "use a BackupStore without encryption, because this engine can't encrypt its backups"))
         : Optional.empty();
+  }
+
+  /** Whether the call's own parameters make it write encrypted data to a bucket. */
+  public static boolean encrypts(GrpcCallSpec call) {
+    return call.parameterTree().has(BackupStoreSpec.DESTINATION)
+        && call.parameterTree()
+            .path(BackupStoreSpec.ENCRYPTION)
+            .asText()
+            .strip()
+            .equalsIgnoreCase("AES256");
+  }
+
+  /**
+   * Reports a call without a store that would write unencrypted data without saying so, although
+   * its Secret has an encryption key.
+   *
+   * @param secretKeys returns the keys of a Secret in the call's namespace
+   */
+  public static Optional<Problem> checkEncryptionIsStated(
+      String field,
+      GrpcCallSpec call,
+      EngineRegistry engines,
+      Function<String, Set<String>> secretKeys) {
+    Set<String> accepted =
+        engines
+            .find(call.type())
+            .map(engine -> engine.actionParameters(call.action()))
+            .orElse(Set.of());
+    if (call.store() != null
+        || !accepted.containsAll(Set.of(BackupStoreSpec.DESTINATION, BackupStoreSpec.ENCRYPTION))
+        || !call.parameterTree().path(BackupStoreSpec.ENCRYPTION).asText("").isBlank()) {
+      return Optional.empty();
+    }
+    return call.secretName()
+        .filter(secret -> secretKeys.apply(secret).contains(BackupStoreSpec.ENCRYPTION_KEY))
+        .map(secret ->
+            new Problem(
+                field + ".parameters." + BackupStoreSpec.ENCRYPTION,
+                "",
+                "set it to AES256 to use the encryptionKey of Secret %s, or to none for backups that any reader of the bucket can read"
+                    .formatted(secret)));
   }
 
   /**

@@ -1,11 +1,14 @@
 package io.upm.runtime.metrics;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The runtime's own metrics. There are no per-object series, which keeps cardinality bounded. The
@@ -35,6 +39,7 @@ public final class RuntimeMetrics {
   private final MultiGauge recoveryGaps;
   private final MultiGauge sharedFolders;
   private final MultiGauge unsafeDefaults;
+  private final MultiGauge unprotectedBackups;
   private final Map<String, Map<String, Long>> phases = new ConcurrentHashMap<>();
 
   public RuntimeMetrics(MeterRegistry registry) {
@@ -75,6 +80,11 @@ public final class RuntimeMetrics {
     this.unsafeDefaults =
         MultiGauge.builder("upm_unsafe_default")
             .description("A set lacks this default, which prevents a loss or a leak; always 1")
+            .register(registry);
+    this.unprotectedBackups =
+        MultiGauge.builder("upm_backup_unprotected")
+            .description(
+                "Backups lack encryption or authentication that no spec has declined; always 1")
             .register(registry);
     this.dueTimes =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
@@ -128,6 +138,24 @@ public final class RuntimeMetrics {
   /** Replaces the unsafe defaults of all sets. */
   public void unsafeDefaults(List<UnsafeDefault> all) {
     unsafeDefaults.register(all.stream().map(UnsafeDefault::row).toList(), true);
+  }
+
+  /** Replaces the objects whose backups lack a protection that their spec doesn't decline. */
+  public void unprotectedBackups(List<BackupStore> stores, List<BackupSchedule> schedules) {
+    unprotectedBackups.register(
+        Stream.<HasMetadata>concat(stores.stream(), schedules.stream())
+            .map(one ->
+                MultiGauge.Row.of(
+                    Tags.of(
+                        "object_namespace",
+                        one.getMetadata().getNamespace(),
+                        "kind",
+                        one.getKind(),
+                        "name",
+                        one.getMetadata().getName()),
+                    1))
+            .toList(),
+        true);
   }
 
   /** Replaces the metrics of all schedules. */

@@ -21,6 +21,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.SharedConfig;
+import io.upm.runtime.store.StoreProtection;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.PlacementRules;
 import io.upm.runtime.validation.SecretRules;
@@ -165,7 +166,7 @@ public final class SetReferences {
                         .inNamespace(namespace)
                         .withName(name)
                         .get()))
-            .map(BackupStore::getSpec);
+            .map(found -> StoreProtection.effectiveSpec(client, found));
     store
         .filter(_ -> set.getMetadata().getUid() != null)
         .ifPresent(found -> stores.put(set, name, found));

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,8 @@ class AdoptedBackupsTest {
     backups.forEach(backup -> backup.getMetadata().getAnnotations().remove("upm.io/keep-for"));
     ScheduleView view = Schedules.view(replacement, backups, LOST);
     assertThat(expired(replacement, 500)).isEmpty();
-    assertThat(ScheduleReport.status(view, DecideSchedule.decide(view)).toString())
+    assertThat(
+            ScheduleReport.status(view, DecideSchedule.decide(view), Optional.empty()).toString())
         .contains("upm.io/keep-for=PERIOD");
 
     backups.forEach(backup -> backup.getMetadata().getAnnotations().put("upm.io/keep-for", "80 D"));

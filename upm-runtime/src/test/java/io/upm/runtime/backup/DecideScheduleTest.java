@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -102,7 +103,7 @@ class DecideScheduleTest {
             made(nightly, next, Phase.FAILED, next.plusSeconds(60)));
     ScheduleView view = view(nightly, backups, next.plusSeconds(61));
 
-    var status = ScheduleReport.status(view, DecideSchedule.decide(view));
+    var status = ScheduleReport.status(view, DecideSchedule.decide(view), Optional.empty());
 
     assertThat(status.lastScheduleTime()).isEqualTo(next.toString());
     assertThat(status.lastSuccessfulTime()).isEqualTo(TWO.plusSeconds(60).toString());

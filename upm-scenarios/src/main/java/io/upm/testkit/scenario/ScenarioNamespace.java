@@ -39,6 +39,7 @@ final class ScenarioNamespace implements AutoCloseable {
         new NamespaceBuilder()
             .withNewMetadata()
             .withGenerateName("upm-scenarios-")
+            .addToAnnotations("upm.io/allow-data-loss", "true")
             .endMetadata()
             .build();
     name = client.resource(namespace).create().getMetadata().getName();

@@ -96,6 +96,7 @@ final class HintSelector {
       case "ConfigApplied Refused" -> Hint.PARAMETERS;
       case "ConfigApplied Drifted" -> Hint.DRIFT;
       case "CredentialsApplied Refused" -> Hint.PASSWORDS;
+      case "Encrypted NotChosen", "Authenticated NotChosen" -> Hint.SPEC;
       case "Updated OlderTemplate" -> Hint.RESTART;
       case "Updated Failed" -> Hint.REFUSED;
       case "VolumesSized Full" -> Hint.FULL;

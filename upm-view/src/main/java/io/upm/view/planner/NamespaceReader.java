@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 
 /** Reads what a planner needs from one namespace, with the user's rights. */
 public record NamespaceReader(KubernetesClient client, String namespace) {
-  private static final String ENCRYPTION_KEY = "encryptionKey";
 
   public <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
     // A name from another object's spec must not leave its segment of the request's path.
@@ -49,7 +48,7 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
   public Map<String, String> encryptionKeys(BackupStoreSpec store) {
     return store.secretName().flatMap(name -> find(Secret.class, name)).stream()
         .flatMap(secret -> secret.getData().entrySet().stream())
-        .filter(entry -> entry.getKey().startsWith(ENCRYPTION_KEY))
+        .filter(entry -> entry.getKey().startsWith(BackupStoreSpec.ENCRYPTION_KEY))
         .collect(
             Collectors.toMap(
                 Map.Entry::getKey,
@@ -61,7 +60,8 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
   /** Whether a store of this namespace can decrypt what another one writes now. */
   public boolean canDecrypt(BackupStoreSpec store, NamespaceReader there, BackupStoreSpec other) {
     return !other.encrypts()
-        || encryptionKeys(store).containsValue(there.encryptionKeys(other).get(ENCRYPTION_KEY));
+        || encryptionKeys(store)
+            .containsValue(there.encryptionKeys(other).get(BackupStoreSpec.ENCRYPTION_KEY));
   }
 
   /** Returns empty if the user lacks a right that only a check needs, or its CRD is missing. */

@@ -3,6 +3,7 @@ package io.upm.view.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreStatus;
 import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
@@ -200,6 +201,13 @@ public final class StatusAssembly {
     }
     boolean explained = !concerns.isEmpty();
     concerns.addAll(DeclaredRows.concerns(snapshot.related()));
+    for (BackupStore store : snapshot.related().stores()) {
+      if (store.getStatus() != null) {
+        concerns.addAll(
+            ProblemFinder.inConditions(
+                ProblemFinder.Subject.of(store), store.getStatus().openChoices(), false));
+      }
+    }
     snapshot
         .set()
         .ifPresent(set -> {
@@ -270,7 +278,10 @@ public final class StatusAssembly {
         .flatMap(store ->
             store
                 .getStatus()
-                .failures(BackupStoreStatus.LIFECYCLE_SAFE, BackupStoreStatus.OVERWRITABLE)
+                .failures(
+                    BackupStoreStatus.LIFECYCLE_SAFE,
+                    BackupStoreStatus.OVERWRITABLE,
+                    BackupStoreStatus.KEY_SAVED)
                 .map(message ->
                     "BackupStore %s: %s".formatted(store.getMetadata().getName(), message)))
         .reduce((first, next) -> first + " " + next);

@@ -341,6 +341,40 @@ class StatusAssemblyTest {
   }
 
   @Test
+  void anUnstatedEncryptionIsAProblemThatNoWaitClears() {
+    BackupStore store =
+        Serialization.unmarshal(
+            """
+            metadata: {name: s3, namespace: shop}
+            status:
+              conditions:
+                - {type: Encrypted, status: "False", reason: NotChosen, message: Set it.}
+                - {type: Authenticated, status: "False", reason: NotEncrypted, message: It can't be.}
+            """,
+            BackupStore.class);
+
+    Snapshot well = Snapshots.healthy();
+    var related =
+        new RelatedObjects(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(store));
+
+    StatusView view =
+        StatusAssembly.assemble(
+            new Snapshot(
+                well.set(),
+                well.units(),
+                well.pods(),
+                well.topologies(),
+                well.services(),
+                well.slices(),
+                well.warnings(),
+                related));
+
+    assertThat(view.concerns()).extracting(Concern::condition).containsExactly("Encrypted=False");
+    assertThat(view.healthy()).isFalse();
+    assertThat(view.readyDespiteWarnings()).isTrue();
+  }
+
+  @Test
   void warnsOfABucketsHarmfulRulesOnly() {
     BackupStore store =
         Serialization.unmarshal(

@@ -358,7 +358,8 @@ class BackupIT {
             UNIT,
             "logical-backup",
             "store",
-            "destination: \"s3://no-such-bucket/x\", endpoint: \"%s\"".formatted(store.endpoint()));
+            "destination: \"s3://no-such-bucket/x\", endpoint: \"%s\", encryption: none"
+                .formatted(store.endpoint()));
 
     assertThat(Cluster.at(call, "status", "phase")).isEqualTo("Failed");
     assertThat(Cluster.at(call, "status", "message"))

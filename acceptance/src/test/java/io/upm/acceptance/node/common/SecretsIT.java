@@ -112,7 +112,7 @@ class SecretsIT {
             calls,
             "part",
             "logical-backup",
-            "database: shop, destination: \"s3://%s/secrets\", endpoint: \"%s\""
+            "database: shop, destination: \"s3://%s/secrets\", endpoint: \"%s\", encryption: none"
                 .formatted(HostStore.BUCKET, store.endpoint()));
     run(
         calls,

@@ -58,7 +58,7 @@ class EtcdExampleIT {
         unitSet: registry
         type: etcd
         action: backup
-        parameters: {destination: "s3://backups/etcd/", endpoint: "%s"}
+        parameters: {destination: "s3://backups/etcd/", endpoint: "%s", encryption: AES256}
         secretRef: {name: store}
         verify: {}
       """;

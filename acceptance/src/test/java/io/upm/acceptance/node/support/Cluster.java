@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.testkit.DataSafety;
 import java.io.ByteArrayOutputStream;
@@ -392,7 +394,7 @@ public final class Cluster implements AutoCloseable {
   /** Deletes the namespace without waiting. The next call to this method checks that it is gone. */
   @Override
   public void close() {
-    client.namespaces().withName(namespace).delete();
+    startDeletion();
     LEAVING.removeIf(this::awaitGone);
     LEAVING.add(namespace);
     client.close();
@@ -407,8 +409,23 @@ public final class Cluster implements AutoCloseable {
     client.close();
   }
 
+  /** Deletes the namespace, if it exists, with any encryption keys that nobody has saved. */
+  public void startDeletion() {
+    var resource = client.namespaces().withName(namespace);
+    try {
+      resource.patch(
+          PatchContext.of(PatchType.JSON_MERGE),
+          "{\"metadata\":{\"annotations\":{\"upm.io/allow-data-loss\":\"true\"}}}");
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
+    resource.delete();
+  }
+
   private void deleteNamespace() {
-    client.namespaces().withName(namespace).delete();
+    startDeletion();
     awaitGone(namespace);
   }
 

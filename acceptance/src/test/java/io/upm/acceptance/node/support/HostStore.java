@@ -267,13 +267,13 @@ public final class HostStore implements AutoCloseable {
                 .formatted(days));
   }
 
-  /** Creates the BackupStore {@code s3}, which encrypts. */
+  /** Creates the BackupStore {@code s3}, which encrypts. Its key is saved, in this file. */
   public void declareIn(Cluster cluster) {
     cluster.apply(
         """
         apiVersion: v1
         kind: Secret
-        metadata: {name: s3-keys}
+        metadata: {name: s3-keys, annotations: {upm.io/saved-keys: 630dcd2966c43366}}
         stringData: {accessKey: %s, secretKey: %s, encryptionKey: AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=}
         ---
         apiVersion: upm.syntropycloud.io/v1alpha1

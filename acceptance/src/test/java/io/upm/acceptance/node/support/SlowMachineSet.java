@@ -133,7 +133,7 @@ final class SlowMachineSet implements AutoCloseable {
 
   /** Closing a cluster waits for the previous one's namespace, so all are deleted first. */
   void startDeletion() {
-    cluster.client.namespaces().withName(cluster.namespace).delete();
+    cluster.startDeletion();
   }
 
   @Override

@@ -75,7 +75,7 @@ class ZookeeperEnsembleIT {
               leader(cluster),
               "backup",
               "store",
-              "destination: 's3://backups/zk/', " + endpoint);
+              "destination: 's3://backups/zk/', encryption: none, " + endpoint);
       awaitWell(cluster, 3, writer);
       writer.close();
       cluster.apply(

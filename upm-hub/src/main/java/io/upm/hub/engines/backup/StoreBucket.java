@@ -27,7 +27,7 @@ public record StoreBucket(BucketReads reads, UserCluster cluster, String project
 
   /** Returns the sets that a {@linkplain BackupCatalog#read selector} matches. */
   public List<StoredSet> read(String selector) {
-    BackupStoreSpec spec = cluster.require(BackupStore.class, project, store).getSpec();
+    BackupStoreSpec spec = cluster.require(BackupStore.class, project, store).effectiveSpec();
     if (!cluster.may(HubPermission.OWN, project)) {
       throw new ApiProblem(
           ApiProblem.Reason.FORBIDDEN,

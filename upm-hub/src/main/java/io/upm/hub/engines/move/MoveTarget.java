@@ -234,6 +234,11 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
               .formatted(
                   to.destination(), objects.project(), source.name(), objects.store(), place()));
     }
+    if (to.requiresAuthentication() && !from.encrypts()) {
+      obstacles.add(
+          "The backup store %s in %s accepts only authenticated backups, and those of the source are not encrypted. Encrypt the source's backups, or set that store's requireAuthentication to false."
+              .formatted(objects.store(), place()));
+    }
     if (!targetStore.hasCurrentKeyOf(sourceStore)) {
       obstacles.add(
           "The backup store %s in %s lacks the encryption key of the source's backups. Put it into the store's Secret, as encryptionKey or encryptionKey.1."

@@ -16,7 +16,7 @@ public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec
   public static Optional<SetStore> find(RequestedSet set) {
     return Optional.ofNullable(set.spec().backup())
         .flatMap(backup -> set.cluster().find(BackupStore.class, set.project(), backup.store()))
-        .map(store -> new SetStore(set.cluster(), set.project(), store.getSpec()));
+        .map(store -> new SetStore(set.cluster(), set.project(), store.effectiveSpec()));
   }
 
   public static SetStore require(RequestedSet set) {
@@ -30,7 +30,7 @@ public record SetStore(UserCluster cluster, String project, BackupStoreSpec spec
 
   public static SetStore require(UserCluster cluster, String project, String name) {
     return new SetStore(
-        cluster, project, cluster.require(BackupStore.class, project, name).getSpec());
+        cluster, project, cluster.require(BackupStore.class, project, name).effectiveSpec());
   }
 
   /** Returns the folder by which a standby names this set. */

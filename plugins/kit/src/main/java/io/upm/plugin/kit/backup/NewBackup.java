@@ -60,7 +60,7 @@ public final class NewBackup implements AutoCloseable {
       throw Place.wrong(
           "encryption",
           parameters.encryption(),
-          "AES256, because the BackupStore has spec.requireAuthentication");
+          "AES256, unless the BackupStore's spec.requireAuthentication is false");
     }
     this.startedAt = origin.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Instance.Identity identity = context.instance().identity();

@@ -152,7 +152,7 @@ final class RecordReader {
             folder,
             Place.PREVIOUS_KEYS,
             ManifestAuthentication.isRequired(unit.context())
-                ? "remove the BackupStore's spec.requireAuthentication"
+                ? "set the BackupStore's spec.requireAuthentication to false"
                 : "set spec.backup.allowStandbys to Any");
   }
 }
