@@ -98,6 +98,10 @@ public final class RestorePlanner {
     if (!spec.has("backup") && failed.map(set -> set.getSpec().backup()).isEmpty()) {
       plan.warn("The new database has no scheduled backups." + backupAdvice());
     }
+    plan.warnIf(
+        request.continueBackups().isEmpty() && continuesBackups(),
+        "It continues the backups of %s. For a rehearsal while that still runs, add --continue-backups=false."
+            .formatted(source.set().path()));
     return plan;
   }
 
