@@ -275,6 +275,7 @@ public final class SetForecast {
             Optional.empty(),
             NO_AGENT,
             Optional.empty(),
+            /* copies= */ List.of(),
             input.view().now()));
   }
 

@@ -42,6 +42,8 @@ final class ClusterCaches implements AutoCloseable {
   /** Marks a Unit that is stopped or hibernates. This label exists only in the cache too. */
   private static final String STOPPED_LABEL = "stopped";
 
+  private static final String LOSS_ACCEPTED_LABEL = "loss-accepted";
+
   private final SharedIndexInformer<Unit> units;
   private final SharedIndexInformer<Pod> pods;
   private final SharedIndexInformer<Service> services;
@@ -120,6 +122,11 @@ final class ClusterCaches implements AutoCloseable {
     return unitHasLabel(namespace, name, LEGACY_LABEL);
   }
 
+  /** Whether the user has accepted the loss of a Unit's data, and it has no new data yet. */
+  boolean hasAcceptedDataLoss(String namespace, String name) {
+    return unitHasLabel(namespace, name, LOSS_ACCEPTED_LABEL);
+  }
+
   boolean isStopped(String namespace, String name) {
     return unitHasLabel(namespace, name, STOPPED_LABEL);
   }
@@ -187,8 +194,17 @@ final class ClusterCaches implements AutoCloseable {
                 unit.getSpec() != null && !unit.getSpec().running()
                     ? Map.of(STOPPED_LABEL, "")
                     : Map.of())
+            .addToLabels(isLossAccepted(unit) ? Map.of(LOSS_ACCEPTED_LABEL, "") : Map.of())
             .build());
     return copy;
+  }
+
+  private static boolean isLossAccepted(Unit unit) {
+    Map<String, String> annotations = unit.getMetadata().getAnnotations();
+    String accepted = annotations == null ? null : annotations.get(Names.ANNOTATION_GIVEN_UP);
+    return accepted != null
+        && unit.getStatus() != null
+        && accepted.equals(unit.getStatus().dataClaim());
   }
 
   private static Pod trimmed(Pod pod) {

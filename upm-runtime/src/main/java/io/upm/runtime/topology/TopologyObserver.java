@@ -461,8 +461,13 @@ final class TopologyObserver {
     boolean managed = dependencies.caches().hasUnit(namespace, endpoint.name());
     Optional<AgentView.Report> agentUpdate =
         managed ? agentReport(namespace, endpoint.name()) : Optional.empty();
+    boolean lossAccepted = dependencies.caches().hasAcceptedDataLoss(namespace, endpoint.name());
+    Optional<Health> health =
+        agentUpdate
+            .map(AgentView.Report::health)
+            .map(one -> lossAccepted ? one.withFact(Health.DATA_LOSS_ACCEPTED, "true") : one);
     Node node =
-        new Node(endpoint, managed, agentUpdate.map(AgentView.Report::health))
+        new Node(endpoint, managed, health)
             .withProcess(ObservedEngines.phase(agentUpdate))
             .withWithdrawn(
                 managed && !dependencies.caches().hasRunningPod(namespace, endpoint.name()));

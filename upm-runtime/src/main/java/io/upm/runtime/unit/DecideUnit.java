@@ -47,8 +47,8 @@ public final class DecideUnit {
   /** The field manager for a Unit's children and its Pod's labels. */
   static final String FIELD_MANAGER = "upm-unit";
 
-  /** A change of a Backup triggers no reconciliation of a Unit. */
-  private static final Duration BACKUP_POLL_INTERVAL = Duration.ofSeconds(5);
+  /** A change of a Backup or of another Unit triggers no reconciliation of a Unit. */
+  private static final Duration DATA_POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final UnitView view;
   private final Unit unit;
@@ -179,8 +179,10 @@ public final class DecideUnit {
         Stream.of(
                 verdict.recheck().or(() -> AgentState.remainingConnectTime(view)),
                 restore
-                    .filter(RestoreStep.AwaitBackup.class::isInstance)
-                    .map(lack -> BACKUP_POLL_INTERVAL),
+                    .filter(step ->
+                        step instanceof RestoreStep.AwaitBackup
+                            || step instanceof RestoreStep.AskUser)
+                    .map(_ -> DATA_POLL_INTERVAL),
                 DelayedEviction.recheck(view))
             .flatMap(Optional::stream)
             .min(Comparator.naturalOrder()));

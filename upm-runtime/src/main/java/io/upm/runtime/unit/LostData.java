@@ -5,14 +5,19 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.Mode;
+import io.upm.spi.instance.Health;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The empty volume may belong to a new PVC, or to the same PVC with a replaced disk. Only the
  * agent can see whether a volume is empty, so it always gets the flag, which has no effect on a
- * volume with data. Units that replicate each other's data are left to their topology, which
- * re-clones them.
+ * volume with data.
+ *
+ * <p>A member of a topology is guarded only if its plugin reports {@link Health#HAS_DATA}. Other
+ * topologies wait by themselves. The flag is lifted only after the agent has found the volume empty
+ * while a copy has the data. Lifting it in advance would be too late to undo when all units fail
+ * together.
  */
 final class LostData {
   /** Separates the PVC's UID from the number of times that the unit has started empty on it. */
@@ -42,13 +51,15 @@ final class LostData {
     }
     EngineDescriptor engine = view.engine().get().descriptor();
     Optional<Pod> pod = view.children().pod();
-    if (name(unit, engine).isEmpty()
-        || hasTopology(engine, UnitDocuments.mode(unit, container.get()))
-        || pod.filter(LostData::hasRole).isPresent()) {
+    Optional<Health> health = pod.filter(UnitConditions::isPodReady).flatMap(_ -> running(view));
+    Optional<String> hasData = health.map(one -> one.facts().get(Health.HAS_DATA));
+    boolean isMember =
+        hasTopology(engine, UnitDocuments.mode(unit, container.get()))
+            || pod.filter(LostData::hasRole).isPresent();
+    if (name(unit, engine).isEmpty() || (isMember && health.isPresent() && hasData.isEmpty())) {
       return null;
     }
-    return pod.filter(UnitConditions::isPodReady)
-        .filter(ready -> isRunning(view))
+    return pod.filter(_ -> health.isPresent() && !hasData.equals(Optional.of("false")))
         .flatMap(ready -> liveDataClaim(view, engine).filter(claim -> isMountedBy(ready, claim)))
         .map(claim -> name(claim, last, acceptedLoss(unit)))
         .orElse(last);
@@ -79,7 +90,40 @@ final class LostData {
     Engine engine = valid.subject().engine();
     return previousData != null
         && !previousData.equals(acceptedLoss(view.unit()))
+        && view.copies().stream().noneMatch(LostData::hasData)
         && engine.keepsData(UnitRules.configInput(engine, valid.document()));
+  }
+
+  private static boolean hasData(Health copy) {
+    return Boolean.parseBoolean(copy.facts().get(Health.HAS_DATA));
+  }
+
+  /** Whether the agent has found the data volume empty, and waits. */
+  static boolean isEmpty(Optional<AgentView> agent) {
+    return agent
+        .filter(AgentView::connected)
+        .flatMap(AgentView::report)
+        .filter(report -> report.process() == AgentView.Process.AWAITING_RESTORE)
+        .isPresent();
+  }
+
+  /**
+   * Returns the names of the units that hold the same data. A topology object that the user wrote
+   * has a layout of its own, so any other unit of the set may be one.
+   */
+  static List<String> copies(Unit unit, Engine engine) {
+    int own = UnitLabels.ordinal(unit);
+    int count = UnitLabels.count(unit);
+    String mode = EngineContainer.of(unit).map(one -> UnitDocuments.mode(unit, one)).orElse("");
+    Optional<String> set = UnitLabels.set(unit);
+    if (set.isEmpty() || !hasTopology(engine.descriptor(), mode)) {
+      return List.of();
+    }
+    Stream<Integer> ordinals =
+        UnitLabels.topologyMode(unit).isPresent()
+            ? engine.copies(mode, own, count).stream()
+            : IntStream.range(0, count).filter(other -> other != own).boxed();
+    return ordinals.sorted().map(ordinal -> Names.unit(set.get(), ordinal)).toList();
   }
 
   /** Describes the loss, and the choices that the user has. */
@@ -104,11 +148,19 @@ final class LostData {
         unit.getSpec().restoreFrom() == null
             ? "start without data"
             : "start from spec.restoreFrom, which is older than the lost data";
-    return new Awaited(
+    String missing =
         "the unit's data is missing: the volume of PVC %s %s"
-            .formatted(name(unit, engine.descriptor()).orElseThrow(), volume),
-        "%s%s: upm start unit/%s --accept-data-loss"
-            .formatted(restore, startOver, unit.getMetadata().getName()));
+            .formatted(name(unit, engine.descriptor()).orElseThrow(), volume);
+    String choices = restore + startOver + ": upm start %s --accept-data-loss";
+    List<String> copies = copies(unit, engine);
+    return copies.isEmpty()
+        ? new Awaited(missing, choices.formatted("unit/" + unit.getMetadata().getName()))
+        : new Awaited(
+            missing + ", and no running unit has a copy",
+            "start %s if it still has the data; otherwise %s"
+                .formatted(
+                    String.join(" or ", copies),
+                    choices.formatted(UnitLabels.set(unit).orElseThrow())));
   }
 
   private static @Nullable String acceptedLoss(Unit unit) {
@@ -131,12 +183,10 @@ final class LostData {
     return labels != null && labels.keySet().stream().anyMatch(DelayedEviction::isRoleLabel);
   }
 
-  private static boolean isRunning(UnitView view) {
-    return AgentState.of(view) == AgentState.REPORTING
-        && view.agent()
-            .flatMap(AgentView::report)
-            .filter(report -> report.process() == AgentView.Process.RUNNING)
-            .isPresent();
+  private static Optional<Health> running(UnitView view) {
+    return view.currentReport()
+        .filter(report -> report.process() == AgentView.Process.RUNNING)
+        .map(AgentView.Report::health);
   }
 
   /** A PVC that was created while the Pod ran is for the next Pod. This one has the old volume. */

@@ -17,11 +17,13 @@ import io.upm.api.UnitLabels;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SharedConfig;
 import io.upm.runtime.validation.ParameterValues;
+import io.upm.spi.instance.Health;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,16 +72,29 @@ final class UnitObserver {
     var key = new UnitKey(unit.getMetadata().getNamespace(), unit.getMetadata().getName());
     UnitView.Children children = children(unit, context);
     Optional<AgentView> agent = agents.view(key);
+    Optional<Engine> engine =
+        type.flatMap(name -> engines.find(name, UnitLabels.pluginVersion(unit), SetRef.of(unit)));
     return new UnitView(
         unit,
-        type.flatMap(name -> engines.find(name, UnitLabels.pluginVersion(unit), SetRef.of(unit))),
+        engine,
         sources(unit, type.orElse("")),
         children,
         placement.observe(unit, children),
         agent,
         agentImage,
         RestoreCalls.needsBackup(unit, children, agent) ? backup(unit) : Optional.empty(),
+        engine.filter(_ -> LostData.isEmpty(agent)).map(one -> copies(unit, one)).orElse(List.of()),
         clock.instant());
+  }
+
+  private List<Health> copies(Unit unit, Engine engine) {
+    return LostData.copies(unit, engine).stream()
+        .flatMap(name -> agents.view(new UnitKey(unit.getMetadata().getNamespace(), name)).stream())
+        .filter(AgentView::connected)
+        .flatMap(agent -> agent.report().stream())
+        .filter(report -> report.process() == AgentView.Process.RUNNING)
+        .map(AgentView.Report::health)
+        .toList();
   }
 
   private UnitView.Children children(Unit unit, Context<Unit> context) {

@@ -10,6 +10,7 @@ import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.unit.pod.PodIds;
+import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ import java.util.Optional;
  * @param agentImage the image that agents are installed from
  * @param backup the Backup that it restores from; only read while the data volume is empty and no
  *     restore has started
+ * @param copies the health of the running units that hold the same data; only read while the data
+ *     volume is empty
  * @param now the time of the observation
  */
 public record UnitView(
@@ -38,6 +41,7 @@ public record UnitView(
     Optional<AgentView> agent,
     AgentImage agentImage,
     Optional<Backup> backup,
+    List<Health> copies,
     Instant now) {
 
   /** Returns the agent's last report, if the agent is connected. */

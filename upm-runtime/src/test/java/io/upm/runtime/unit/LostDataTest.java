@@ -12,6 +12,8 @@ import io.upm.api.TestManifests;
 import io.upm.host.document.InstanceDocument;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
+import io.upm.spi.instance.Health;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -159,6 +161,49 @@ class LostDataTest {
     assertThat(views.status().dataClaim()).isEqualTo("first");
     views.pod.orElseThrow().getMetadata().getLabels().put("acme-pair.readonly", "true");
     assertThat(views.status().dataClaim()).isNull();
+  }
+
+  @Test
+  void holdsAMemberUntilACopyHasItsData() {
+    views.unit = TestManifests.unit(UnitViews.BY_HAND, "spec/mode=quorum");
+    views.unit.getMetadata().setLabels(Map.of(Names.LABEL_SET, "solo", Names.LABEL_COUNT, "4"));
+    serveAsMemberOn("first", withData(false));
+    assertThat(views.status().dataClaim()).as("before its first sync").isNull();
+    serveAsMemberOn("first", withData(true));
+    assertThat(awaitsData()).as("whatever the next start finds").isTrue();
+
+    loseVolume();
+    comeBackEmpty("second");
+    views.copies = List.of(withData(false));
+
+    assertThat(awaitsData()).isTrue();
+    assertThat(views.waitingFor().predicate()).endsWith("and no running unit has a copy");
+    assertThat(views.waitingFor().unblock())
+        .startsWith("start solo-1 if it still has the data")
+        .endsWith("upm start solo --accept-data-loss");
+    assertThat(views.decide().recheck()).as("copies trigger nothing").isPresent();
+
+    views.copies = List.of(withData(true));
+    assertThat(awaitsData()).isFalse();
+    assertThat(views.decide().restore()).isEmpty();
+
+    views.copies = List.of();
+    serveAsMemberOn("second", withData(false));
+    assertThat(views.status().dataClaim()).isEqualTo("first");
+    serveAsMemberOn("second", withData(true));
+    assertThat(views.status().dataClaim()).isEqualTo("second");
+  }
+
+  private static Health withData(boolean hasData) {
+    return new Health(true, true, "", "", Map.of(Health.HAS_DATA, "" + hasData), Map.of());
+  }
+
+  private void serveAsMemberOn(String claim, Health health) {
+    views.pod = Optional.empty();
+    views.claims = Map.of("solo-0-data", pvc(claim, BEFORE));
+    views.runPod();
+    views.agentReports(health);
+    views.unit.setStatus(views.status());
   }
 
   /** Someone has removed the finalizer from the PVC of a running Pod. */

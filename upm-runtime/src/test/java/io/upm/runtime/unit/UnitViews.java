@@ -67,6 +67,7 @@ public final class UnitViews {
   List<GrpcCall> restores = List.of();
   public AgentImage agentImage = new AgentImage("upm-agent:1", true);
   Optional<Backup> backup = Optional.empty();
+  List<Health> copies = List.of();
   ContainerFindings container = ContainerFindings.NONE;
   private Optional<AgentView.EngineRun> run = Optional.empty();
   Instant now = NOW;
@@ -85,6 +86,7 @@ public final class UnitViews {
         agent,
         agentImage,
         backup,
+        copies,
         now);
   }
 

@@ -69,6 +69,21 @@ public record Health(
    */
   public static final String MINIMUM_MEMORY = "minimumMemory";
 
+  /**
+   * The fact with which a member of a topology says whether its volume has the topology's data:
+   * {@code true}, or {@code false} while it has started empty and received nothing. Once it was
+   * true, the host starts the unit on an empty volume only if one of its {@linkplain
+   * io.upm.spi.EnginePlugin#copies copies} has the data, or if the user accepts the loss. Report it
+   * with every probe, or never if the topology itself waits after such a loss.
+   */
+  public static final String HAS_DATA = "hasData";
+
+  /**
+   * The fact that is present if a unit may go on without the data that it has lost. The host adds
+   * it to a topology's node from the user's consent until the unit {@linkplain #HAS_DATA has data}.
+   */
+  public static final String DATA_LOSS_ACCEPTED = "dataLossAccepted";
+
   /** In {@linkplain #ADVICE advice}, the host replaces this with the name of the Pod's node. */
   public static final String NODE_NAME = "{node}";
 
