@@ -1,4 +1,5 @@
-# Three Redis units, each with a Sentinel in its Pod. Clients ask the Sentinels (sessions-headless-svc:26379) for "sessions".
+# Three Redis units, each with a Sentinel in its Pod. Clients ask the Sentinels (sessions-headless-svc:26379) for "sessions",
+# with TLS and the CA in the Secret sessions-ca-cert.
 # UPM generates the passwords in the Secret sessions-secret, with one key for each user.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet

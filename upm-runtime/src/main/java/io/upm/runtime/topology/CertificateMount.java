@@ -1,6 +1,5 @@
 package io.upm.runtime.topology;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The certificate of a unit's server.
  *
  * @param secret the name of the Secret that its Pod mounts
- * @param tlsRequired whether the Unit has the parameter {@code require_tls} turned on
+ * @param tlsRequired whether the Unit has {@code require_tls} or {@code peer_tls} turned on
  */
 record CertificateMount(String secret, boolean tlsRequired) {
   /** These annotations exist only in the caches, which keep no specs. */
@@ -42,8 +41,9 @@ record CertificateMount(String secret, boolean tlsRequired) {
       return Map.of();
     }
     var annotations = new HashMap<>(cachedAnnotations(spec.template().spec()));
-    JsonNode required = spec.parameters().get(SslMode.PARAMETER);
-    if (required != null && required.asText().strip().matches("(?i)on|yes|true|1")) {
+    if (Stream.of(SslMode.PARAMETER, "peer_tls")
+        .flatMap(name -> Stream.ofNullable(spec.parameters().get(name)))
+        .anyMatch(value -> value.asText().strip().matches("(?i)on|yes|true|1"))) {
       annotations.put(TLS_REQUIRED, "");
     }
     return annotations;

@@ -9,7 +9,8 @@ import java.util.Objects;
  * @param secret the name of the Secret with its certificate, which the units of a set share
  * @param cas the CAs of that Secret as last known: DER in base64, separated by commas
  * @param directory the path of that Secret in the node's container
- * @param required whether its Unit has the parameter {@code require_tls} turned on
+ * @param required whether UPM must use TLS, because its Unit has the parameter {@code require_tls}
+ *     or {@code peer_tls} turned on
  */
 public record NodeTls(String secret, String cas, String directory, boolean required) {
   /** The key of a certificate's Secret that requests verification. */

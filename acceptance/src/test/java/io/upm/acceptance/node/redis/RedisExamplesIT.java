@@ -82,8 +82,8 @@ class RedisExamplesIT {
                 "redis",
                 "/bin/sh",
                 "-c",
-                "REDISCLI_AUTH=change-me-2 redis-cli -p 26379 SENTINEL get-master-addr-by-name"
-                    + " sessions"))
+                "REDISCLI_AUTH=change-me-2 redis-cli --tls --cacert /CERT_MOUNT/ca.crt -p 26379"
+                    + " SENTINEL get-master-addr-by-name sessions"))
         .map(answer -> answer.replaceFirst("(?s)\\..*", ""))
         .collect(Collectors.toSet());
   }
@@ -154,7 +154,7 @@ class RedisExamplesIT {
     cluster.edit("UnitSet", "cart", spec -> spec.remove("unitService"));
     cluster.await(
         "the servers name Pods",
-        () -> redis(cluster, "cart", "echo CLUSTER SLOTS").contains(cluster.podAddress("cart-0")));
+        () -> redis(cluster, "cart", "echo CLUSTER SLOTS").contains("cart-0.cart-headless-svc"));
     cluster.awaitData("all acknowledged keys are there", () -> holdsAll(cluster, "cart"));
   }
 

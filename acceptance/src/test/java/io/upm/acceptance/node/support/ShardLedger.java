@@ -45,12 +45,24 @@ record ShardLedger(String host, String password) implements Ledger {
       jedis.zcard(RedisLedger.NUMBERS);
       return jedis;
     } catch (JedisMovedDataException e) {
-      jedis.close();
-      return connect(e.getTargetNode(), config);
+      try (jedis) {
+        return connect(withAddress(e.getTargetNode(), jedis.clusterNodes()), config);
+      }
     } catch (JedisException e) {
       jedis.close();
       throw e;
     }
+  }
+
+  /** The tests run outside Kubernetes, where the Pods' host names don't resolve. */
+  private static HostAndPort withAddress(HostAndPort target, String nodes) {
+    return nodes
+        .lines()
+        .map(line -> line.split(" ", 3)[1])
+        .filter(address -> address.contains("," + target.getHost()))
+        .map(address -> new HostAndPort(address.replaceFirst(":\\d+@.*", ""), target.getPort()))
+        .findFirst()
+        .orElse(target);
   }
 
   /** Returns the name of the unit that serves the hash slot of the numbers. */

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis;
 
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.Port;
@@ -13,8 +14,10 @@ final class RedisConnection {
   static ConnectionProfile profile(ConnectionRequest request) {
     boolean required = request.isEnabled("require_tls");
     boolean cluster = RedisEngine.isCluster(request.mode());
-    // Redis Cluster 7.0 redirects a TLS client to the plain port, unless that port is closed.
-    boolean tls = required || (request.hasCertificate() && !cluster);
+    // Redis Cluster 7.0 redirects a TLS client to the plain port, unless its bus uses TLS.
+    boolean tls =
+        required
+            || (request.hasCertificate() && (!cluster || request.isEnabled(PeerTls.PARAMETER)));
     Port port = tls ? RedisEngine.TLS : RedisEngine.REDIS;
     var entries = new HashMap<String, String>();
     entries.put(ConnectionProfile.URI, (tls ? "rediss://" : "redis://") + request.address(port));

@@ -21,7 +21,7 @@ public final class RedisEngine {
   /** The port at which clients ask a Sentinel for the source. */
   public static final Port SENTINEL = new Port("sentinel", 26_379, false);
 
-  /** The cluster bus port, which has no authentication. */
+  /** The cluster bus port. Only certificates authenticate its peers. */
   public static final Port BUS = new Port("redis-bus", 16_379, false);
 
   public static final String DATA = "data";

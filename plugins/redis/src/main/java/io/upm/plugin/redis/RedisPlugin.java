@@ -1,5 +1,6 @@
 package io.upm.plugin.redis;
 
+import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
@@ -7,6 +8,7 @@ import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.action.RedisSnapshot;
+import io.upm.plugin.redis.activity.PlainSentinelClients;
 import io.upm.plugin.redis.activity.RedisSessionSignals;
 import io.upm.plugin.redis.backup.ClusterBackup;
 import io.upm.plugin.redis.backup.RedisBackup;
@@ -35,6 +37,7 @@ import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
@@ -44,6 +47,7 @@ import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -138,6 +142,11 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<RevisedDefault> revisedDefaults() {
+    return RedisRevisedDefaults.all();
+  }
+
+  @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(RedisConnection.profile(request));
   }
@@ -173,6 +182,7 @@ public final class RedisPlugin implements EnginePlugin {
     return List.of(
         new RedisSetVariable(),
         SessionAction.terminate(RedisSessionSignals::terminate),
+        new AffectedClients(Map.of(RedisRevisedDefaults.PEER_TLS, PlainSentinelClients::find)),
         new RedisSnapshot(),
         new ApplyAclUser(),
         new DropAclUser(),

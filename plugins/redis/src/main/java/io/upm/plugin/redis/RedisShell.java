@@ -1,5 +1,6 @@
 package io.upm.plugin.redis;
 
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.Instance;
@@ -78,13 +79,13 @@ final class RedisShell {
             Map.of("password", login.password().reveal() + "\n"));
   }
 
-  /** A cluster's redirections need TCP. They name the TLS ports only if TLS is required. */
+  /** A cluster's redirections need TCP. They name the TLS ports only if the bus uses TLS. */
   private static String connectionOptions(ShellRequest request) {
     Instance instance = request.instance();
     if (!RedisEngine.isCluster(instance.mode())) {
       return "-s \"$REDIS_SOCKET\"";
     }
-    return request.isEnabled("require_tls")
+    return request.isEnabled("require_tls") || request.isEnabled(PeerTls.PARAMETER)
         ? "-c --tls --cacert \"%s/ca.crt\" -p %d"
             .formatted(instance.layout().volumeOrData("certificate"), RedisEngine.tlsPort(instance))
         : "-c -p " + RedisEngine.port(instance);

@@ -30,6 +30,19 @@ class RedisConnectionTest {
   }
 
   @Test
+  void aClusterWithTlsOnItsBusPointsClientsToTls() {
+    ConnectionProfile profile =
+        RedisConnection.profile(
+            new ConnectionRequest(
+                "db", Map.of(), "cluster", Map.of("peer_tls", "ON"), true, "admin", ""));
+
+    assertThat(profile.entries())
+        .containsEntry(ConnectionProfile.URI, "rediss://db:6380")
+        .containsEntry("cluster.nodes", "db:6380");
+    assertThat(profile.requiresTls()).isFalse();
+  }
+
+  @Test
   void sentinelsAreReachedWithoutTls() {
     ConnectionProfile profile =
         RedisConnection.sentinelProfile(

@@ -46,6 +46,11 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
 
   @Override
   public ActionResult run(BackupParameters parameters, ActionContext context) {
+    if (RedisEngine.isCluster(context.instance().mode())) {
+      throw PluginException.user(
+          "UnitSet %s is a Redis Cluster, so this backup would have the keys of only one shard. Use the action %s."
+              .formatted(context.instance().identity().set(), ClusterBackup.NAME));
+    }
     refuseIncompleteData(context);
     try (NewBackup backup = begin(parameters, context)) {
       RedisInfo info = RedisSnapshot.write(context);

@@ -7,8 +7,17 @@ import java.util.List;
  * One line of {@code CLIENT LIST}.
  *
  * @param lastCommand the command that it is running, or ran last, in lower case
+ * @param host the address that it connects from, without the port
+ * @param localAddress the server's address and port that it is connected to
  */
-public record ConnectedClient(String id, String name, String flags, String lastCommand) {
+public record ConnectedClient(
+    String id,
+    String name,
+    String flags,
+    String lastCommand,
+    String user,
+    String host,
+    String localAddress) {
   /** Lists the server's clients. */
   public static List<ConnectedClient> list(RedisSession session) throws RedisFailure {
     return session.call("CLIENT", "LIST").lines().map(ConnectedClient::parse).toList();
@@ -24,7 +33,10 @@ public record ConnectedClient(String id, String name, String flags, String lastC
         fields.getOrDefault("id", ""),
         fields.getOrDefault("name", ""),
         fields.getOrDefault("flags", ""),
-        fields.getOrDefault("cmd", ""));
+        fields.getOrDefault("cmd", ""),
+        fields.getOrDefault("user", ""),
+        fields.getOrDefault("addr", "").replaceFirst(":\\d+$", ""),
+        fields.getOrDefault("laddr", ""));
   }
 
   /**
@@ -44,6 +56,11 @@ public record ConnectedClient(String id, String name, String flags, String lastC
   /** Whether it is an application that waits for a reply or for messages. */
   public boolean isWaitingApplication() {
     return (isBlocked() || flags.contains("P")) && !name.startsWith("sentinel-");
+  }
+
+  /** Whether it is a replica, a source or a Sentinel. */
+  public boolean isPeer() {
+    return flags.contains("S") || flags.contains("M") || name.startsWith("sentinel-");
   }
 
   /** A replica's source counts as blocked during a pause. */

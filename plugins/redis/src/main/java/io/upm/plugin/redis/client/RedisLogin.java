@@ -1,8 +1,9 @@
 package io.upm.plugin.redis.client;
 
+import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.plugin.redis.config.RequiredTls;
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
@@ -30,7 +31,7 @@ public record RedisLogin(String host, int port, String user, Password password, 
         RedisEngine.port(instance),
         user,
         password,
-        new TlsAccess(RedisEngine.tlsPort(instance), RequiredTls.isActive(instance)));
+        new TlsAccess(RedisEngine.tlsPort(instance), PeerTls.isActive(instance)));
   }
 
   /**
@@ -43,10 +44,18 @@ public record RedisLogin(String host, int port, String user, Password password, 
     return local(instance, user, requirePassword(user, accounts));
   }
 
-  /** Returns the same login, whose TLS connections verify the other units of the set. */
+  /** Returns the same login for the other units of the set, with verified TLS if they use it. */
   public RedisLogin verifyingPeers(Instance instance) {
+    boolean required =
+        tls.required()
+            || (!PeerTls.isAllOrNothing(instance.mode())
+                && CertificateFiles.of(instance).isPresent());
     return new RedisLogin(
-        host, port, user, password, tls.verifiedWith(PeerVerification.peerCas(instance)));
+        host,
+        port,
+        user,
+        password,
+        new TlsAccess(tls.port(), required, PeerVerification.peerCas(instance)));
   }
 
   /** Returns the same login for another port of the host. */

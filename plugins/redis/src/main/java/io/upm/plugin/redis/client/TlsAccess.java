@@ -6,7 +6,7 @@ import io.upm.plugin.kit.client.ReportedCas;
  * How UPM reaches a server or Sentinel that accepts only TLS.
  *
  * @param port its TLS port; 0 if it has none
- * @param required whether it is known to accept only TLS. Otherwise the plain port is tried first
+ * @param required whether only TLS may be used. Otherwise the plain port is tried first
  * @param cas the CAs with which a TLS connection verifies it
  */
 public record TlsAccess(int port, boolean required, ReportedCas cas) {

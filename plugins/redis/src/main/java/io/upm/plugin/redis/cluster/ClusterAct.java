@@ -67,7 +67,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
 
   @Override
   protected RedisSession connect(Node node) throws RedisFailure {
-    return RedisLogins.session(node, credential, TIMEOUT);
+    return RedisLogins.clusterSession(node, credential, TIMEOUT);
   }
 
   @Override
@@ -237,7 +237,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
 
   private boolean forget(Node node, String id) throws RedisFailure {
     try (RedisSession session =
-        RedisLogins.session(node, credential, ClusterObserve.REPLY_TIMEOUT)) {
+        RedisLogins.clusterSession(node, credential, ClusterObserve.REPLY_TIMEOUT)) {
       ClusterMemberState state = ClusterObserve.state(session);
       boolean knows = state.peer(id).isPresent();
       if (knows) {

@@ -63,7 +63,7 @@ final class ClusterDecide {
     if (!situation.unknown().isEmpty() || groups.isEmpty()) {
       return Optional.of(situation.awaitFirstSight("start it, or remove it from the spec"));
     }
-    return situation.facts().isBootstrapped()
+    return situation.facts().isBootstrapped() && situation.observation().lossAccepted().isEmpty()
         ? Optional.of(
             situation.waitFor(
                 "the servers have their data again. The cluster existed before, but no"
@@ -87,6 +87,7 @@ final class ClusterDecide {
             () -> ClusterJoining.next(cluster),
             () -> ExternalAnnouncements.next(cluster),
             () -> ShardRoles.next(cluster),
+            () -> NodeRemoval.forgetLostMaster(cluster),
             () -> SlotDistribution.next(cluster),
             () -> NodeRemoval.next(cluster),
             () -> ReplacedMaster.next(cluster),

@@ -12,16 +12,19 @@ import java.util.Set;
  * @param servers each server's state, or the reason why it is unknown, by name
  * @param blockedSlots the slots that can't be migrated for now, with the reasons
  * @param killable the hung servers whose agent can kill them
+ * @param lossAccepted the servers that may go on without the data that they have lost
  */
 public record ClusterObservation(
     Instant at,
     Map<String, Reading<ClusterMemberState>> servers,
     Map<Integer, String> blockedSlots,
-    Set<String> killable) {
+    Set<String> killable,
+    Set<String> lossAccepted) {
   public ClusterObservation {
     servers = Map.copyOf(servers);
     blockedSlots = Map.copyOf(blockedSlots);
     killable = Set.copyOf(killable);
+    lossAccepted = Set.copyOf(lossAccepted);
   }
 
   /** Creates an observation in which no server can be killed. */
@@ -29,7 +32,7 @@ public record ClusterObservation(
       Instant at,
       Map<String, Reading<ClusterMemberState>> servers,
       Map<Integer, String> blockedSlots) {
-    this(at, servers, blockedSlots, Set.of());
+    this(at, servers, blockedSlots, Set.of(), Set.of());
   }
 
   /** Creates an observation without blocked slots. */

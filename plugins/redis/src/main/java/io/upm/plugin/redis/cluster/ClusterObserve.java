@@ -4,6 +4,7 @@ import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.replication.HungServer;
 import io.upm.plugin.redis.replication.RedisLogins;
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads the state of all servers in parallel. */
@@ -34,17 +36,20 @@ final class ClusterObserve {
         servers.values().stream()
             .flatMap(reading -> reading.value().map(ClusterMemberState::id).stream())
             .toList();
-    Set<String> killable =
-        nodes.all().stream()
-            .filter(HungServer::canBeKilled)
-            .map(Node::name)
-            .collect(Collectors.toSet());
     return new ClusterObservation(
-        nodes.now(), servers, blockedSlots.of(ids, nodes.now()), killable);
+        nodes.now(),
+        servers,
+        blockedSlots.of(ids, nodes.now()),
+        namesWhere(nodes, HungServer::canBeKilled),
+        namesWhere(nodes, node -> node.fact(Health.DATA_LOSS_ACCEPTED).isPresent()));
+  }
+
+  private static Set<String> namesWhere(Nodes nodes, Predicate<Node> condition) {
+    return nodes.all().stream().filter(condition).map(Node::name).collect(Collectors.toSet());
   }
 
   static ClusterMemberState read(Node node, Credential credential) throws RedisFailure {
-    try (RedisSession session = RedisLogins.session(node, credential, REPLY_TIMEOUT)) {
+    try (RedisSession session = RedisLogins.clusterSession(node, credential, REPLY_TIMEOUT)) {
       return state(session);
     }
   }

@@ -29,6 +29,40 @@ final class NodeRemoval {
         : Optional.empty();
   }
 
+  /**
+   * Frees the slots of a master that was lost with all its replicas, once that loss is accepted.
+   * Every server has answered with another node ID, so it can't come back.
+   */
+  static Optional<Decision> forgetLostMaster(ClusterView cluster) {
+    ClusterSituation situation = cluster.situation();
+    if (situation.observation().lossAccepted().isEmpty()
+        || !situation.unknown().isEmpty()
+        || !cluster.allMembersJoined()) {
+      return Optional.empty();
+    }
+    var removal = new NodeRemoval(cluster);
+    return cluster.table().owners().stream()
+        .filter(id -> situation.withId(id).isEmpty())
+        .filter(id -> !situation.any(server -> server.state().isReplicaOf(id)))
+        .filter(removal::hasFailed)
+        .findFirst()
+        .flatMap(id ->
+            removal
+                .peerThatKnows(id)
+                .map(peer ->
+                    forget(
+                        peer,
+                        id,
+                        "the loss of slots %s was accepted".formatted(cluster.table().of(id)))));
+  }
+
+  /** A master that the spec doesn't list may still be running. */
+  private boolean hasFailed(String id) {
+    return remaining.stream()
+        .flatMap(server -> server.state().peer(id).stream())
+        .noneMatch(ClusterPeer::connected);
+  }
+
   private Optional<Decision> forgetRemovedServer() {
     // An unreachable owner may have begun to migrate a slot to the server.
     if (cluster.table().owners().stream().anyMatch(id -> cluster.reachable(id).isEmpty())) {

@@ -69,10 +69,14 @@ public record ShardMaster(String host, String id, String slots) {
 
   /** An unreachable unit knows no nodes. */
   private static List<ClusterPeer> readNodes(Peer peer, RedisLogin login) {
+    return ClusterPeer.parseAll(readNodesText(peer, login));
+  }
+
+  static String readNodesText(Peer peer, RedisLogin login) {
     try (RedisSession session = RedisSession.open(login.at(peer.host(), login.port()), TIMEOUT)) {
-      return ClusterPeer.parseAll(session.call("CLUSTER", "NODES"));
+      return session.call("CLUSTER", "NODES");
     } catch (RedisFailure e) {
-      return List.of();
+      return "";
     }
   }
 }

@@ -47,12 +47,7 @@ public final class RedisConfig implements ConfigRenderer {
             values -> StringParameterRules.check(instance.version(), values))
         .then(() -> new RedisSizing(instance, input.parameters()).problems())
         .socket(RedisDataLayout.of(instance).socket())
-        .require(
-            !RequiredTls.isRequested(input.parameters())
-                || instance.layout().volumes().containsKey("certificate"),
-            "spec.parameters." + RequiredTls.PARAMETER,
-            input.parameters().getOrDefault(RequiredTls.PARAMETER, ""),
-            "off, because the UnitSet has no certificate; set spec.tls.enabled to true first")
+        .then(() -> missingCertificate(input))
         .require(
             Set.of("", RedisEngine.MODULES_OF_IMAGE, RedisEngine.NO_MODULES).contains(modules),
             "spec.env." + RedisEngine.MODULES,
@@ -62,6 +57,18 @@ public final class RedisConfig implements ConfigRenderer {
         .problems();
   }
 
+  private static List<Problem> missingCertificate(ConfigInput input) {
+    return RedisParameters.OF_UPM.stream()
+        .filter(name -> RequiredTls.isOn(input.parameters(), name))
+        .filter(_ -> !input.instance().layout().volumes().containsKey("certificate"))
+        .map(name ->
+            new Problem(
+                "spec.parameters." + name,
+                input.parameters().getOrDefault(name, ""),
+                "off, because the UnitSet has no certificate; set spec.tls.enabled to true first"))
+        .toList();
+  }
+
   @Override
   public List<ConfigFile> render(ConfigInput input) {
     Instance instance = input.instance();
@@ -69,8 +76,9 @@ public final class RedisConfig implements ConfigRenderer {
     values.put("unit", instance.identity().unit());
     values.put("host", ConfWord.of(instance.identity().host()));
     boolean tlsOnly = RequiredTls.isRequested(input.parameters());
-    boolean peersUseTls = tlsOnly && RequiredTls.appliesToPeers(instance.mode());
-    values.put("require_tls", input.parameters().getOrDefault(RequiredTls.PARAMETER, "").strip());
+    boolean peersUseTls = PeerTls.isRequested(instance.mode(), input.parameters());
+    RedisParameters.OF_UPM.forEach(
+        name -> values.put(name, input.parameters().getOrDefault(name, "").strip()));
     values.put("peers_use_tls", peersUseTls);
     values.put("plain_port", tlsOnly ? 0 : RedisEngine.port(instance));
     values.put(
@@ -103,7 +111,7 @@ public final class RedisConfig implements ConfigRenderer {
     }
     settings.putAll(new RedisSizing(input.instance(), input.parameters()).values());
     settings.putAll(input.parameters());
-    settings.remove(RequiredTls.PARAMETER);
+    RedisParameters.OF_UPM.forEach(settings::remove);
     var lines = new TreeMap<String, String>();
     settings.forEach((name, value) ->
         lines.put(

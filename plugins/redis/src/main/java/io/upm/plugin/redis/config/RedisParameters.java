@@ -16,17 +16,20 @@ public final class RedisParameters {
 
   private static final List<Parameter> VALKEY = ValkeyParameters.derivedFrom(ALL);
 
+  /** The parameters that are no settings of Redis. */
+  static final List<String> OF_UPM = List.of(RequiredTls.PARAMETER, PeerTls.PARAMETER);
+
   private RedisParameters() {}
 
   /** Returns the listed settings of Redis itself. */
   public static ParameterCatalog of(EngineVersion version) {
     return ParameterCatalog.of(
         OpenParameters.listed(open(version)).stream()
-            .filter(parameter -> !parameter.name().equals(RequiredTls.PARAMETER))
+            .filter(parameter -> !OF_UPM.contains(parameter.name()))
             .toList());
   }
 
-  /** Returns everything that users may set, including UPM's own parameter and the wildcard. */
+  /** Returns everything that users may set, including UPM's own parameters and the wildcard. */
   public static ParameterCatalog open(EngineVersion version) {
     return ParameterCatalog.of(
         table(version).stream().filter(parameter -> parameter.served().by(version)).toList());

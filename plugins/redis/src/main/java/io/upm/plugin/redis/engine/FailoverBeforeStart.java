@@ -172,8 +172,10 @@ public final class FailoverBeforeStart {
   }
 
   private RedisSession session(Replica replica) throws RedisFailure {
+    // From 7.2 on, nodes.conf has the plain port even if it is closed.
+    int port = replica.port() == 0 ? localLogin.port() : replica.port();
     return RedisSession.open(
-        localLogin.verifyingPeers(instance).at(replica.host(), replica.port()), REPLY_TIMEOUT);
+        localLogin.verifyingPeers(instance).at(replica.host(), port), REPLY_TIMEOUT);
   }
 
   /**

@@ -228,7 +228,10 @@ final class NewerFormatFiles {
       return;
     }
     RedisLogin own = RedisLogin.administrator(instance, accounts);
-    RedisLogin source = own.at(info.get("master_host"), (int) info.number("master_port"));
+    int port = (int) info.number("master_port");
+    RedisLogin source =
+        (port == own.tls().port() ? own.verifyingPeers(instance) : own)
+            .at(info.get("master_host"), port);
     try (RedisSession session = RedisSession.open(source, REPLY_TIMEOUT)) {
       String runId = session.info().get("run_id");
       if (Files.readAllLines(unreadable.resolve(DONORS_FILE)).contains(runId)) {

@@ -39,7 +39,7 @@ public final class RedisHealthFacts {
   /** Is {@code no} on a replica that has missed a ping from its source. */
   public static final String SOURCE_PINGS = "sourceHeard";
 
-  /** The TLS port of a server whose plain port is closed. */
+  /** The TLS port of a server at which the runtime must log in. */
   public static final String REQUIRED_TLS_PORT = "requiredTlsPort";
 
   /** Digests of the CAs that the server trusts, separated by commas. */

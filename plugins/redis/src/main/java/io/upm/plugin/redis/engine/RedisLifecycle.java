@@ -14,7 +14,6 @@ import io.upm.plugin.redis.account.RedisLivePasswords;
 import io.upm.plugin.redis.activity.RedisActivity;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
-import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.plugin.redis.importing.ImportHold;
 import io.upm.plugin.redis.importing.ImportRelay;
 import io.upm.plugin.redis.live.LiveSettings;
@@ -104,8 +103,8 @@ public final class RedisLifecycle implements EngineLifecycle {
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
     databases.check(instance, candidate);
-    RequiredTls.checkChange(instance, candidate);
     RedisTls.requireCertificate(instance, candidate);
+    new PeerTlsChange(instance, accounts).check(candidate);
     unlistedSettings.run(instance, candidate);
     return Optional.empty();
   }
@@ -135,6 +134,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     lines.addAll(tls.lines(instance));
     lines.addAll(modules.lines(instance));
     lines.addAll(persistence.lines(instance));
+    lines.addAll(NewVolume.lines(instance));
     lines.addAll(databases.lines(instance));
     lines.addAll(LiveSettings.minimumClients(instance.layout().config()));
     lines.addAll(AnnouncedAddress.lines(instance));
@@ -202,7 +202,8 @@ public final class RedisLifecycle implements EngineLifecycle {
             aclUpgrade.onServerProbe(
                 instance, importRelay.maintain(instance, accounts, probe.run(instance))),
             new AdministratorLoginCheck(instance, accounts)::run);
-    return tls.addFacts(instance, health.ready() ? tls.refresh(instance, health) : health);
+    return NewVolume.addFacts(
+        instance, tls.addFacts(instance, health.ready() ? tls.refresh(instance, health) : health));
   }
 
   @Override

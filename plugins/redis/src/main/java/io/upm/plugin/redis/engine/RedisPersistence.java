@@ -119,7 +119,7 @@ final class RedisPersistence {
   private void maintainWithRole(Instance instance, RedisInfo info)
       throws RedisFailure, IOException {
     RedisDataLayout layout = RedisDataLayout.of(instance);
-    Files.deleteIfExists(layout.newVolumeMarker());
+    NewVolume.endOnceFilled(instance, accounts, info);
     Files.deleteIfExists(layout.readUntilMarker());
     if (info.is("master_link_status", "up")) {
       NewerFormatFiles.deleteAfterResync(instance, accounts, info);

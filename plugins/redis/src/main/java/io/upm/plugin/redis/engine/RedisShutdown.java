@@ -73,7 +73,7 @@ final class RedisShutdown {
   /** The replica with the highest offset; empty if this server is a replica. */
   private static Optional<RedisLogin> bestReplica(
       RedisInfo info, Instance instance, Accounts accounts) {
-    RedisLogin local = RedisLogin.administrator(instance, accounts);
+    RedisLogin local = RedisLogin.administrator(instance, accounts).verifyingPeers(instance);
     return info.values().entrySet().stream()
         .filter(entry -> info.is("role", "master") && entry.getKey().matches("slave\\d+"))
         .map(Map.Entry::getValue)

@@ -4,17 +4,20 @@ import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PeerVerification;
+import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.config.ConfFile;
 import io.upm.plugin.redis.config.ConfWord;
-import io.upm.plugin.redis.config.RequiredTls;
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +66,7 @@ final class RedisTls {
     lines.addAll(certificateLines(files.get()));
     // The default certificate must not change the redirections of clients that don't use TLS.
     if (RedisEngine.isCluster(instance.mode())
-        && (RequiredTls.isActive(instance) || !CertificateAuthorities.isIssuedByUpm(files.get()))
+        && (PeerTls.isActive(instance) || !CertificateAuthorities.isIssuedByUpm(files.get()))
         && ConfFile.readFrom(instance.layout().config()).find(ENDPOINT_TYPE).isEmpty()) {
       lines.add(ENDPOINT_TYPE + " hostname");
     }
@@ -98,12 +101,13 @@ final class RedisTls {
   static void requireCertificate(Instance instance, Path configuration) {
     boolean hasPeers =
         RedisEngine.replicates(instance.mode()) || RedisEngine.isCluster(instance.mode());
-    if (RequiredTls.isIn(configuration)
+    if (PeerTls.isIn(configuration)
         && LastGoodCertificate.of(instance)
             .filter(files -> !hasPeers || !CertificateAuthorities.digests(files).isEmpty())
             .isEmpty()) {
       throw PluginException.user(
-          "spec.parameters.require_tls needs tls.crt, tls.key and ca.crt in the certificate's Secret. Add them, or remove the parameter.");
+          "require_tls and peer_tls need tls.crt, tls.key and ca.crt in the certificate's Secret."
+              + " Add them, or set both to off in spec.parameters.");
     }
   }
 
@@ -113,10 +117,24 @@ final class RedisTls {
     Health described =
         digests.isEmpty() ? health : health.withFact(RedisHealthFacts.AUTHORITIES, digests);
     described = PeerVerification.addFacts(instance, described, Instant.now());
-    return RequiredTls.isActive(instance)
+    return PeerTls.isActive(instance) || offersTlsToRuntime(instance)
         ? described.withFact(
             RedisHealthFacts.REQUIRED_TLS_PORT, String.valueOf(RedisEngine.tlsPort(instance)))
         : described;
+  }
+
+  /**
+   * A cluster member answers a TLS client with TLS ports, and a Sentinel has only one port. So in
+   * those modes, the runtime connects as the peers do.
+   */
+  private static boolean offersTlsToRuntime(Instance instance) {
+    try {
+      return !PeerTls.isAllOrNothing(instance.mode())
+          && Files.readAllLines(RedisDataLayout.of(instance).start())
+              .contains("tls-port " + RedisEngine.tlsPort(instance));
+    } catch (IOException notStarted) {
+      return false;
+    }
   }
 
   /** Makes the server reload the certificate if its files have changed. */

@@ -9,7 +9,7 @@ import io.upm.plugin.redis.account.ManagedUsers;
 import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
-import io.upm.plugin.redis.config.RequiredTls;
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.plugin.redis.sentinel.SentinelConfig;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.Password;
@@ -59,7 +59,23 @@ final class SentinelProcess {
 
   /** Starts a Sentinel in a server's Pod. */
   ProcessSpec start() {
-    return start(savedLines -> savedLines);
+    return start(this::withCurrentPorts);
+  }
+
+  /** When TLS between peers is turned on or off, the known servers move to their other port. */
+  private List<String> withCurrentPorts(List<String> savedLines) {
+    boolean usesTls = PeerTls.isActive(instance);
+    if (savedLines.contains("tls-replication yes") == usesTls) {
+      return savedLines;
+    }
+    int plain = RedisEngine.port(instance);
+    int tls = RedisEngine.tlsPort(instance);
+    String server = "^(sentinel (?:monitor|known-replica) \\S+ \\S+) %d\\b";
+    return savedLines.stream()
+        .map(line ->
+            line.replaceFirst(
+                server.formatted(usesTls ? plain : tls), "$1 " + (usesTls ? tls : plain)))
+        .toList();
   }
 
   /**
@@ -99,7 +115,7 @@ final class SentinelProcess {
     try {
       OwnerOnly.directory(directory);
       OwnerOnly.write(directory.resolve(USERS), new ManagedUsers(instance, accounts).ofSentinel());
-      if (RequiredTls.isActive(instance)) {
+      if (PeerTls.isActive(instance)) {
         new SentinelCertificate(instance, accounts).recordStart();
       }
       Path file = directory.resolve(FILE);
@@ -141,7 +157,7 @@ final class SentinelProcess {
                 "sentinel sentinel-pass " + password));
     lines.addAll(
         0,
-        RequiredTls.isActive(instance)
+        PeerTls.isActive(instance)
             ? RedisTls.sentinelLines(instance)
             : List.of("port " + RedisEngine.sentinelPort(instance)));
     for (String line : savedLines) {

@@ -24,11 +24,36 @@ public final class RedisLogins {
 
   private RedisLogins() {}
 
-  /** Logs in to a node's server. One that UPM doesn't run is reached only without TLS. */
+  /**
+   * Logs in to a source or replica. If its set verifies certificates, a missing report is no reason
+   * to use the plain port.
+   */
   public static RedisSession session(Node server, Credential credential, Duration timeout)
       throws RedisFailure {
-    TlsAccess tls =
+    Optional<Integer> tlsPort =
         requiredTlsPort(server)
+            .or(() ->
+                Optional.of(RedisEngine.TLS.number())
+                    .filter(_ -> isUnreported(server) && ReportedCas.of(server).isPresent()));
+    return session(server, tlsPort, credential, timeout);
+  }
+
+  /** Logs in to a cluster member as its peers do, because it answers with ports of that kind. */
+  public static RedisSession clusterSession(Node member, Credential credential, Duration timeout)
+      throws RedisFailure {
+    return session(member, requiredTlsPort(member), credential, timeout);
+  }
+
+  private static boolean isUnreported(Node node) {
+    return node.fact(RedisHealthFacts.RUN_ID).isEmpty();
+  }
+
+  /** A server that UPM doesn't run is reached only without TLS. */
+  private static RedisSession session(
+      Node server, Optional<Integer> tlsPort, Credential credential, Duration timeout)
+      throws RedisFailure {
+    TlsAccess tls =
+        tlsPort
             .map(TlsAccess::requiredAt)
             .orElse(
                 server.managed() ? TlsAccess.possibleAt(RedisEngine.TLS.number()) : TlsAccess.NONE);
@@ -43,10 +68,7 @@ public final class RedisLogins {
   public static RedisSession sessionAt(
       Node node, Endpoint address, Credential credential, Duration timeout) throws RedisFailure {
     boolean required = requiredTlsPort(node).isPresent();
-    boolean unreported =
-        node.managed()
-            && node.attendant().isEmpty()
-            && node.fact(RedisHealthFacts.RUN_ID).isEmpty();
+    boolean unreported = node.managed() && node.attendant().isEmpty() && isUnreported(node);
     return session(
         address,
         required || unreported
@@ -62,8 +84,7 @@ public final class RedisLogins {
         // Without a report, whoever answers on the plain port would get the password.
         .or(() ->
             Optional.of(RedisEngine.TLS.number())
-                .filter(_ ->
-                    node.fact(RedisHealthFacts.RUN_ID).isEmpty() && KnownTls.isRequired(node)));
+                .filter(_ -> isUnreported(node) && KnownTls.isRequired(node)));
   }
 
   /** Logs in with the current password, and falls back to previous ones. */

@@ -167,7 +167,7 @@ public record RedisServerState(
    * @param port the TLS port; 0 if there is none
    * @param hasCa whether it can verify a source's certificate
    * @param used whether it replicates over TLS
-   * @param required whether its plain port is closed
+   * @param required whether its replicas and Sentinels must use the TLS port
    * @param authorities digests of the CAs that it trusts; none if its agent hasn't reported them
    */
   public record Tls(
@@ -185,7 +185,9 @@ public record RedisServerState(
           !settings.getOrDefault("tls-ca-cert-file", "").isEmpty(),
           settings.getOrDefault(REPLICATION, "no").equals("yes"),
           // INFO shows the TLS port only if there is no plain one.
-          port > 0 && info.number("tcp_port") == port,
+          port > 0
+              && (info.number("tcp_port") == port
+                  || String.valueOf(port).equals(settings.get(RedisObserve.ANNOUNCED_PORT))),
           Set.of());
     }
 

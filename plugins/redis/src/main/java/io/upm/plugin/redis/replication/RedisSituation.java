@@ -112,9 +112,7 @@ public final class RedisSituation
         : address;
   }
 
-  /**
-   * With {@code require_tls}, the Sentinels in the servers' Pods know each server by its TLS port.
-   */
+  /** With {@code peer_tls}, the Sentinels in the servers' Pods know each server by its TLS port. */
   private Address addressFromSentinel(Address address) {
     boolean tlsPort =
         address.port() == RedisEngine.TLS.number()

@@ -11,6 +11,7 @@ import io.upm.spi.topology.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,24 @@ class ClusterDecideTest {
     model.turn(1);
     assertThat(waiting()).contains("The cluster existed before");
     assertThat(model.slotCounts()).isEmpty();
+
+    model.lossAccepted = Set.copyOf(model.servers.keySet());
+    assertThat(model.settle()).isInstanceOf(Decision.Nothing.class);
+    assertThat(model.slotCounts()).containsExactlyInAnyOrder(5461, 5461, 5462);
+  }
+
+  @Test
+  void reassignsTheSlotsOfALostSlotsOnlyOnceTheLossIsAccepted() {
+    model.settle();
+    model.loseVolume(server(0));
+    model.loseVolume(server(3));
+    model.settle();
+    assertThat(waiting()).contains("which owns slots");
+
+    model.lossAccepted = Set.of("db-0", "db-3");
+
+    assertThat(model.settle()).isInstanceOf(Decision.Nothing.class);
+    assertThat(model.slotCounts()).containsExactlyInAnyOrder(5461, 5461, 5462);
   }
 
   @Test

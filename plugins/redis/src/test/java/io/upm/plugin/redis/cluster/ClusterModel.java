@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  * any of them.
  */
 final class ClusterModel extends Bus {
+  Set<String> lossAccepted = Set.of();
   private static final int TOGETHER = 16;
 
   private final RedisCluster manager = new RedisCluster();
@@ -94,7 +95,7 @@ final class ClusterModel extends Bus {
     manager
         .endpoints(spec)
         .forEach(endpoint -> readings.put(endpoint.name(), read(server(endpoint.name()), now)));
-    return new ClusterObservation(now, readings, held);
+    return new ClusterObservation(now, readings, held, Set.of(), lossAccepted);
   }
 
   /** Returns the spec with a request to rebalance the slots. */

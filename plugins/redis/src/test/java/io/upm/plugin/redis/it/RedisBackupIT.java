@@ -132,6 +132,18 @@ final class RedisBackupIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("images")
+  void refusesABackupOfOnlyOneShard(String image) {
+    try (RedisUnit unit = RedisUnit.running(image, "cluster", 0)) {
+      ActionContext context = new RedisUnitContext(unit).withStore(new FolderStore(unit.box()));
+      var parameters = new BackupParameters("s3://bucket/here", null, null, "none", null);
+
+      assertThatThrownBy(() -> new RedisBackup(Clock.systemUTC()).run(parameters, context))
+          .hasMessageContaining("Use the action cluster-backup");
+    }
+  }
+
   /** A save point or a replica's full sync may have started such a snapshot. */
   @ParameterizedTest
   @MethodSource("images")

@@ -12,6 +12,8 @@ import io.upm.plugin.redis.RedisPlugin;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.client.RedisSockets;
+import io.upm.plugin.redis.client.TlsAccess;
 import io.upm.plugin.redis.replication.RedisLogins;
 import io.upm.spi.Password;
 import io.upm.spi.config.Impact;
@@ -22,6 +24,8 @@ import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeTls;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,9 +38,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Real servers with {@code require_tls} refuse plain clients, and keep working in every mode. */
+/**
+ * Real servers with {@code require_tls} refuse plain clients, those with {@code peer_tls} refuse
+ * plain peers, and both keep working in every mode.
+ */
 final class RequiredTlsIT {
   private static final Map<String, String> REQUIRED = Map.of("require_tls", "ON");
+  private static final Map<String, String> PEER_TLS = Map.of("peer_tls", "ON");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final List<RedisUnit> units = new ArrayList<>();
@@ -116,7 +124,7 @@ final class RequiredTlsIT {
       writer.assertNoConfirmedWriteLost(loop.source(), loop);
     }
     assertThatThrownBy(() -> first.reconfigure(Map.of()))
-        .hasMessageContaining("can't be changed in mode sentinel");
+        .hasMessageContaining("can't be turned off while one of them runs");
 
     await()
         .atMost(RedisUnit.PATIENCE)
@@ -187,6 +195,131 @@ final class RequiredTlsIT {
         .during(Duration.ofSeconds(3))
         .atMost(RedisUnit.PATIENCE)
         .until(() -> units.get(1).call("INFO", "replication").contains("master_link_status:down"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void theRuntimeLogsInWithTlsWithoutAnyParameter(String image) throws Exception {
+    start(1, image, RedisEngine.REPLICATION_MODE, Map.of(), TestCertificate.make(folder));
+    RedisUnit unit = units.getFirst();
+    Files.writeString(unit.certificates().resolve("verify-peers"), "");
+    String cas = ReportedCas.of(unit.node()).encode();
+    Node unreported =
+        new Node(unit.endpoint(), true, Optional.empty())
+            .withTls(new NodeTls("db", cas, "/", /* required= */ false));
+    var admin = new Credential("admin", unit.accounts().password("admin").orElseThrow());
+
+    for (Node node : List.of(unit.node(), unreported)) {
+      try (RedisSession session = RedisLogins.session(node, admin, TIMEOUT)) {
+        assertThat(session.tlsAccess().required()).isTrue();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aClusterAdoptsPeerTlsAndAdmitsOnlyItsOwnServers(String image) throws Exception {
+    start(4, image, RedisEngine.CLUSTER_MODE, Map.of(), TestCertificate.make(folder));
+    var loop = new ClusterLoop(List.copyOf(units));
+    loop.settle(4);
+    RedisUnit first = units.getFirst();
+    first.call("SET", "b", "kept");
+
+    adoptPeerTls();
+    loop.settle(4);
+
+    assertThat(first.call("GET", "b")).isEqualTo("kept");
+    RedisUnit second = units.get(1);
+    try (RedisSession plain = plainSession(second, second.box().port());
+        RedisSession encrypted = tlsSession(second, RedisEngine.tlsPort(second.instance()))) {
+      assertThatThrownBy(() -> plain.call("GET", "b"))
+          .hasMessageEndingWith(":" + first.box().port());
+      assertThatThrownBy(() -> encrypted.call("GET", "b")).hasMessageEndingWith(":6380");
+    }
+    assertThat(units.get(3).call("INFO", "replication"))
+        .contains("master_port:6380", "master_link_status:up");
+
+    first.call("CONFIG", "SET", "loglevel", "verbose");
+    int bus = RedisEngine.busPort(first.instance());
+    start(1, image, RedisEngine.CLUSTER_MODE, Map.of(), TestCertificate.make(folder));
+    start(1, image, RedisEngine.CLUSTER_MODE, PEER_TLS, TestCertificate.make(folder));
+    for (RedisUnit foreign : units.subList(4, 6)) {
+      long refusals = busRefusals(first);
+      foreign.call("CLUSTER", "MEET", first.box().address(), "6380", String.valueOf(bus));
+      await().atMost(RedisUnit.PATIENCE).until(() -> busRefusals(first) > refusals);
+      await().atMost(RedisUnit.PATIENCE).until(() -> knownNodes(foreign) == 1);
+      assertThat(knownNodes(first)).isEqualTo(4);
+    }
+    long refusals = busRefusals(first);
+    assertThatThrownBy(() -> tlsSession(first, bus))
+        .as("TLS without a certificate")
+        .isInstanceOf(RedisFailure.class);
+    await().atMost(RedisUnit.PATIENCE).until(() -> busRefusals(first) > refusals);
+  }
+
+  private static long knownNodes(RedisUnit unit) {
+    return unit.call("CLUSTER", "NODES").lines().count();
+  }
+
+  private static long busRefusals(RedisUnit unit) {
+    return unit.box()
+        .log()
+        .lines()
+        .filter(line -> line.contains("Error accepting cluster"))
+        .count();
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void sentinelsWithPeerTlsAdmitNobodyWithoutALogin(String image) throws Exception {
+    start(3, image, RedisEngine.SENTINEL_MODE, PEER_TLS, TestCertificate.make(folder));
+    var loop = new RedisLoop(units, RedisEngine.SENTINEL_MODE);
+    loop.settle();
+    RedisUnit first = units.getFirst();
+    first.call("SET", "order", "kept");
+    await()
+        .atMost(RedisUnit.PATIENCE)
+        .until(() -> first.sentinel("INFO", "sentinel").contains("slaves=2,sentinels=3"));
+
+    int port = RedisEngine.SENTINEL.number();
+    assertThat(first.sentinel("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "db")).contains("6380");
+    assertThatThrownBy(() -> plainSession(first, port)).isInstanceOf(RedisFailure.class);
+    var anonymous =
+        new RedisLogin(
+            first.box().address(), port, "", Password.of(""), TlsAccess.requiredAt(port));
+    try (Socket socket = new RedisSockets(anonymous, TIMEOUT).open()) {
+      socket.getOutputStream().write("SENTINEL MASTERS\r\n".getBytes(StandardCharsets.US_ASCII));
+      assertThat(socket.getInputStream().readNBytes(7)).asString().isEqualTo("-NOAUTH");
+    }
+    try (RedisSession plain = plainSession(first, first.box().port());
+        RedisWriter writer = new RedisWriter(units)) {
+      assertThat(plain.call("GET", "order")).isEqualTo("kept");
+      failOver(loop, writer);
+      writer.close();
+      writer.assertNoConfirmedWriteLost(loop.source(), loop);
+    }
+    assertThat(first.call("INFO", "replication"))
+        .contains("master_port:" + RedisEngine.tlsPort(loop.source().instance()));
+  }
+
+  /** Does what the agents do on {@code upm adopt-defaults}, {@code stop} and {@code start}. */
+  private void adoptPeerTls() {
+    RedisUnit last = units.getLast();
+    Path candidate = last.render(PEER_TLS, last.instance().layout().data().resolve("candidate"));
+    assertThatThrownBy(() -> last.reconfigure(PEER_TLS)).hasMessageContaining("upm stop db");
+    units.reversed().forEach(RedisUnit::stop);
+    assertThat(last.lifecycle().checkConfig(last.instance(), candidate)).isEmpty();
+    for (RedisUnit unit : units) {
+      unit.configure(PEER_TLS);
+      unit.box().start(unit.lifecycle().start(unit.instance()));
+    }
+  }
+
+  private static RedisSession tlsSession(RedisUnit unit, int port) throws RedisFailure {
+    return RedisSession.open(
+        new RedisLogin(
+            unit.box().address(), port, "default", Password.of("app"), TlsAccess.requiredAt(port)),
+        TIMEOUT);
   }
 
   private void start(

@@ -172,7 +172,7 @@ public final class StandaloneSentinels {
         ? Optional.of(
             situation.waitFor(
                 "%s accepts the Sentinels, which connect without TLS".formatted(source.name()),
-                "remove require_tls from the servers' parameters; or remove spec.sentinel, and use the mode sentinel instead"))
+                "remove require_tls and peer_tls from the servers' parameters; or remove spec.sentinel, and use the mode sentinel instead"))
         : Optional.empty();
   }
 

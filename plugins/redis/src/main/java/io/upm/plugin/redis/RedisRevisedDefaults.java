@@ -1,0 +1,28 @@
+package io.upm.plugin.redis;
+
+import io.upm.plugin.redis.config.PeerTls;
+import io.upm.spi.engine.RevisedDefault;
+import java.util.List;
+import java.util.Map;
+
+/** The defaults that depend on a set's age. Agents use only the names. */
+final class RedisRevisedDefaults {
+  static final String PEER_TLS = "PeerTls";
+
+  private RedisRevisedDefaults() {}
+
+  static List<RevisedDefault> all() {
+    return List.of(
+        new RevisedDefault(
+                PEER_TLS,
+                "Replicas, Sentinels, the cluster bus and UPM use TLS, and so must clients that ask"
+                    + " Sentinels. It needs an outage: run upm stop before you adopt it, and upm"
+                    + " start afterwards.",
+                Map.of(PeerTls.PARAMETER, "ON"))
+            .preventing(
+                "Unless the set has require_tls, passwords and data travel between its units"
+                    + " unencrypted, and any server that reaches the bus can join a cluster.")
+            .inModes(RedisEngine.SENTINEL_MODE, RedisEngine.CLUSTER_MODE)
+            .withCertificate());
+  }
+}

@@ -1,0 +1,63 @@
+package io.upm.plugin.redis.engine;
+
+import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisLogin;
+import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.config.PeerTls;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/**
+ * Refuses to turn TLS between peers on or off while a server of the set runs with the other value.
+ * The units would split into two groups that can't reach each other, and one would replace the
+ * other's sources.
+ */
+record PeerTlsChange(Instance instance, Accounts accounts) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  void check(Path candidate) {
+    boolean desired = PeerTls.isIn(candidate);
+    if (!PeerTls.isAllOrNothing(instance.mode())
+        || Files.notExists(RedisDataLayout.of(instance).configuration())
+        || PeerTls.isActive(instance) == desired) {
+      return;
+    }
+    RedisLogin own = RedisLogin.administrator(instance, accounts);
+    RedisLogin verifying = own.verifyingPeers(instance);
+    Stream<RedisLogin> others =
+        instance.peers().stream()
+            .filter(peer -> !peer.unit().equals(instance.identity().unit()))
+            .map(peer -> verifying.at(peer.host(), own.port()));
+    if (Stream.concat(Stream.of(own), others).anyMatch(server -> runsWithout(server, desired))) {
+      throw PluginException.user(
+          ("TLS between the units can't be turned %1$s while one of them runs, because they would"
+                  + " no longer reach each other. Run \"upm stop %2$s\" and then \"upm start %2$s\","
+                  + " or %3$s.")
+              .formatted(
+                  desired ? "on" : "off",
+                  instance.identity().set(),
+                  desired
+                      ? "set peer_tls and require_tls to off in spec.parameters"
+                      : "keep the certificate and set spec.parameters.peer_tls to on"));
+    }
+  }
+
+  /** An import turns {@code tls-replication} off, so only the announced port shows the value. */
+  private boolean runsWithout(RedisLogin server, boolean desired) {
+    try (RedisSession session = RedisSession.open(server, TIMEOUT)) {
+      return desired
+          != session
+              .pairs("CONFIG", "GET", "replica-announce-port")
+              .containsValue(String.valueOf(RedisEngine.tlsPort(instance)));
+    } catch (RedisFailure e) {
+      return e.kind() == RedisFailure.Kind.LOGIN || e.kind() == RedisFailure.Kind.REFUSED;
+    }
+  }
+}
