@@ -82,6 +82,8 @@ class ElasticsearchLostShardsIT {
                         .asInt())
                 .isOne());
     assertThatThrownBy(() -> set.send(search)).hasMessageContaining("missing shards");
+    // Status would report that it has no replica.
+    set.send("DELETE /intact");
   }
 
   private static void declareUser(ElasticsearchSet set) {
