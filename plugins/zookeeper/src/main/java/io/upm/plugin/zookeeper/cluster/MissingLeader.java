@@ -53,6 +53,11 @@ record MissingLeader(EnsembleSituation situation) {
   }
 
   private String recoveryHint() {
+    if (situation.spec().all().stream().allMatch(this::hasEmptyVolume)) {
+      return ("All volumes are empty. Restore a backup, or start without data: upm run %s recover"
+              + " acceptDataLoss=true allowEmpty=true --stop-engine")
+          .formatted(situation.spec().members().getFirst().name());
+    }
     Optional<ListedServer> best =
         situation.spec().all().stream()
             .filter(server -> !hasOtherData(server))
@@ -70,6 +75,14 @@ record MissingLeader(EnsembleSituation situation) {
             + " data (zxid %s)")
         .formatted(
             best.get().name(), situation.observation().stored(best.get()).position().orElseThrow());
+  }
+
+  private boolean hasEmptyVolume(ListedServer server) {
+    return situation
+        .observation()
+        .volume(server)
+        .filter(volume -> volume.status() == ZookeeperVolumeState.Status.EMPTY)
+        .isPresent();
   }
 
   private boolean isUnchecked(ListedServer server) {

@@ -138,6 +138,15 @@ class EnsembleBootstrapTest {
     assertThat(manager.report(spec, observation(), memory).message()).doesNotContain("PVC");
   }
 
+  @Test
+  void bootstrapsNoSecondEnsembleAfterAllVolumesAreLost() {
+    choose("zk-0");
+    volumes.replaceAll((_, _) -> ZookeeperVolumeState.unassigned(Status.EMPTY));
+
+    assertThat(awaited().unblock())
+        .contains("upm run zk-0 recover acceptDataLoss=true allowEmpty=true --stop-engine");
+  }
+
   private void member(String unit, int zxid, Map<String, String> more) {
     var facts = new HashMap<>(Map.of("stored.zxid", "0x" + zxid, "stored.voters", "1,2,3"));
     facts.putAll(more);
