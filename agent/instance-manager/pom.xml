@@ -9,6 +9,7 @@
 
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-records</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-agent-protocol</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -19,6 +19,7 @@ const usage = `usage:
   launcher signal --record FILE -- NAME
                                       sends TERM, INT, QUIT or KILL to the process of the record,
                                       and to no other one that got its id later
+  launcher discard -- FILE BYTES      frees the disk space of the file's first bytes
   launcher activity                   prints the engine's sessions as JSON
 UPM_RUN_DIR (default /run/upm) holds exits/<pid>: how a detached program ended, 128 and more for a signal.
 `
@@ -53,6 +54,8 @@ func dispatch(arguments []string) (int, error) {
 		return detach(record, command)
 	case verb == "signal" && record != "" && signals[command[0]] != 0:
 		return sendSignal(record, signals[command[0]])
+	case verb == "discard" && len(command) == 2:
+		return discard(command[0], command[1])
 	case verb == execCommand && record != "":
 		return 127, execProgram(record, command)
 	default:

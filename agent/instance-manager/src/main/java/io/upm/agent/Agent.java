@@ -15,8 +15,10 @@ import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.http.HttpEndpoints;
 import io.upm.agent.http.Metrics;
 import io.upm.agent.inspect.ContainerInspector;
+import io.upm.agent.log.EngineOutput;
 import io.upm.agent.log.LogFollower;
 import io.upm.agent.log.LogRotation;
+import io.upm.agent.log.LogValues;
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.plugin.DefaultAgentContext;
 import io.upm.agent.plugin.PluginSlot;
@@ -85,6 +87,7 @@ public final class Agent implements AutoCloseable {
   private final EngineTargetCache targets;
   private final Operations operations;
   private final LogFollower logs;
+  private final EngineOutput engineOutput;
   private final Mover mover;
   private final ContainerInspector inspector;
   private final Optional<AgentSelfUpgrade> selfUpgrade;
@@ -125,8 +128,14 @@ public final class Agent implements AutoCloseable {
     this.exitForNewAgent = identity.exitForUpgrade();
     this.inspector = new ContainerInspector(agentContext, run);
     Path launcher = settings.files().launcher();
-    var engine = new DetachedEngine(launcher, run, "engine", Clock.systemUTC());
-    var companion = new DetachedEngine(launcher, run, "companion", Clock.systemUTC());
+    Path fullLogs = run.resolve("logs");
+    this.engineOutput = new EngineOutput(fullLogs, launcher, EngineOutput.KEPT_BYTES, System.out);
+    ProcessBuilder.Redirect output =
+        settings.logValues() == LogValues.HIDE
+            ? engineOutput.redirect()
+            : ProcessBuilder.Redirect.INHERIT;
+    var engine = new DetachedEngine(launcher, run, "engine", output, Clock.systemUTC());
+    var companion = new DetachedEngine(launcher, run, "companion", output, Clock.systemUTC());
     var configs = new ConfigApplier(state.configs(), state.activeConfig(), processes);
     var live = new LiveConfig(state.configs(), run.resolve("engine.config"));
     var served = new VerifiedConfig(state.configs(), state.verifiedConfig());
@@ -159,7 +168,12 @@ public final class Agent implements AutoCloseable {
             engineLogs::files,
             state.logCheckpoints(),
             new LogRotation(LogRotation.MAX_FILE_BYTES, engineLogs),
-            new LogFollower.Output(System.out, settings.logFormat(), Clock.systemUTC()));
+            new LogFollower.Output(
+                System.out,
+                settings.logFormat(),
+                settings.logValues(),
+                fullLogs,
+                Clock.systemUTC()));
     var dependencies =
         new AgentSelfUpgrade.Dependencies(
             () -> board.latest().value().process().phase(),
@@ -215,6 +229,8 @@ public final class Agent implements AutoCloseable {
     passwords.recover();
     store.open();
     operations.recover();
+    engineOutput.create();
+    engineOutput.start();
     supervisor.start();
     var engine = new EngineScraper(this::runningEngine);
     http =
@@ -306,6 +322,7 @@ public final class Agent implements AutoCloseable {
     housekeeper.interrupt();
     activitySocket.interrupt();
     logs.close();
+    engineOutput.close();
     RpcServer server = rpc;
     if (server != null) {
       server.close();

@@ -1,7 +1,9 @@
 package io.upm.agent;
 
 import io.upm.agent.log.LogFormat;
+import io.upm.agent.log.LogValues;
 import io.upm.agent.tree.AgentInstallation;
+import io.upm.records.log.LogLiterals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param stopBudget how long the engine may take to stop when the Pod terminates
  * @param passwordOverlap how long previous passwords stay valid after a rotation
  * @param logFormat format of the engine's log lines in the container's log
+ * @param logValues whether the container's log has passwords and values
  * @param tree the installation that the agent runs from; empty if it cannot upgrade itself
  * @param terminating whether the container is already stopping: a previous agent received the
  *     signal and died
@@ -28,6 +31,7 @@ public record Settings(
     Duration stopBudget,
     Duration passwordOverlap,
     LogFormat logFormat,
+    LogValues logValues,
     Optional<AgentInstallation> tree,
     boolean terminating) {
   /**
@@ -68,6 +72,7 @@ public record Settings(
         Duration.ofSeconds(number(environment, "UPM_STOP_BUDGET_SECONDS", 25)),
         Duration.ofSeconds(number(environment, "UPM_PASSWORD_OVERLAP_SECONDS", 900)),
         logFormat(environment),
+        logValues(environment),
         tree,
         Boolean.parseBoolean(environment.get("UPM_TERMINATING")));
   }
@@ -80,6 +85,17 @@ public record Settings(
       default ->
           throw new IllegalArgumentException(
               "UPM_LOG_FORMAT: \"%s\" is neither json nor raw".formatted(text));
+    };
+  }
+
+  private static LogValues logValues(Map<String, String> environment) {
+    String text = environment.getOrDefault(LogLiterals.VARIABLE, LogLiterals.HIDE);
+    return switch (text) {
+      case LogLiterals.HIDE -> LogValues.HIDE;
+      case LogLiterals.SHOW -> LogValues.SHOW;
+      default ->
+          throw new IllegalArgumentException(
+              "%s: \"%s\" is neither hide nor show".formatted(LogLiterals.VARIABLE, text));
     };
   }
 

@@ -32,7 +32,7 @@ class EngineLifecycleIT {
       assertThat(report.getRevision()).isEqualTo(1);
       assertThat(report.getConfig().getDigest()).hasSize(64);
       assertThat(pod.container().journal()).containsExactly("start", "ready");
-      assertThat(pod.container().output()).contains("testengine starts");
+      await().until(() -> pod.container().output().contains("testengine starts"));
     }
   }
 

@@ -22,22 +22,45 @@ class LogsIT {
   void everyLineStandsThereOnceAlsoWhenTheAgentDies() throws Exception {
     try (var pod = Pod.ready()) {
       Path log = pod.container().data().resolve("slow.log");
-      append(log, "one\n");
+      append(log, entry("one"));
       await().atMost(PATIENCE).untilAsserted(() -> assertThat(messages(pod)).hasSize(1));
 
       Pod.kill(pod.container().agent());
-      append(log, "two\n");
+      append(log, entry("two"));
       Files.move(log, log.resolveSibling("slow.log.1"));
-      append(log, "three\n");
+      append(log, entry("three"));
 
       await().atMost(PATIENCE).untilAsserted(() -> assertThat(messages(pod)).hasSize(3));
       assertThat(messages(pod))
           .satisfiesExactly(
-              one -> assertThat(one).endsWith("\"source\":\"slow\",\"message\":\"one\"}"),
-              two -> assertThat(two).endsWith("\"message\":\"two\"}"),
-              three -> assertThat(three).endsWith("\"message\":\"three\"}"))
-          .allSatisfy(line -> assertThat(line).contains("\"unit\":\"demo-0\""));
+              one -> assertThat(one).endsWith("SELECT one, <redacted>\"}"),
+              two -> assertThat(two).endsWith("SELECT two, <redacted>\"}"),
+              three -> assertThat(three).endsWith("SELECT three, <redacted>\"}"))
+          .allSatisfy(line -> assertThat(line).contains("\"unit\":\"demo-0\",\"source\":\"slow\""));
     }
+  }
+
+  @Test
+  void theEnginesOutputIsMaskedAndSurvivesTheAgent() throws Exception {
+    try (var pod = Pod.ready()) {
+      long engine = pod.awaitReady().getEnginePid();
+      Path output = Path.of("/proc/%d/fd/1".formatted(engine));
+      String error = "2026-11-22 20:15:04.120 UTC [5] ERROR:  invalid input syntax for type %s: ";
+      append(output, error.formatted("date") + "\"private\"\n");
+      await().until(() -> pod.container().output().contains("date: <redacted>"));
+
+      Pod.kill(pod.container().agent());
+      append(output, error.formatted("integer") + "\"private\"\n");
+
+      await().until(() -> pod.container().output().contains("integer: <redacted>"));
+      assertThat(pod.awaitReady().getEnginePid()).isEqualTo(engine);
+      assertThat(pod.container().stop()).isZero();
+      assertThat(pod.container().output()).contains("testengine stops").doesNotContain("private");
+    }
+  }
+
+  private static String entry(String column) {
+    return "2026-11-22T20:15:04.120Z\t   12 Query\tSELECT %s, 'private'\n".formatted(column);
   }
 
   private static void append(Path log, String text) throws IOException {

@@ -1,4 +1,4 @@
-/** {@code upm connect}: a shell in the database's Pod, its URI, or a local port. */
+/** The commands that run a process in the database's Pod, such as {@code upm connect}. */
 @NullMarked
 package io.upm.cli.connect;
 

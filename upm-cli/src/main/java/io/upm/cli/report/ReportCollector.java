@@ -22,6 +22,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.plan.Redaction;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.StatusAssembly;
+import io.upm.view.status.UnitLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -238,8 +239,11 @@ final class ReportCollector {
                       : log.tailingLines(tail).getLog();
               return List.of(text == null ? "" : text);
             });
+    boolean isUnit =
+        pod.getMetadata().getOwnerReferences().stream()
+            .anyMatch(owner -> owner.getKind().equals("Unit"));
     for (String text : lines) {
-      zip.put(path, text);
+      zip.put(path, isUnit ? UnitLog.withoutValues(text) : text);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.upm.runtime.validation;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.upm.records.log.LogLiterals;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import io.upm.spi.action.RecoveryActions;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -21,10 +23,13 @@ final class EnvironmentRules {
   /** The prefix of the agent's variables. */
   static final String RESERVED_PREFIX = "UPM_";
 
-  /** The only agent variable that users may set. */
-  static final String LOG_FORMAT = "UPM_LOG_FORMAT";
-
-  private static final Set<String> LOG_FORMATS = Set.of("json", "raw");
+  /** The agent's variables that users may set, with their values. */
+  private static final Map<String, List<String>> LOG_VARIABLES =
+      Map.of(
+          "UPM_LOG_FORMAT",
+          List.of("json", "raw"),
+          LogLiterals.VARIABLE,
+          List.of(LogLiterals.HIDE, LogLiterals.SHOW));
 
   private EnvironmentRules() {}
 
@@ -40,18 +45,19 @@ final class EnvironmentRules {
                 name,
                 "use only letters, digits, \"_\", \"-\" and \".\", and don't start with a digit"));
       } else if (name.startsWith(RESERVED_PREFIX)
-          && !name.equals(LOG_FORMAT)
+          && !LOG_VARIABLES.containsKey(name)
           && !name.equals(RecoveryActions.TEMPORARY_SERVER)) {
         problems.add(
             new Problem(
                 "spec.env.name",
                 name,
-                "the prefix UPM_ is reserved for the agent, except for UPM_LOG_FORMAT"));
+                "the prefix UPM_ is reserved for the agent, except for UPM_LOG_FORMAT and UPM_LOG_VALUES"));
       } else if (!seen.add(name)) {
         problems.add(new Problem("spec.env.name", name, "each name must be unique"));
       }
-      if (name.equals(LOG_FORMAT)) {
-        checkLogFormat(variable).ifPresent(problems::add);
+      List<String> allowed = LOG_VARIABLES.get(name);
+      if (allowed != null) {
+        checkChoice(variable, allowed).ifPresent(problems::add);
       }
       if (variable.getValueFrom() != null
           && variable.getValue() != null
@@ -64,11 +70,13 @@ final class EnvironmentRules {
     return problems;
   }
 
-  private static Optional<Problem> checkLogFormat(EnvVar variable) {
+  private static Optional<Problem> checkChoice(EnvVar variable, List<String> allowed) {
     String value = variable.getValue() == null ? "" : variable.getValue();
-    return variable.getValueFrom() == null && LOG_FORMATS.contains(value)
+    return variable.getValueFrom() == null && allowed.contains(value)
         ? Optional.empty()
-        : Optional.of(new Problem("spec.env." + LOG_FORMAT, value, "use json or raw"));
+        : Optional.of(
+            new Problem(
+                "spec.env." + variable.getName(), value, "use " + String.join(" or ", allowed)));
   }
 
   /** User names are restricted because they become file names and keys of a Secret. */

@@ -191,6 +191,11 @@ public final class BadSets {
             "yaml",
             "json or raw",
             "spec/env/+={name: UPM_LOG_FORMAT, value: yaml}"),
+        bad(
+            "spec.env.UPM_LOG_VALUES",
+            "all",
+            "hide or show",
+            "spec/env/+={name: UPM_LOG_VALUES, value: all}"),
         bad("spec.env.name", "UPM_DATA_DIR", "UPM_", "spec/env/+={name: UPM_DATA_DIR, value: /x}"),
         bad(
             "spec.env.name",

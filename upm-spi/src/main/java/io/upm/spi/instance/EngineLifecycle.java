@@ -58,7 +58,7 @@ public interface EngineLifecycle extends AutoCloseable {
 
   /**
    * Returns the engine's command. The process must stay in the foreground, and its standard output
-   * is its log.
+   * is its log. The agent hides what looks like a value in entries that begin with a time.
    */
   ProcessSpec start(Instance instance);
 

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Adds the last log lines of a crashed engine to the status. The agent only knows the exit code,
- * because the engine writes directly to the container's log.
+ * Adds the last log lines of a crashed engine to the status. The agent reports only the exit code.
  */
 public final class CrashLog {
   private static final String CRASHED = "Crashed";

@@ -219,7 +219,11 @@ class CliIT {
   @Order(6)
   void showsSlowStatements() throws SQLException {
     DatabaseClient.ofUnit(cluster, "tool-0")
-        .execute("SET long_query_time = 0", "SELECT 'to be found'");
+        .execute(
+            "SET GLOBAL slow_query_log = ON",
+            "SET long_query_time = 0",
+            "SELECT user() AS found",
+            "SET GLOBAL slow_query_log = OFF");
 
     cluster.await(
         "the slow log is shown",
@@ -227,7 +231,7 @@ class CliIT {
             upm.run("logs", "tool-0", "--of", "slow")
                 .expect(0)
                 .out()
-                .contains("\nSELECT 'to be found';\n"));
+                .contains("\nSELECT user() AS found;\n"));
     assertThat(
             cluster
                 .client
@@ -236,7 +240,8 @@ class CliIT {
                 .withName("tool-0")
                 .inContainer(ENGINE)
                 .getLog())
-        .contains("\"unit\":\"tool-0\",\"source\":\"slow\",\"message\":\"SELECT 'to be found';\"}");
+        .contains(
+            "\"unit\":\"tool-0\",\"source\":\"slow\",\"message\":\"SELECT user() AS found;\"}");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.upm.agent.protocol.v1.OperationPhase;
 import io.upm.agent.protocol.v1.OperationReport;
 import io.upm.agent.report.WatchedValue;
 import io.upm.agent.report.WatchedValue.Versioned;
+import io.upm.records.log.QuotedErrors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ public final class Operation {
     }
   }
 
-  void log(String line) {
+  void log(String text) {
+    String line = QuotedErrors.mask(text);
     String kept = line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "…" : line;
     change(builder -> {
       List<String> lines = new ArrayList<>(builder.getLogList());

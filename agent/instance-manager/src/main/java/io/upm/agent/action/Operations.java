@@ -8,6 +8,7 @@ import io.upm.agent.protocol.v1.PluginRef;
 import io.upm.agent.store.Mover;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
+import io.upm.records.log.QuotedErrors;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
@@ -329,10 +330,11 @@ public final class Operations {
         e instanceof PluginException pluginError
             && pluginError.kind() == PluginException.Kind.TRANSIENT;
     LOG.warn("operation {} failed", operation.report().getOperation(), e);
+    String message = QuotedErrors.mask(String.valueOf(e.getMessage()));
     finish(
         operation,
         OperationPhase.OPERATION_FAILED,
-        builder -> builder.setMessage(String.valueOf(e.getMessage())).setRetryable(retryable));
+        builder -> builder.setMessage(message).setRetryable(retryable));
   }
 
   /**

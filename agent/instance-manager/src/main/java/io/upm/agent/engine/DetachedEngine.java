@@ -40,6 +40,7 @@ public final class DetachedEngine {
   private final Path startFile;
   private final Path answeredFile;
   private final Path exits;
+  private final ProcessBuilder.Redirect output;
   private final InstantSource clock;
 
   /** Held while the pid file changes, so that a signal reaches the intended process. */
@@ -49,13 +50,16 @@ public final class DetachedEngine {
 
   /**
    * @param name prefix of its files in the run directory
+   * @param output gets the standard output and error of the process
    */
-  public DetachedEngine(Path launcher, Path run, String name, InstantSource clock) {
+  public DetachedEngine(
+      Path launcher, Path run, String name, ProcessBuilder.Redirect output, InstantSource clock) {
     this.launcher = launcher;
     this.pidFile = run.resolve(name + ".pid");
     this.startFile = run.resolve(name + ".start");
     this.answeredFile = run.resolve(name + ".answered");
     this.exits = run.resolve("exits");
+    this.output = output;
     this.clock = clock;
   }
 
@@ -76,7 +80,7 @@ public final class DetachedEngine {
   }
 
   /**
-   * Starts the engine. Its output goes to the container's standard output.
+   * Starts the engine.
    *
    * @throws IOException if the program cannot be executed
    */
@@ -96,7 +100,7 @@ public final class DetachedEngine {
     var command = command("detach", spec.command());
     var builder = new ProcessBuilder(command).directory(spec.directory().toFile());
     ChildEnvironment.prepare(builder.environment(), spec.environment());
-    launch(builder);
+    launch(builder.redirectOutput(output));
     return readPidFile()
         .map(process -> new EngineRun(process, start))
         .orElseThrow(() -> new IOException("the launcher wrote no pid file for the engine"));
@@ -184,7 +188,9 @@ public final class DetachedEngine {
   }
 
   private void send(String signal) throws IOException {
-    launch(new ProcessBuilder(command("signal", List.of(signal))));
+    launch(
+        new ProcessBuilder(command("signal", List.of(signal)))
+            .redirectOutput(ProcessBuilder.Redirect.INHERIT));
   }
 
   private List<String> command(String verb, List<String> rest) {
@@ -195,7 +201,7 @@ public final class DetachedEngine {
   }
 
   private static void launch(ProcessBuilder builder) throws IOException {
-    Process process = builder.redirectOutput(ProcessBuilder.Redirect.INHERIT).start();
+    Process process = builder.start();
     try {
       process.getOutputStream().close();
       if (!process.waitFor(LAUNCH_SECONDS, TimeUnit.SECONDS)) {

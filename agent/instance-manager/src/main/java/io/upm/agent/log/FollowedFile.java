@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Tails a log file across renames and truncation. Not thread-safe. */
 final class FollowedFile implements AutoCloseable {
   /** How much is read of a file that was never tailed before, such as one on a restored volume. */
-  private static final int MAX_BACKLOG_BYTES = 64 << 10;
+  static final int DEFAULT_BACKLOG_BYTES = 64 << 10;
 
   private final Path path;
+  private final long maxBacklogBytes;
+  private final MaskedLines masked = new MaskedLines();
   private final ByteBuffer buffer = ByteBuffer.allocate(8 << 10);
   private final LineSplitter line = new LineSplitter();
   private @Nullable FileChannel channel;
@@ -26,14 +28,19 @@ final class FollowedFile implements AutoCloseable {
 
   /**
    * @param checkpoint how far a previous agent had read; empty if none tailed this file
+   * @param maxBacklogBytes how much of the file is read without a checkpoint
    */
-  FollowedFile(Path path, String checkpoint) {
+  FollowedFile(Path path, String checkpoint, long maxBacklogBytes) {
     this.path = path;
+    this.maxBacklogBytes = maxBacklogBytes;
     try {
       seekToCheckpoint(checkpoint);
     } catch (IOException | NumberFormatException e) {
       position = 0;
       key = "";
+    }
+    if (position > 0) {
+      masked.markGap();
     }
   }
 
@@ -42,7 +49,7 @@ final class FollowedFile implements AutoCloseable {
     String found = Files.exists(path) ? keyOf(path) : "";
     if (parts.length < 2 || parts[1].isEmpty()) {
       key = found;
-      position = found.isEmpty() ? 0 : Math.max(0, Files.size(path) - MAX_BACKLOG_BYTES);
+      position = found.isEmpty() ? 0 : Math.max(0, Files.size(path) - maxBacklogBytes);
       return;
     }
     if (parts[1].equals(found)) {
@@ -76,6 +83,27 @@ final class FollowedFile implements AutoCloseable {
   /** Returns the read position and file key, from which a later agent can resume. */
   String checkpoint() {
     return position - line.pending() + " " + key;
+  }
+
+  /** Skips what exceeds the backlog's limit, and returns the number of those bytes. */
+  long skipBacklog() throws IOException {
+    if (channel == null) {
+      open();
+    }
+    long excess = channel == null ? 0 : channel.size() - maxBacklogBytes - position;
+    if (excess <= 0) {
+      return 0;
+    }
+    position += excess;
+    line.reset();
+    masked.markGap();
+    return excess;
+  }
+
+  /** Like {@link #copyTo}, without passwords and values. */
+  void copyMaskedTo(LineSplitter.LineConsumer out) throws IOException {
+    copyTo(masked.into(out));
+    masked.markEnd();
   }
 
   /** Copies the lines that were added since the last call. */
@@ -125,14 +153,15 @@ final class FollowedFile implements AutoCloseable {
   }
 
   private void copyRest(FileChannel from, LineSplitter.LineConsumer out) throws IOException {
-    if (from.size() < position) {
+    // An engine may write faster than this reads, so a call ends at the current size.
+    long size = from.size();
+    if (size < position) {
       position = 0;
       line.reset();
+      masked.markGap();
     }
-    for (int read = from.read(buffer.clear(), position);
-        read > 0;
-        read = from.read(buffer.clear(), position)) {
-      position += read;
+    while (position < size && from.read(buffer.clear(), position) > 0) {
+      position += buffer.position();
       buffer.flip();
       while (buffer.hasRemaining()) {
         line.add(buffer.get(), out);

@@ -1,5 +1,6 @@
 package io.upm.agent.log;
 
+import io.upm.records.log.QuotedErrors;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.logging.Formatter;
@@ -21,7 +22,7 @@ final class LineFormat extends Formatter {
     var line = new StringBuilder(160);
     line.append(time).append(' ').append(level(record.getLevel())).append(" agent ");
     line.append(simple(record.getLoggerName())).append(": ");
-    line.append(formatMessage(record));
+    line.append(QuotedErrors.mask(String.valueOf(formatMessage(record))));
     append(line, record.getThrown());
     for (int i = 0; i < line.length(); i++) {
       if (Character.isISOControl(line.charAt(i))) {
@@ -34,7 +35,7 @@ final class LineFormat extends Formatter {
   private static void append(StringBuilder line, @Nullable Throwable thrown) {
     Throwable failure = thrown;
     for (int i = 0; failure != null && i < MAX_CAUSES; i++, failure = failure.getCause()) {
-      line.append(i == 0 ? " [" : ", because of ").append(failure);
+      line.append(i == 0 ? " [" : ", because of ").append(QuotedErrors.mask(failure.toString()));
       StackTraceElement[] frames = failure.getStackTrace();
       for (int frame = 0; frame < Math.min(MAX_FRAMES, frames.length); frame++) {
         line.append(" < ").append(frames[frame]);

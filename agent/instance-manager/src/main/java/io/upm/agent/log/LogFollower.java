@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,11 +25,10 @@ public final class LogFollower implements AutoCloseable {
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
 
   private final Supplier<List<LogFile>> files;
-  private final Path checkpointDirectory;
+  private final Checkpoints checkpoints;
   private final LogRotation rotation;
   private final Output output;
   private final Map<Path, FollowedFile> followed = new HashMap<>();
-  private final Map<Path, String> savedCheckpoints = new HashMap<>();
   private final Thread thread = Thread.ofVirtual().name("logs").unstarted(this::run);
   private boolean hasAdvanced;
 
@@ -38,8 +36,10 @@ public final class LogFollower implements AutoCloseable {
    * The destination and format of the lines.
    *
    * @param stream receives each line in a single write
+   * @param links the directory for symbolic links to the files
    */
-  public record Output(PrintStream stream, LogFormat format, Clock clock) {
+  public record Output(
+      PrintStream stream, LogFormat format, LogValues values, Path links, Clock clock) {
     void write(LogFile file, byte[] line, boolean cut) throws IOException {
       byte[] bytes = format.of(file, line, cut, clock.instant());
       stream.write(bytes, 0, bytes.length);
@@ -56,7 +56,7 @@ public final class LogFollower implements AutoCloseable {
       LogRotation rotation,
       Output output) {
     this.files = files;
-    this.checkpointDirectory = checkpointDirectory;
+    this.checkpoints = new Checkpoints(checkpointDirectory);
     this.rotation = rotation;
     this.output = output;
   }
@@ -97,11 +97,19 @@ public final class LogFollower implements AutoCloseable {
     for (LogFile logFile : logFiles) {
       Path path = logFile.path();
       try {
-        FollowedFile file =
-            followed.computeIfAbsent(path, fresh -> new FollowedFile(fresh, readCheckpoint(fresh)));
-        file.copyTo((line, cut) -> output.write(logFile, line, cut));
+        FollowedFile file = followed.get(path);
+        if (file == null) {
+          link(logFile);
+          file = new FollowedFile(path, checkpoints.read(path), FollowedFile.DEFAULT_BACKLOG_BYTES);
+          followed.put(path, file);
+        }
+        LineSplitter.LineConsumer out = (line, cut) -> output.write(logFile, line, cut);
+        switch (output.values()) {
+          case HIDE -> file.copyMaskedTo(out);
+          case SHOW -> file.copyTo(out);
+        }
         output.stream().flush();
-        saveCheckpoint(path, file.checkpoint());
+        hasAdvanced |= checkpoints.save(path, file.checkpoint());
       } catch (IOException e) {
         LOG.warn("cannot follow {}: {}", path, e.toString());
         stopFollowing(path);
@@ -120,26 +128,10 @@ public final class LogFollower implements AutoCloseable {
     }
   }
 
-  private String readCheckpoint(Path path) {
-    try {
-      return Files.exists(checkpointFile(path)) ? Files.readString(checkpointFile(path)) : "";
-    } catch (IOException e) {
-      return "";
-    }
-  }
-
-  private void saveCheckpoint(Path path, String checkpoint) throws IOException {
-    if (!checkpoint.equals(savedCheckpoints.put(path, checkpoint))) {
-      hasAdvanced = true;
-      Files.createDirectories(checkpointDirectory);
-      Path whole = checkpointFile(path);
-      Path fresh =
-          Files.writeString(whole.resolveSibling(whole.getFileName() + ".new"), checkpoint);
-      Files.move(fresh, whole, StandardCopyOption.ATOMIC_MOVE);
-    }
-  }
-
-  private Path checkpointFile(Path path) {
-    return checkpointDirectory.resolve(path.toString().replace('/', '_'));
+  /** Lets {@code upm logs --full} find a file by its log's name. */
+  private void link(LogFile file) throws IOException {
+    Path link = Files.createDirectories(output.links()).resolve(file.source() + ".log");
+    Files.deleteIfExists(link);
+    Files.createSymbolicLink(link, file.path());
   }
 }

@@ -13,6 +13,7 @@ import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
 import io.upm.agent.tree.AgentInstallation;
 import io.upm.host.archive.PluginKey;
+import io.upm.records.log.QuotedErrors;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,7 +39,7 @@ final class AgentReports {
             .setAgentVersion(agentVersion)
             .setRevision(status.revision())
             .setProcess(state(status.process().phase()))
-            .setReason(status.reason())
+            .setReason(QuotedErrors.mask(status.reason()))
             .setFailureCause(cause(status.process().cause()))
             .setEngineStarts(status.process().starts())
             .setEnginePid(status.process().pid())
@@ -91,7 +92,7 @@ final class AgentReports {
         .setAlive(health.alive())
         .setReady(health.ready())
         .setRole(health.role())
-        .setReason(health.reason())
+        .setReason(QuotedErrors.mask(health.reason()))
         .putAllFacts(health.facts())
         .putAllGauges(health.gauges())
         .setAtMillis(probe.atMillis())
@@ -115,7 +116,7 @@ final class AgentReports {
         .outdated()
         .forEach((user, password) -> report.putOutdatedPasswords(user, password.reveal()));
     return report
-        .setRefused(accounts.refused())
+        .setRefused(QuotedErrors.mask(accounts.refused()))
         .setAwaits(accounts.awaits())
         .setFormerUntilMillis(accounts.formerUntilMillis())
         .addAllUnchanged(accounts.unchanged())

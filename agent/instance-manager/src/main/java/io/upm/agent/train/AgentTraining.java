@@ -4,6 +4,7 @@ import io.upm.agent.Agent;
 import io.upm.agent.Settings;
 import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.log.LogFormat;
+import io.upm.agent.log.LogValues;
 import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
@@ -75,6 +76,7 @@ public final class AgentTraining {
             Duration.ofSeconds(5),
             Duration.ofMinutes(15),
             LogFormat.JSON,
+            LogValues.HIDE,
             Optional.empty(),
             false);
     try (Agent agent = Agent.start(settings, new Agent.Identity(version, () -> {}))) {
@@ -121,7 +123,9 @@ public final class AgentTraining {
       return;
     }
     Files.createDirectories(run.resolve("exits"));
-    var engine = new DetachedEngine(launcher, run, "engine", Clock.systemUTC());
+    var engine =
+        new DetachedEngine(
+            launcher, run, "engine", ProcessBuilder.Redirect.INHERIT, Clock.systemUTC());
     var started =
         engine.start(
             new ProcessSpec(

@@ -24,4 +24,15 @@ class LineFormatTest {
         .endsWith("]\n");
     assertThat(line.lines()).hasSize(1);
   }
+
+  @Test
+  void hidesTheValuesOfAnEnginesError() {
+    var record =
+        new LogRecord(Level.WARNING, "the load failed: Duplicate entry 'private' for key 'a'");
+    record.setThrown(new IllegalStateException("Key (a)=(private) already exists."));
+
+    assertThat(new LineFormat().format(record))
+        .contains("Duplicate entry <redacted> for key 'a'", "Key (a)=<redacted> already exists")
+        .doesNotContain("private");
+  }
 }

@@ -41,6 +41,7 @@ class LogFollowerTest {
   @TempDir private Path directory;
   private Path file;
   private LogFormat format = LogFormat.RAW;
+  private LogValues values = LogValues.SHOW;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @BeforeEach
@@ -233,6 +234,20 @@ class LogFollowerTest {
   }
 
   @Test
+  void hidesValuesAlsoWhenTheNextAgentResumesInsideAStatement() throws IOException {
+    values = LogValues.HIDE;
+    append("SET timestamp=1;\nINSERT INTO t\nVALUES ('first line\n");
+    follower().copy(files());
+    append("second line');\nSET timestamp=2;\nCOMMIT;\n");
+    follower().copy(files());
+
+    assertThat(copied())
+        .isEqualTo(
+            "SET timestamp=1;\nINSERT INTO t\nVALUES (<redacted>\nSET timestamp=2;\nCOMMIT;\n");
+    assertThat(directory.resolve("links/slow.log")).content().contains("second line");
+  }
+
+  @Test
   void filesOfAnEngineThatCantRotateAreLeftAlone() throws IOException {
     append("a long line\n");
     new LogRotation(
@@ -264,6 +279,8 @@ class LogFollowerTest {
         new LogFollower.Output(
             new PrintStream(out, true, StandardCharsets.UTF_8),
             format,
+            values,
+            directory.resolve("links"),
             Clock.fixed(Instant.parse("2026-01-02T03:04:05.000999Z"), ZoneOffset.UTC)));
   }
 

@@ -110,7 +110,7 @@ public final class SetStatusReader {
                 ? text
                 : text.lines()
                     .map(LogLine::of)
-                    .map(LogLiterals::mask)
+                    .map(ViewerLog::mask)
                     .collect(Collectors.joining("\n")));
   }
 

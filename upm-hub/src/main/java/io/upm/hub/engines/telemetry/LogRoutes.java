@@ -6,8 +6,8 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
-import io.upm.hub.engines.set.LogLiterals;
 import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.ViewerLog;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
@@ -85,7 +85,7 @@ public record LogRoutes(RequestedSet.Finder sets) {
                 since.map(time -> "&sinceTime=" + time.truncatedTo(ChronoUnit.SECONDS)).orElse(""),
                 follow ? "&follow=true" : "&limitBytes=" + MAX_BYTES);
     boolean hasLiterals = set.maySeeData();
-    Function<LogLine, String> visibleText = hasLiterals ? LogLine::text : LogLiterals::mask;
+    Function<LogLine, String> visibleText = hasLiterals ? LogLine::text : ViewerLog::mask;
     Function<String, Stream<LineItem>> parser =
         line -> parse(line, since.orElse(Instant.MIN), source, visibleText).stream();
     GatewayResponse log = open(set.cluster(), path);

@@ -8,10 +8,12 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.config.HostRules;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.records.log.LogLiterals;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -24,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings that are derived from the volume's size, the certificate and the server's role. All
- * can change while the server runs.
+ * The settings that are derived from the volume's size, the certificate, the server's role and its
+ * output. All can change while the server runs.
  */
 public final class DerivedSettings {
   private static final Duration RELOAD_TIMEOUT = Duration.ofMillis(700);
@@ -34,7 +36,7 @@ public final class DerivedSettings {
 
   /** Writes the settings for a start. Every replicated server starts as a standby. */
   public static void writeForStart(Instance instance) throws IOException {
-    write(instance, /* standby= */ true);
+    write(instance, /* standby= */ true, Map.of());
   }
 
   /** Returns the files that the settings are derived from, and their own. */
@@ -46,7 +48,8 @@ public final class DerivedSettings {
                 layout.configuration(),
                 layout.liveSettings(),
                 layout.derivedSettings(),
-                layout.data().resolve("postgresql.auto.conf")));
+                layout.data().resolve("postgresql.auto.conf"),
+                layout.data().resolve("postmaster.pid")));
     CertificateFiles.of(instance)
         .ifPresent(certificate -> {
           files.add(certificate.chain());
@@ -60,14 +63,17 @@ public final class DerivedSettings {
    * Writes the settings, and copies the certificate's files, because the server refuses a
    * group-readable key unless root owns it.
    *
+   * @param ofProcess the settings that only a running server can have
    * @return whether anything has changed
    */
-  private static synchronized boolean write(Instance instance, boolean standby) throws IOException {
+  private static synchronized boolean write(
+      Instance instance, boolean standby, Map<String, String> ofProcess) throws IOException {
     Path file = PostgresLayout.of(instance).derivedSettings();
     var settings =
         new TreeMap<>(
             forVolume(
                 instance.mode(), Files.getFileStore(instance.layout().data()).getTotalSpace()));
+    settings.putAll(ofProcess);
     settings.putAll(QuorumFallback.settings(instance));
     // This detects a silent primary. On a primary only subscriptions would use it, and their
     // publishers are silent while they decode a large transaction.
@@ -96,6 +102,21 @@ public final class DerivedSettings {
       changed = true;
     }
     return changed;
+  }
+
+  /**
+   * The agent masks an output that goes to its file. A server that an agent of 0.4.0 has started
+   * writes directly to the Pod's log, so it must leave out statements and details itself.
+   */
+  private static Map<String, String> forOutput(Instance instance) throws IOException {
+    if (LogLiterals.SHOW.equals(instance.settings().get(LogLiterals.VARIABLE))) {
+      return Map.of();
+    }
+    Path lock = PostgresLayout.of(instance).data().resolve("postmaster.pid");
+    String pid = Files.readString(lock, StandardCharsets.ISO_8859_1).lines().findFirst().orElse("");
+    return Files.isRegularFile(Path.of("/proc", pid, "fd", "2"))
+        ? Map.of()
+        : Map.of("log_min_error_statement", "panic", "log_error_verbosity", "terse");
   }
 
   /** WAL must not fill the volume, whatever a slot's consumer does. */
@@ -137,7 +158,9 @@ public final class DerivedSettings {
     public synchronized Optional<String> refresh(Instance instance, String role) {
       try {
         String current = Files.readString(PostgresLayout.of(instance).configuration());
-        reloadNeeded |= write(instance, role.equals("standby")) || !current.equals(rendered);
+        reloadNeeded |=
+            write(instance, role.equals("standby"), forOutput(instance))
+                || !current.equals(rendered);
         rendered = current;
         if (reloadNeeded) {
           try (var session = PostgresSession.openLocal(instance, accounts, RELOAD_TIMEOUT)) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.view.status.LogLine;
 import org.junit.jupiter.api.Test;
 
-class LogLiteralsTest {
+class ViewerLogTest {
   @Test
   void hidesTheValuesInEachEnginesFormat() {
     String log =
@@ -35,7 +35,7 @@ class LogLiteralsTest {
         """
             .replace("TIME", "2026-11-22 20:15:04.120 UTC [512] shop@shop");
 
-    assertThat(log.lines().map(LogLine::of).map(LogLiterals::mask))
+    assertThat(log.lines().map(LogLine::of).map(ViewerLog::mask))
         .allSatisfy(line -> assertThat(line).doesNotContain("4711").endsWith("<redacted>"));
   }
 
@@ -50,6 +50,6 @@ class LogLiteralsTest {
         2026-12-29T02:18:42.003Z INFO agent PasswordRotator: the engine now accepts the Secret's passwords
         """;
 
-    assertThat(log.lines().map(LogLine::of).map(LogLiterals::mask)).isEqualTo(log.lines().toList());
+    assertThat(log.lines().map(LogLine::of).map(ViewerLog::mask)).isEqualTo(log.lines().toList());
   }
 }

@@ -1,4 +1,4 @@
-package io.upm.cli.status;
+package io.upm.cli.connect;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Parameters;
       "  upm logs demo-0 --tail 50",
       "  upm logs demo-0 --of agent --since 10m --follow",
       "  upm logs demo-0 --of slow -f",
+      "  upm logs demo-0 --full --tail 50",
       "  upm logs demo-0 --previous"
     })
 public final class LogsCommand extends BaseCommand {
@@ -100,8 +102,18 @@ public final class LogsCommand extends BaseCommand {
       description = "Shows the log from before the container's last restart.")
   private boolean previous;
 
+  @Option(
+      names = "--full",
+      description =
+          "Shows the end of the engine's own log, with passwords and values. It needs the same permissions as upm connect.")
+  private boolean full;
+
   @Override
   public Integer call() {
+    if (full && (follow || previous || since != null || selector.equals(LogLine.AGENT))) {
+      throw new CliException(
+          ExitCodes.USAGE, "--full can't be used with --follow, --previous, --since or --of agent");
+    }
     if (follow && previous) {
       throw new CliException(ExitCodes.USAGE, "--follow and --previous can't be used together");
     }
@@ -183,6 +195,14 @@ public final class LogsCommand extends BaseCommand {
             .map(EngineContainer::type)
             .orElseGet(() -> pod.getSpec().getContainers().getFirst().getName());
     requireStarted(pod, container);
+    if (full) {
+      PrintWriter out = spec.commandLine().getOut();
+      new FullLog(new PodProcess.Place(client, target.namespace(), unitName, container))
+          .read(selector.equals(LogLine.ALL) ? LogLine.ENGINE : selector, Optional.ofNullable(tail))
+          .forEach(line -> out.println(prefix + line));
+      out.flush();
+      return;
+    }
     print(
         client.pods().inNamespace(target.namespace()).withName(unitName).inContainer(container),
         prefix);
