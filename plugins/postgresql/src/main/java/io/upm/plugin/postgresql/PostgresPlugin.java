@@ -38,6 +38,7 @@ import io.upm.plugin.postgresql.provision.DropPostgresUser;
 import io.upm.plugin.postgresql.recovery.PostgresRecoveryEngine;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
+import io.upm.plugin.postgresql.replication.ReleaseStart;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
 import io.upm.plugin.postgresql.standby.PostgresDemote;
 import io.upm.plugin.postgresql.standby.PostgresStandby;
@@ -199,6 +200,7 @@ public final class PostgresPlugin implements EnginePlugin {
                 new AffectedClients(Map.of(RequireTlsDefault.NAME, PostgresPlainClients::find)),
                 new CloneStandby(context.clock()),
                 new RestartAsStandby(),
+                new ReleaseStart(() -> lifecycle.orElseThrow().heldStart()),
                 new BaseBackup(context.clock()),
                 new DatabaseDump(context.clock()),
                 new PostgresRestore(context.clock(), instance -> initialize(instance, context)),

@@ -126,6 +126,11 @@ public final class StandbyAgent implements AutoCloseable {
     if (last == null) {
       startedAt = unit.now();
       thread.start();
+    } else if (unit.hasElapsed(MAX_INPUT_AGE, last.at())) {
+      // No round has run while the engine was stopped, and a standby may have taken over.
+      startedAt = unit.now();
+      rounds.requireNewClaimCheck();
+      wakeUps.release();
     } else if (!last.health().role().equals(health.role())
         || last.health().alive() != health.alive()
         || last.unit().allowedStandbys() != unit.allowedStandbys()

@@ -74,6 +74,10 @@ final class StandbyRounds {
     return hasReadClaims;
   }
 
+  void requireNewClaimCheck() {
+    hasReadClaims = false;
+  }
+
   /**
    * Whether this is a new volume, and a refused claim may be that of a promoted standby of 0.3.0.
    * The runtime then starts no new set, but keeps one serving.

@@ -47,6 +47,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final RolePasswords passwords;
   private final UpmAddresses addresses;
   private final StandbyAgent standby;
+  private final HeldPrimaryStart heldStart;
   private volatile boolean hasAnswered;
 
   public PostgresLifecycle(AgentContext context, StandbyEngine standbyEngine) {
@@ -60,6 +61,11 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.passwords = new RolePasswords(context.accounts());
     this.addresses = new UpmAddresses(context.processes());
     this.standby = new StandbyAgent(context, standbyEngine);
+    this.heldStart = new HeldPrimaryStart(context);
+  }
+
+  public HeldPrimaryStart heldStart() {
+    return heldStart;
   }
 
   public StandbyAgent standby() {
@@ -120,7 +126,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     }
     new DataCompatibility(instance, context, () -> createDataDirectory(instance, Optional.empty()))
         .run();
-    return new StandbyStart(instance, context.processes()).prepareStart(server);
+    return new StandbyStart(instance, context.processes()).prepareStart(server, heldStart);
   }
 
   @Override
@@ -130,7 +136,8 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<Health> awaits(Instance instance) {
-    return StandbyStart.awaits(instance);
+    return StandbyStart.awaits(instance)
+        .or(() -> heldStart.awaits(instance, health -> standby.onProbe(instance, health)));
   }
 
   /** Requests a fast shutdown. SIGTERM would wait until the last client has disconnected. */

@@ -12,6 +12,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.VerifiedConninfo;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.plugin.postgresql.live.SynchronizedStandbySlots;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Starts a server of a replicated set as a standby, because the server can't know whether another
- * one was promoted while it was down. Only the topology promotes it.
+ * one was promoted while it was down. Only the topology promotes it, or lets a {@linkplain
+ * HeldPrimaryStart held primary} resume.
  */
 public record StandbyStart(Instance instance, ProcessRunner processes) {
 
@@ -140,6 +142,12 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     return "whole:" + server;
   }
 
+  /** Whether the topology has marked the unit's data as in sync. */
+  static boolean isMarkedInSync(Instance instance) {
+    return inSyncMarker(instance.identity().unit())
+        .equals(readAutoConf(PostgresLayout.of(instance).data()).get(DATA_MARKER));
+  }
+
   /** Whether a marker says that no client has written to the data. */
   public static boolean isEmptyMarker(String marker) {
     return marker.equals(EMPTY) || marker.equals(SCRIPTED);
@@ -188,11 +196,13 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * Prepares the data directory for the start, and returns the server's command with the options
    * that the data requires.
    */
-  ProcessSpec prepareStart(ProcessSpec server) {
+  ProcessSpec prepareStart(ProcessSpec server, HeldPrimaryStart held) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var command = new ArrayList<>(server.command());
     boolean isEmpty = isEmptyMarker(readAutoConf(layout.data()).getOrDefault(DATA_MARKER, ""));
-    if (PostgresEngine.isReplicated(instance.mode())) {
+    if (held.takePermit(instance)) {
+      SynchronizedStandbySlots.writeForPrimaryStart(instance);
+    } else if (PostgresEngine.isReplicated(instance.mode())) {
       if (isEmpty) {
         applyLoweredSettings();
       } else {

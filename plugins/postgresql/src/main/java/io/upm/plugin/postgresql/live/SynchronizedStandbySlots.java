@@ -6,8 +6,10 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Maintains {@code synchronized_standby_slots}, which keeps the consumers of failover slots behind
@@ -34,6 +36,21 @@ public final class SynchronizedStandbySlots {
   private static final String CHANGED_IN_ASYNC_MODE = CHANGED_VALUE.formatted(false);
 
   private SynchronizedStandbySlots() {}
+
+  /** A server that starts as the primary has consumers before its first probe. */
+  public static void writeForPrimaryStart(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    if (instance.mode().equals(PostgresEngine.SYNC)
+        && "on".equals(SettingsFile.read(layout.configuration()).get("sync_replication_slots"))) {
+      String slots =
+          instance.peers().stream()
+              .map(peer -> "upm_" + peer.unit().replace('-', '_'))
+              .filter(slot -> Files.exists(layout.data().resolve("pg_replslot").resolve(slot)))
+              .collect(Collectors.joining(","));
+      SettingsFile.write(
+          layout.synchronizedStandbySlots(), Map.of("synchronized_standby_slots", slots));
+    }
+  }
 
   /** Updates the setting to the current standbys. */
   public static void update(Instance instance, PostgresSession session) throws SQLException {

@@ -40,6 +40,13 @@ record PostgresDecide(PostgresSituation situation) {
   private static final long MAX_SWITCHOVER_LAG_SECONDS = 5;
 
   Decision decide() {
+    Decision next = decideForRunningServers();
+    return next instanceof Nothing || next instanceof WaitFor
+        ? new PrimaryResumption(situation).startAsStandby().orElse(next)
+        : next;
+  }
+
+  private Decision decideForRunningServers() {
     return situation
         .twins(
             PostgresSteps.PROCESS,

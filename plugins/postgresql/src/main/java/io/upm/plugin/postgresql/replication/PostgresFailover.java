@@ -62,8 +62,13 @@ record PostgresFailover(PostgresSituation situation) {
     Optional<Intent> intent = situation.memory().intent();
     Optional<Decision> requestedPromotion =
         situation.promotionRequest().flatMap(this::startRequestedPromotion);
-    if (requestedPromotion.isPresent() || intent.isEmpty()) {
-      return requestedPromotion.orElseGet(this::onPrimaryUnavailable);
+    var resumption = new PrimaryResumption(situation);
+    Optional<Decision> newOperation = requestedPromotion.or(resumption::begin);
+    if (newOperation.isPresent() || intent.isEmpty()) {
+      return newOperation.orElseGet(this::onPrimaryUnavailable);
+    }
+    if (PrimaryResumption.isResumption(intent.get())) {
+      return resumption.proceed(intent.get(), canFailOver());
     }
     if (!Set.of(FAILOVER, SWITCHOVER, PROMOTION, RESTART).contains(intent.get().kind())) {
       return situation.awaitForeign("the " + intent.get().kind());
@@ -111,9 +116,7 @@ record PostgresFailover(PostgresSituation situation) {
           RESTART, primaryName, Map.of(), primaryName + " has restarted as a standby");
     }
     Optional<ReachableServer> stillStreaming = situation.first(this::isStreamingFromPrimary);
-    if (stillStreaming.isEmpty()
-        && haveAllCommits(
-            inSyncStandbys(), /* mayRelyOnQuorum= */ situation.spec().failover().automatic())) {
+    if (canFailOver()) {
       String reason =
           new SlowShutdown(situation).isOverdue()
               ? primaryName + " refuses all clients, and its shutdown does not finish"
@@ -132,6 +135,12 @@ record PostgresFailover(PostgresSituation situation) {
                     haveAllCommits(inSyncStandbys(), /* mayRelyOnQuorum= */ true)));
   }
 
+  private boolean canFailOver() {
+    return !situation.any(this::isStreamingFromPrimary)
+        && haveAllCommits(
+            inSyncStandbys(), /* mayRelyOnQuorum= */ situation.spec().failover().automatic());
+  }
+
   /**
    * Reconnects a standby that was detached for an aborted failover, because the primary's commits
    * may be waiting for it.
@@ -145,8 +154,7 @@ record PostgresFailover(PostgresSituation situation) {
         .map(server -> situation.steps().follow(server, situation.primaryName()));
   }
 
-  private Decision startOperation(
-      String kind, String target, Map<String, String> notes, String reason) {
+  Decision startOperation(String kind, String target, Map<String, String> notes, String reason) {
     Duration timeout =
         TIMEOUT.plusSeconds(
             kind.equals(FAILOVER) ? situation.spec().failover().patienceSeconds() : 0);

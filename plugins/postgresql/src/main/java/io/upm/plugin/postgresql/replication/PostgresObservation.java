@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.ReplicationTrust;
+import io.upm.plugin.postgresql.engine.StoppedPrimary;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param archivedTimeline the highest timeline in the WAL archive; empty while it is being read
  * @param armed the primaries that have prepared their shutdown
  * @param longWrites the oldest one on each primary that is not the preferred one
+ * @param stoppedPrimaries the servers whose start is held until they are given a role
  */
 record PostgresObservation(
     Instant at,
@@ -27,7 +29,8 @@ record PostgresObservation(
     ReplicationTrust trust,
     OptionalInt archivedTimeline,
     Set<String> armed,
-    Map<String, LongWrite> longWrites) {
+    Map<String, LongWrite> longWrites,
+    Map<String, StoppedPrimary> stoppedPrimaries) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -45,6 +48,7 @@ record PostgresObservation(
         ReplicationTrust.NONE,
         OptionalInt.of(0),
         /* armed= */ Set.of(),
-        /* longWrites= */ Map.of());
+        /* longWrites= */ Map.of(),
+        /* stoppedPrimaries= */ Map.of());
   }
 }

@@ -9,7 +9,9 @@ import io.upm.plugin.postgresql.archive.ArchivedTimeline;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.engine.HeldPrimaryStart;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.engine.StoppedPrimary;
 import io.upm.plugin.postgresql.metric.ReplicationWarnings;
 import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
 import io.upm.spi.PluginException;
@@ -182,7 +184,18 @@ final class PostgresReader {
         new ReplicationTrust(nodes.all()),
         ArchivedTimeline.reportedBy(nodes.all()),
         Set.copyOf(armed),
-        Map.copyOf(longWrites));
+        Map.copyOf(longWrites),
+        stoppedPrimaries(nodes));
+  }
+
+  private static Map<String, StoppedPrimary> stoppedPrimaries(Nodes nodes) {
+    var stopped = new HashMap<String, StoppedPrimary>();
+    for (Node node : nodes.all()) {
+      node.fact(HeldPrimaryStart.FACT)
+          .flatMap(StoppedPrimary::parse)
+          .ifPresent(primary -> stopped.put(node.name(), primary));
+    }
+    return Map.copyOf(stopped);
   }
 
   private static void checkMajorVersion(PostgresSession session) throws SQLException {

@@ -5,12 +5,14 @@ import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.ServerIdentity;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.engine.StoppedPrimary;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Step;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -211,6 +213,25 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             Boolean.toString(server.isPrimary())),
         "restart-" + server.state().runId(),
         reason);
+  }
+
+  Call startAsPrimary(String server, StoppedPrimary position, Instant until) {
+    return new Call(
+        server,
+        ReleaseStart.NAME,
+        Map.of(
+            "position", position.toString(), "primaryUntil", Long.toString(until.getEpochSecond())),
+        "resume",
+        "the server is still the primary, so it keeps its unlogged tables");
+  }
+
+  Call startAsStandby(String server, StoppedPrimary position) {
+    return new Call(
+        server,
+        ReleaseStart.NAME,
+        Map.of("position", position.toString()),
+        "standby-" + position.checkpoint(),
+        "the server can't resume as the primary, so it must start as a standby");
   }
 
   /**

@@ -5,6 +5,7 @@ import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec;
+import io.upm.plugin.postgresql.replication.ReleaseStart;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
@@ -22,9 +23,11 @@ import io.upm.spi.topology.TopologyManager;
 import io.upm.testkit.ForwardingNodes;
 import io.upm.testkit.engine.DecisionLoop;
 import io.upm.testkit.engine.LiveNodes;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -34,6 +37,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     implements AutoCloseable {
   private final List<PostgresUnit> units;
   private final List<ActionResult> results = new CopyOnWriteArrayList<>();
+  private final Set<String> disconnected = new HashSet<>();
   private CompletableFuture<?> armedRestart = CompletableFuture.completedFuture(null);
 
   /** Creates the loop without starting the units. */
@@ -63,6 +67,15 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
 
   public List<PostgresUnit> standbys() {
     return units.stream().filter(one -> !one.equals(primary())).toList();
+  }
+
+  /** The loop gets no reports of that unit's agent from now on, as if its Pod were gone. */
+  public void disconnectAgent(PostgresUnit unit) {
+    disconnected.add(unit.endpoint().name());
+  }
+
+  public void connectAgents() {
+    disconnected.clear();
   }
 
   /** Returns the results of the actions that were called. */
@@ -104,7 +117,12 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
             units.getFirst().instance(), units.getFirst().agent().accounts());
     var live =
         new LiveNodes(
-            endpoints.stream().map(at -> node(unit(at.name()))).toList(),
+            endpoints.stream()
+                .map(at ->
+                    disconnected.contains(at.name())
+                        ? new Node(at, true, Optional.empty())
+                        : node(unit(at.name())))
+                .toList(),
             Map.of(
                 PostgresReplicationSpec.MANAGEMENT, new Credential(login.user(), login.password())),
             name -> {
@@ -161,7 +179,10 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
                 given.get("port"),
                 given.get("former"),
                 given.get("epoch"))
-            : new RestartAsStandby.Parameters(given.get("lower"), given.get("armed"));
+            : call.action().equals(ReleaseStart.NAME)
+                ? new ReleaseStart.Parameters(
+                    given.getOrDefault("position", ""), given.get("primaryUntil"))
+                : new RestartAsStandby.Parameters(given.get("lower"), given.get("armed"));
     try {
       results.add(unit.run(call.action(), wanted));
     } catch (PluginException e) {

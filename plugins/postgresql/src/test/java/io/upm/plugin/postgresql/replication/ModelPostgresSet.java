@@ -205,6 +205,7 @@ final class ModelPostgresSet
             .filter(server -> server.armed)
             .map(server -> server.name)
             .collect(Collectors.toSet()),
+        Map.of(),
         Map.of());
   }
 

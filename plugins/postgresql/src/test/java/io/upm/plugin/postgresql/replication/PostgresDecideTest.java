@@ -232,6 +232,7 @@ class PostgresDecideTest {
             ReplicationTrust.NONE,
             OptionalInt.empty(),
             Set.of(),
+            Map.of(),
             Map.of());
     Decision next = new PostgresReplication().decide(spec(), seen, memory);
     return next instanceof Remember remember && remember.memory().source().isEmpty()

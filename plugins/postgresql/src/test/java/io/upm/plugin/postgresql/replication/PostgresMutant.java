@@ -63,7 +63,8 @@ enum PostgresMutant {
             seen.trust(),
             seen.archivedTimeline(),
             seen.armed(),
-            seen.longWrites());
+            seen.longWrites(),
+            seen.stoppedPrimaries());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);

@@ -112,7 +112,8 @@ class PostgresOutageTest {
         ReplicationTrust.NONE,
         OptionalInt.of(0),
         a.armed ? Set.of("a") : Set.of(),
-        longWrites);
+        longWrites,
+        Map.of());
   }
 
   /** Returns the first decision that is not a memory update. */

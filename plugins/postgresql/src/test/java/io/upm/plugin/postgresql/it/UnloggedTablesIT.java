@@ -1,0 +1,76 @@
+package io.upm.plugin.postgresql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A clean restart of the primary keeps unlogged tables, unless another server has taken over. */
+class UnloggedTablesIT {
+  private static final String ROWS = "SELECT count(*) FROM staging";
+
+  private static PostgresLoop startSet(int count, String mode) {
+    var loop =
+        new PostgresLoop(
+            IntStream.range(0, count)
+                .parallel()
+                .mapToObj(one ->
+                    new PostgresUnit(PostgresUnit.IMAGES.all().getLast(), mode, one, 0).start())
+                .toList());
+    loop.settle();
+    loop.primary().sql("CREATE UNLOGGED TABLE staging AS SELECT generate_series(1, 1000) AS id");
+    return loop;
+  }
+
+  private static boolean isHeld(PostgresUnit unit) {
+    return unit.lifecycle().awaits(unit.instance()).isPresent();
+  }
+
+  @Test
+  void keepsThemInASetOfOneUnitUntilItCrashes() {
+    try (PostgresLoop loop = startSet(1, PostgresEngine.ASYNC)) {
+      PostgresUnit unit = loop.primary();
+      for (int restart = 0; restart < 2; restart++) {
+        unit.stop();
+        assertThat(isHeld(unit)).isTrue();
+        loop.settle();
+        assertThat(unit.value(ROWS)).isEqualTo("1000");
+      }
+
+      unit.kill();
+      assertThat(isHeld(unit)).isFalse();
+      assertThat(unit.start().value("SELECT pg_is_in_recovery()")).isEqualTo("t");
+    }
+  }
+
+  @Test
+  void keepsThemOverAHibernationButNeverResumesAfterAFailover() {
+    try (PostgresLoop loop = startSet(3, PostgresEngine.SYNC)) {
+      PostgresUnit first = loop.primary();
+      List<PostgresUnit> standbys = loop.standbys();
+      standbys.forEach(PostgresUnit::stop);
+      first.stop();
+      loop.until(_ -> first.box().isRunning());
+      standbys.forEach(PostgresUnit::start);
+      loop.settle();
+      assertThat(loop.primary()).isEqualTo(first);
+      assertThat(first.value(ROWS)).isEqualTo("1000");
+      first.sql("CREATE TABLE later AS SELECT 1 AS id");
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .until(() -> standbys.getFirst().value("SELECT to_regclass('later')"), "later"::equals);
+
+      first.stop();
+      loop.disconnectAgent(first);
+      loop.until(_ -> !loop.primary().equals(first) && loop.memory().intent().isEmpty());
+      loop.connectAgents();
+      loop.until(_ -> first.box().isRunning());
+      assertThat(first.value("SELECT pg_is_in_recovery()")).isEqualTo("t");
+      loop.settle();
+      assertThat(first.value("SELECT count(*) FROM later")).isEqualTo("1");
+    }
+  }
+}
