@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -86,13 +87,13 @@ public final class ImportCommand extends BaseCommand {
       names = "--tls",
       paramLabel = "MODE",
       description =
-          "verify, require or disable. Default: verify with --ca-file, and otherwise require, unless the URL's scheme means no TLS.")
+          "verify, require or disable. Default: verify, unless the URL's scheme means no TLS.")
   private String tls = "";
 
   @Option(
       names = "--ca-file",
       paramLabel = "FILE",
-      description = "CA of the source's certificate, in PEM.")
+      description = "CA of the source's certificate, in PEM. Default: the public CAs.")
   private @Nullable Path caFile;
 
   @Option(
@@ -105,6 +106,14 @@ public final class ImportCommand extends BaseCommand {
       description =
           "Starts even if code of the source's users would run with an administrator's privileges.")
   private boolean trustOwners;
+
+  @Option(
+      names = "--omit",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "Lets the import leave out this kind of data, such as large-objects. The refusal names the kind. It works with --from, --compare and --cutover.")
+  private List<String> omit = List.of();
 
   @Option(
       names = {"-y", "--yes"},
@@ -189,9 +198,10 @@ public final class ImportCommand extends BaseCommand {
     require(
         tls.matches("|verify|require|disable"),
         "--tls: \"%s\" is not one of verify, require and disable".formatted(tls));
+    require(caFile == null || tls.matches("|verify"), "--ca-file needs --tls verify");
     require(
-        tls.isEmpty() || tls.equals("verify") == (caFile != null),
-        "--tls verify needs --ca-file, and the other modes don't use it");
+        omit.isEmpty() || from != null || compare || cutover,
+        "--omit needs --from, --compare or --cutover");
     require(
         !maxPause.isZero() && maxPause.toSeconds() <= 3600,
         "--max-pause: %d s is not from 1s to 1h".formatted(maxPause.toSeconds()));
@@ -222,7 +232,9 @@ public final class ImportCommand extends BaseCommand {
             Map.entry("database", address.database()),
             Map.entry("targetDatabase", into),
             Map.entry("tls", tls),
+            Map.entry(ImportSecret.VERIFIES_BY_DEFAULT, "true"),
             Map.entry(ImportSecret.TRUST_OWNERS, trustOwners ? "true" : ""),
+            Map.entry(ImportSecret.OMIT, String.join(",", omit)),
             Map.entry(ImportSecret.CA, readCa()),
             Map.entry(ImportSecret.PASSWORD, noPassword ? "" : readPassword()));
     if (!workflow.check(source)) {
@@ -269,6 +281,12 @@ public final class ImportCommand extends BaseCommand {
       secret.getData().put(ImportSecret.PASSWORD, ImportSecret.encode(readPassword()));
       workflow.client().resource(secret).update();
     }
+    if (!omit.isEmpty()) {
+      // This is not saved, so that a misspelled kind doesn't break the later commands.
+      String saved = ImportSecret.value(secret, ImportSecret.OMIT);
+      String all = (saved.isEmpty() ? "" : saved + ",") + String.join(",", omit);
+      secret.getData().put(ImportSecret.OMIT, ImportSecret.encode(all));
+    }
     if (compare) {
       workflow.compare(secret);
     } else if (cutover) {
@@ -304,7 +322,9 @@ public final class ImportCommand extends BaseCommand {
 
   private String readCa() {
     try {
-      return caFile == null ? "" : Files.readString(caFile);
+      String ca = caFile == null ? "" : Files.readString(caFile);
+      require(caFile == null || !ca.isEmpty(), "--ca-file: %s is empty".formatted(caFile));
+      return ca;
     } catch (IOException e) {
       throw new CliException(
           ExitCodes.USAGE,

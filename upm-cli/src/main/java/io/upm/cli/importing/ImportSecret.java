@@ -23,10 +23,14 @@ final class ImportSecret {
   static final String CA = "ca.crt";
   static final String ID = "id";
   static final String TRUST_OWNERS = "trustOwners";
+  static final String OMIT = "omit";
+
+  /** An import that the tool of 0.4.0 has started lacks this key, and keeps its TLS mode. */
+  static final String VERIFIES_BY_DEFAULT = "verifiesByDefault";
 
   /** These keys are parameters of the actions. */
   private static final List<String> PARAMETERS =
-      List.of(ID, "host", "port", "user", "database", "targetDatabase", "tls", TRUST_OWNERS);
+      List.of(ID, "host", "port", "user", "database", "targetDatabase", "tls", TRUST_OWNERS, OMIT);
 
   private ImportSecret() {}
 

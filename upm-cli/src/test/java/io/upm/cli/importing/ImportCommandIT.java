@@ -100,7 +100,7 @@ class ImportCommandIT {
     succeed("Started.", "state", "copying");
     succeed("1 of 2 tables are copied.", "state", "copying");
     succeed("The lag is 3 ms.", "state", "following");
-    assertThat(start("--yes")).isZero();
+    assertThat(start("--yes", "--omit", "large-objects")).isZero();
     assertThat(output.toString())
         .containsSubsequence("Not imported:", "Large objects", "1 of 2", "3 ms", "--cutover");
     assertThat(ImportSecret.value(cluster.get(Secret.class, "db-import"), "password"))
@@ -109,7 +109,7 @@ class ImportCommandIT {
     assertThat(output.toString()).contains("already has an import");
 
     succeed("Writes paused for 90 ms.", "unfence", "UNDO;");
-    assertThat(run("--cutover", "--max-pause", "9s")).isZero();
+    assertThat(run("--cutover", "--max-pause", "9s", "--omit", "unlogged-rows")).isZero();
 
     assertThat(output.toString()).contains("90 ms", "UNDO;");
     assertThat(calls)
@@ -117,7 +117,8 @@ class ImportCommandIT {
         .containsExactly(
             "import-check", "import-start", "import-status", "import-status", "import-cutover");
     assertThat(calls.getLast().getSpec().parameterTree().toString())
-        .contains("\"port\":5433", "\"maxPauseSeconds\":9");
+        .contains(
+            "\"port\":5433", "\"maxPauseSeconds\":9", "\"omit\":\"large-objects,unlogged-rows\"");
     assertThat(calls.toString()).contains("old.example").doesNotContain("hunter2");
     assertThat(importSecrets()).isEmpty();
     assertThat(run()).isEqualTo(3);

@@ -2,6 +2,7 @@ package io.upm.acceptance.node.mysql;
 
 import io.upm.acceptance.node.support.DatabaseClient;
 import io.upm.acceptance.node.support.ImportScenario;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -11,6 +12,12 @@ import org.junit.jupiter.api.Tag;
 class MysqlImportCommandIT extends ImportScenario {
   MysqlImportCommandIT() {
     super("mysql", DatabaseClient.PORT);
+  }
+
+  /** The source has the certificate that MySQL generates for itself. */
+  @Override
+  public List<String> importOptions() {
+    return List.of("--tls", "require");
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * The actions that {@code upm import} calls. A plugin offers them with its own {@link Importer}.
@@ -82,8 +83,8 @@ public final class ImportActions {
           case CHECK -> importer.check().toResult();
           case START -> start(importer);
           case STATUS -> importer.status().toResult();
-          case COMPARE -> compare(importer, importer.status());
-          case CUTOVER -> cutOver(importer, context);
+          case COMPARE -> compare(importer, importer.status(), parameters);
+          case CUTOVER -> cutOver(importer, parameters, context);
           case ABORT -> abort(importer, parameters);
         };
       } catch (SQLException e) {
@@ -121,7 +122,8 @@ public final class ImportActions {
     }
   }
 
-  private static ActionResult compare(Importer importer, ImportStatus status) throws SQLException {
+  private static ActionResult compare(
+      Importer importer, ImportStatus status, ImportParameters parameters) throws SQLException {
     if (status.state() == State.COPYING) {
       throw PluginException.user(
           "The import is still copying. %s Repeat the command when the copy is complete."
@@ -130,16 +132,24 @@ public final class ImportActions {
     if (status.state() != State.FOLLOWING) {
       throw PluginException.user("The import is not following the source. " + status.message());
     }
-    return importer.compare().requireEqual();
+    List<OmittedData> omitted = importer.findOmittedData();
+    OmittedData.requireAccepted(omitted, parameters);
+    ActionResult result = importer.compare().requireEqual();
+    return new ActionResult(
+        result.message()
+            + omitted.stream()
+                .map(data -> " " + data.describeAcceptance())
+                .collect(Collectors.joining()),
+        result.values());
   }
 
-  private static ActionResult cutOver(Importer importer, ActionContext context)
-      throws SQLException {
+  private static ActionResult cutOver(
+      Importer importer, ImportParameters parameters, ActionContext context) throws SQLException {
     ImportStatus status = importer.status();
     var values = new HashMap<>(ImportStatus.complete().toResult().values());
     String message = status.message();
     if (status.state() != State.COMPLETE) {
-      ActionResult comparison = compare(importer, status);
+      ActionResult comparison = compare(importer, status, parameters);
       context.progress(new Progress(0, 0, "cutting over"));
       long pause = importer.cutOver().toMillis();
       values.putAll(comparison.values());

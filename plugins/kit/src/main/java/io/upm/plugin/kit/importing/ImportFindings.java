@@ -53,6 +53,17 @@ public final class ImportFindings {
     }
   }
 
+  /** Adds a blocker for each kind of data, unless the user has accepted its omission. */
+  public void blockUnlessAccepted(ImportParameters parameters, List<OmittedData> found) {
+    for (OmittedData data : found) {
+      if (data.isAccepted(parameters)) {
+        omit(data.describeAcceptance());
+      } else {
+        blockers.add(data.describeRefusal());
+      }
+    }
+  }
+
   /** Adds a blocker if the data volume is too small. */
   public void requireSpace(Instance instance, long bytes) {
     long free =

@@ -33,7 +33,7 @@ public record ImportParameters(
     @JsonPropertyDescription("Name of the database in the UnitSet, if the engine can rename it.")
         @Nullable String targetDatabase,
     @JsonPropertyDescription(
-            "verify, require or disable. Defaults to verify if the Secret has the key ca.crt, and otherwise to require.")
+            "verify, require or disable. Defaults to verify, with the Secret's key ca.crt or else the public CAs. A running import keeps its mode.")
         @Pattern(regexp = "verify|require|disable", message = "verify, require or disable")
         @Nullable String tls,
     @JsonPropertyDescription(
@@ -45,9 +45,15 @@ public record ImportParameters(
         @Nullable Boolean targetOnly,
     @JsonPropertyDescription(
             "If true, the import starts even if code of the source's users would run with an administrator's privileges.")
-        @Nullable Boolean trustOwners) {
+        @Nullable Boolean trustOwners,
+    @JsonPropertyDescription(
+            "Comma-separated kinds of data that the import may leave out. Its check names those that the source has.")
+        @Pattern(
+            regexp = OmittedData.KINDS + "(," + OmittedData.KINDS + ")*",
+            message = "a comma-separated list of " + OmittedData.KINDS)
+        @Nullable String omit) {
 
-  /** Creates parameters that don't trust the source's users. */
+  /** Creates parameters that don't trust the source's users, and omit no data. */
   public ImportParameters(
       String id,
       String host,
@@ -58,7 +64,44 @@ public record ImportParameters(
       @Nullable String tls,
       @Nullable Integer maxPauseSeconds,
       @Nullable Boolean targetOnly) {
-    this(id, host, port, user, database, targetDatabase, tls, maxPauseSeconds, targetOnly, null);
+    this(
+        id,
+        host,
+        port,
+        user,
+        database,
+        targetDatabase,
+        tls,
+        maxPauseSeconds,
+        targetOnly,
+        null,
+        null);
+  }
+
+  /** Creates parameters that omit no data. */
+  public ImportParameters(
+      String id,
+      String host,
+      @Nullable Integer port,
+      String user,
+      @Nullable String database,
+      @Nullable String targetDatabase,
+      @Nullable String tls,
+      @Nullable Integer maxPauseSeconds,
+      @Nullable Boolean targetOnly,
+      @Nullable Boolean trustOwners) {
+    this(
+        id,
+        host,
+        port,
+        user,
+        database,
+        targetDatabase,
+        tls,
+        maxPauseSeconds,
+        targetOnly,
+        trustOwners,
+        null);
   }
 
   /** Whether the code of the source's users may run with an administrator's privileges. */

@@ -5,6 +5,8 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The server that an import reads from, and how to log in to it.
@@ -25,12 +27,27 @@ public record ImportSource(
   }
 
   /**
-   * Combines the parameters with the action's Secret.
+   * Combines the parameters with the action's Secret. The source is verified by default.
    *
    * @throws PluginException of kind USER if the Secret lacks a key
    */
   public static ImportSource of(
       ImportParameters parameters, ActionContext context, int defaultPort) {
+    return of(parameters, context, defaultPort, () -> false);
+  }
+
+  /**
+   * Combines the parameters with the action's Secret, and keeps the mode of a running import.
+   *
+   * @param runsUnverified whether the import is running without verifying its source. It is asked
+   *     only if the user has given neither a mode nor a CA
+   * @throws PluginException of kind USER if the Secret lacks a key
+   */
+  public static ImportSource of(
+      ImportParameters parameters,
+      ActionContext context,
+      int defaultPort,
+      BooleanSupplier runsUnverified) {
     Password password =
         context
             .secret("password")
@@ -40,7 +57,13 @@ public record ImportSource(
     if (parameters.user().isEmpty()) {
       throw PluginException.user("The source's address has no user. Write it as USER@HOST.");
     }
-    return of(parameters, context, defaultPort, parameters.user(), password, Tls.REQUIRE);
+    return of(
+        parameters,
+        context,
+        defaultPort,
+        parameters.user(),
+        password,
+        () -> runsUnverified.getAsBoolean() ? Tls.REQUIRE : Tls.VERIFY);
   }
 
   /**
@@ -60,7 +83,7 @@ public record ImportSource(
         defaultPort,
         parameters.user().isEmpty() ? defaultUser : parameters.user(),
         context.secret("password").orElse(Password.of("")),
-        defaultTls);
+        () -> defaultTls);
   }
 
   private static ImportSource of(
@@ -69,15 +92,19 @@ public record ImportSource(
       int defaultPort,
       String user,
       Password password,
-      Tls defaultTls) {
+      Supplier<Tls> defaultTls) {
     if (password.reveal().chars().anyMatch(Character::isISOControl)) {
       throw PluginException.user(
           "The source's password contains a control character, such as a line break. It must be a single line of text.");
     }
     String ca = context.secret("ca.crt").map(Password::reveal).orElse("");
-    String mode =
-        Objects.requireNonNullElse(parameters.tls(), ca.isEmpty() ? defaultTls.name() : "verify");
-    Tls tls = Tls.valueOf(mode.toUpperCase(Locale.ROOT));
+    Tls tls =
+        parameters.tls() != null
+            ? Tls.valueOf(parameters.tls().toUpperCase(Locale.ROOT))
+            : ca.isEmpty() ? defaultTls.get() : Tls.VERIFY;
+    if (tls == Tls.VERIFY && ca.isEmpty()) {
+      ca = PublicRoots.pem();
+    }
     if (tls == Tls.VERIFY && !ca.contains("-----BEGIN CERTIFICATE-----")) {
       throw PluginException.user(
           "The source's certificate can't be verified without its CA. Pass the CA's certificate in PEM with --ca-file.");
@@ -90,8 +117,8 @@ public record ImportSource(
   /** Returns the exception for a failed login. */
   public PluginException loginFailed(String reason, Throwable cause) {
     String advice =
-        reason.matches("(?is).*(SSL|TLS|certificate).*")
-            ? "Check --tls and --ca-file. A source without TLS needs --tls disable."
+        reason.matches("(?is).*(SSL|TLS|certificate|hostnameverifier).*")
+            ? "The source's certificate must be for that host, and from a public CA or the one in --ca-file. --tls require skips this check, and a source without TLS needs --tls disable."
             : "Check the address and the password, and that the source accepts connections from the UnitSet's Pods.";
     return PluginException.user(
         "UPM can't log in to the source %s:%d as %s: %s. %s"

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.importing;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Imports from a running server into the local one. An instance serves one action. All state is in
@@ -19,6 +20,11 @@ public interface Importer {
 
   /** Reports the progress, and resumes replication if a restart has stopped it. */
   ImportStatus status() throws SQLException;
+
+  /** Finds the source's data that the running import doesn't copy, including new data. */
+  default List<OmittedData> findOmittedData() throws SQLException {
+    return List.of();
+  }
 
   /** Compares each table with the source at the same point of its history. */
   TableComparison compare() throws SQLException;

@@ -58,12 +58,7 @@ final class MysqlImportCheck {
   static ImportedDatabases select(ImportParameters parameters, SqlSession source)
       throws SQLException {
     List<String> available = userDatabases(source);
-    List<String> named =
-        Stream.of(Objects.requireNonNullElse(parameters.database(), "").split(",", -1))
-            .map(String::strip)
-            .filter(name -> !name.isEmpty())
-            .distinct()
-            .toList();
+    List<String> named = namedDatabases(parameters);
     List<String> names = named.isEmpty() ? available : named;
     for (String name : names) {
       if (!available.contains(name)) {
@@ -88,7 +83,15 @@ final class MysqlImportCheck {
     return new ImportedDatabases(names);
   }
 
-  private static List<String> userDatabases(SqlSession source) throws SQLException {
+  static List<String> namedDatabases(ImportParameters parameters) {
+    return Stream.of(Objects.requireNonNullElse(parameters.database(), "").split(",", -1))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  static List<String> userDatabases(SqlSession source) throws SQLException {
     return column(source, "SHOW DATABASES").stream()
         .filter(name -> !name.matches(Sql.SYSTEM_DATABASES + "|upm_import_.*"))
         .toList();
@@ -118,6 +121,8 @@ final class MysqlImportCheck {
     checkHiddenKeys();
     checkDefiners(parameters);
     checkTarget(instance);
+    checkEmoji();
+    findings.blockUnlessAccepted(parameters, OtherDatabases.find(parameters, source, databases));
     listOmissions();
     long bytes =
         Long.parseLong(
@@ -311,14 +316,17 @@ final class MysqlImportCheck {
           List.of("views", "checks", "generated columns"),
           "Changes with sql_log_bin = 0 to the expressions of: %s. The cutover can't detect those, because release series print expressions differently.");
     }
+  }
+
+  private void checkEmoji() throws SQLException {
     var inexact = new ArrayList<String>();
     for (DumpedTable table :
         DumpedTable.find(source, (database, _) -> databases.names().contains(database))) {
       inexact.addAll(TableDefinition.read(table, source).inexactColumns());
     }
-    findings.omitFor(
+    findings.blockFor(
         inexact,
-        "The definitions of these columns lose any emoji in their ENUM or SET: %s. To keep them, grant CREATE TEMPORARY TABLES to the import's user.");
+        "The definitions of these columns would lose any emoji in their ENUM or SET: %s. Grant CREATE TEMPORARY TABLES to the import's user.");
   }
 
   private String global(String variable) throws SQLException {

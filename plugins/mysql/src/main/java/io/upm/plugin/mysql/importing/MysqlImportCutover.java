@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.importing;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.kit.importing.OmittedData;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -38,6 +39,7 @@ record MysqlImportCutover(MysqlImportServers servers, ImportedDatabases database
         channel.catchUp(source, pause);
         // Only now can no more DDL arrive.
         checkDefiners(source, target, parameters);
+        OmittedData.requireAccepted(OtherDatabases.find(parameters, source, databases), parameters);
       } catch (SQLException | RuntimeException failure) {
         throw reopenSource(failure);
       }

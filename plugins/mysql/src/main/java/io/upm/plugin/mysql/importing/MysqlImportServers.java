@@ -52,10 +52,25 @@ final class MysqlImportServers {
   private final boolean trustsOwners;
 
   MysqlImportServers(ImportParameters parameters, ActionContext context) {
-    this.source = ImportSource.of(parameters, context, MysqlEngine.MYSQL.number());
+    this.source =
+        ImportSource.of(
+            parameters,
+            context,
+            MysqlEngine.MYSQL.number(),
+            () -> runsUnverified(context, parameters.objectName()));
     this.context = context;
     this.name = parameters.objectName();
     this.trustsOwners = parameters.trustsOwners();
+  }
+
+  private static boolean runsUnverified(ActionContext context, String channel) {
+    return LocalMysql.query(
+        context,
+        target ->
+            target.rows("SHOW REPLICA STATUS").stream()
+                .anyMatch(row ->
+                    channel.equals(row.get("channel_name"))
+                        && "No".equals(row.get("source_ssl_verify_server_cert"))));
   }
 
   boolean trustsOwners() {

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.ImportStatus;
 import io.upm.plugin.kit.importing.ImportStatus.State;
 import io.upm.plugin.kit.importing.Importer;
+import io.upm.plugin.kit.importing.OmittedData;
 import io.upm.plugin.kit.importing.TableComparison;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlFailure;
@@ -18,6 +19,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -164,6 +166,14 @@ public final class MysqlImporter implements Importer {
                 .formatted(error))
         : ImportStatus.of(
             State.STALLED, ("The target is not connected to the source. " + error).strip());
+  }
+
+  @Override
+  public List<OmittedData> findOmittedData() throws SQLException {
+    ImportedDatabases imported = databases();
+    try (SqlSession source = servers.openSource()) {
+      return OtherDatabases.find(parameters, source, imported);
+    }
   }
 
   @Override

@@ -17,6 +17,12 @@ record SourceGrants(List<String> lines) {
     return matching("GRANT", privilege).anyMatch(line -> line.group(3) == null);
   }
 
+  /** A partial revocation hides a database from an account that lacks SHOW DATABASES. */
+  boolean seesAllDatabases() {
+    return hasGlobal("SHOW DATABASES")
+        || (hasGlobal("SELECT") && matching("REVOKE", "SELECT").findAny().isEmpty());
+  }
+
   boolean has(String privilege, String database) {
     return matching("GRANT", privilege)
             .anyMatch(line -> line.group(3) == null || covers(line.group(3), database))

@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.event.EnableEvents;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.importing.MysqlImporter;
 import io.upm.spi.Password;
+import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -136,13 +138,55 @@ class MysqlImportIT {
   }
 
   @Test
+  void verifiesTheSourceByDefaultAndMissesNoDatabaseOfAWholeServer() throws Exception {
+    create("whole");
+    vouchForRoot();
+    MysqlUnitContext withoutCa = context("");
+    assertThatThrownBy(() -> run("check", wholeServer("", null, null), withoutCa))
+        .hasMessageContainingAll("TLS handshake", "--ca-file", "--tls require");
+    assertThat(run("check", wholeServer("", "require", null), withoutCa).values().get("blockers"))
+        .contains("SHOW DATABASES", "--omit other-databases");
+
+    // Other tests have left databases on the source, so the start names this one.
+    run("start", wholeServer("whole", "require", null), withoutCa);
+    awaitFollowing(wholeServer("", null, null), withoutCa);
+    source.run("CREATE DATABASE newcomer");
+    source.run("GRANT SHOW DATABASES ON *.* TO mover");
+    try {
+      assertThatThrownBy(() -> run("cutover", wholeServer("", null, null), withoutCa))
+          .hasMessageContainingAll("since the start", "--omit other-databases");
+      assertThat(run("compare", wholeServer("", null, "other-databases"), withoutCa).message())
+          .contains("checksums match", "omits the databases");
+    } finally {
+      source.run("REVOKE SHOW DATABASES ON *.* FROM mover");
+      run("abort", wholeServer("", null, null), withoutCa);
+    }
+  }
+
+  private ImportParameters wholeServer(
+      String databases, @Nullable String tls, @Nullable String omit) {
+    return new ImportParameters(
+        "whole",
+        source.box().address(),
+        source.box().port(),
+        "mover",
+        databases,
+        null,
+        tls,
+        null,
+        null,
+        true,
+        omit);
+  }
+
+  @Test
   void importsTheAwkwardDatabaseExactly() throws Exception {
     lastCreated = "awkward";
     MysqlAwkwardDatabase.run("create", source);
     target.run("CREATE USER awkward_owner");
     source.run(
         "GRANT SELECT, SHOW VIEW, TRIGGER, EVENT, LOCK TABLES, ALTER, EXECUTE ON awkward.* TO mover");
-    String omissions = run("check", "awkward").get("omissions");
+    Map<String, String> findings = run("check", "awkward");
     source.run("GRANT CREATE TEMPORARY TABLES ON awkward.* TO mover");
 
     vouchForRoot();
@@ -155,8 +199,8 @@ class MysqlImportIT {
     assertThat(MysqlAwkwardDatabase.fingerprintOfDatabase(target))
         .containsExactlyElementsOf(original);
     assertThat(Stream.of(source, target).map(MysqlAwkwardDatabase::foreignCalls)).containsOnly(0);
-    assertThat(omissions)
-        .contains("awkward.greet (root@%)", "awkward.votes.vote", "CREATE TEMPORARY TABLES");
+    assertThat(findings.get("omissions")).contains("awkward.greet (root@%)");
+    assertThat(findings.get("blockers")).contains("awkward.votes.vote", "CREATE TEMPORARY TABLES");
   }
 
   @Test
@@ -526,14 +570,23 @@ class MysqlImportIT {
   }
 
   private void awaitFollowing(String database) {
+    awaitFollowing(parameters(database), context());
+  }
+
+  private void awaitFollowing(ImportParameters parameters, MysqlUnitContext context) {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> assertThat(run("status", database)).containsEntry("state", "following"));
+        .untilAsserted(() ->
+            assertThat(run("status", parameters, context).values())
+                .containsEntry("state", "following"));
   }
 
   private Map<String, String> run(String step, String database) {
+    return run(step, parameters(database), context()).values();
+  }
+
+  private ActionResult run(String step, ImportParameters parameters, MysqlUnitContext context) {
     @SuppressWarnings("unchecked")
     var action =
         (AgentAction<ImportParameters>)
@@ -541,10 +594,14 @@ class MysqlImportIT {
                 .filter(one -> one.descriptor().name().equals("import-" + step))
                 .findFirst()
                 .orElseThrow();
-    return action.run(parameters(database), context()).values();
+    return action.run(parameters, context);
   }
 
   private MysqlUnitContext context() {
+    return context(ca);
+  }
+
+  private MysqlUnitContext context(String ca) {
     return new MysqlUnitContext(target) {
       @Override
       public Optional<Password> secret(String key) {
@@ -564,6 +621,7 @@ class MysqlImportIT {
         null,
         null,
         null,
-        trustOwners);
+        trustOwners,
+        null);
   }
 }

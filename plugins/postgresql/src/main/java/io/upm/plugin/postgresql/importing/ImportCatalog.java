@@ -32,8 +32,8 @@ final class ImportCatalog {
 
   /**
    * Changes with any DDL that the target would miss. A column's xmin also reveals {@code ALTER
-   * COLUMN … USING}, which rewrites rows without replicating them. The first large object counts
-   * too, because the user wasn't told that they are omitted.
+   * COLUMN … USING}, which rewrites rows without replicating them. The parameter is an additional
+   * line, or empty.
    */
   private static final String FINGERPRINT =
       """
@@ -51,7 +51,7 @@ final class ImportCatalog {
         UNION ALL SELECT concat_ws(' ', oid, enumlabel) FROM pg_enum
         UNION ALL SELECT setconfig::text FROM pg_db_role_setting
           WHERE setrole = 0 AND setdatabase = (SELECT oid FROM pg_database WHERE datname = current_database())
-        UNION ALL SELECT 'large objects' WHERE EXISTS (SELECT FROM pg_largeobject_metadata)
+        UNION ALL SELECT nullif(?::text, '')
         UNION ALL SELECT extname::text FROM pg_extension) lines(line)
       """
           .formatted(RELATIONS, SCHEMAS);
@@ -114,7 +114,17 @@ final class ImportCatalog {
   }
 
   static String fingerprint(SqlSession session) throws SQLException {
-    return session.value(FINGERPRINT);
+    return fingerprint(session, "");
+  }
+
+  private static String fingerprint(SqlSession session, String extraLine) throws SQLException {
+    return session.rows(FINGERPRINT, extraLine).getFirst().values().iterator().next();
+  }
+
+  /** UPM 0.4.0 has stored a fingerprint with one more line for a source with large objects. */
+  static boolean hasFingerprint(SqlSession session, String stored) throws SQLException {
+    return fingerprint(session).equals(stored)
+        || fingerprint(session, "large objects").equals(stored);
   }
 
   /** Returns the options of the current database. Their columns differ between versions. */

@@ -123,6 +123,7 @@ final class PostgresImportCheck {
     }
     checkImage();
     checkTargetDatabase();
+    findings.blockUnlessAccepted(parameters, new UnreplicatedData(source).find());
     listOmissions();
     long bytes =
         Long.parseLong(
@@ -338,18 +339,11 @@ final class PostgresImportCheck {
         column(source, "SELECT evtname FROM pg_event_trigger WHERE evtenabled <> 'D'"),
         "These event triggers fire for the import's own DDL on the source, and on the target if they are enabled ALWAYS or REPLICA: %s.");
     findings.omitFor(
-        relations(source, "relkind = 'r' AND relpersistence = 'u'"),
-        "These unlogged tables arrive empty: %s.");
+        relations(source, "relkind = 'r' AND relpersistence = 'u' AND pg_relation_size(c.oid) = 0"),
+        "Rows that are added to these unlogged tables would prevent the cutover: %s.");
     findings.omitFor(
         relations(source, ImportCatalog.REFERENCED_BY_PARTITIONED),
         "TRUNCATE of these tables would stall the import, because a partitioned table refers to them: %s. Use DELETE until the cutover.");
-    String largeObjects = source.value("SELECT count(*) FROM pg_largeobject_metadata");
-    if (!largeObjects.equals("0")) {
-      findings.omit("Large objects are not copied. The source has %s.".formatted(largeObjects));
-    }
-    findings.omitFor(
-        column(source, "SELECT unnest(extconfig)::regclass::text FROM pg_extension"),
-        "Rows that you added to these tables of extensions are not copied: %s.");
     findings.omitFor(
         relations(source, "relkind = 'm'"),
         "These materialized views are refreshed before the cutover instead of being copied: %s.");

@@ -1,6 +1,8 @@
 package io.upm.plugin.postgresql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.kit.importing.OmittedData;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -17,15 +19,19 @@ import java.util.stream.Collectors;
  * fenced.
  */
 record PostgresImportCutover(
-    PostgresImportServers servers, ActionContext context, ImportRecord state, Duration maxPause) {
+    PostgresImportServers servers,
+    ActionContext context,
+    ImportRecord state,
+    ImportParameters parameters) {
   static final String SCHEMA_CHANGED =
-      "The source's schema has changed since it was copied, or its database has new settings or its first large object. Logical replication carries none of these. Abort the import and start it again.";
+      "The source's schema has changed since it was copied, or its database has new settings. Logical replication carries neither. Abort the import and start it again.";
 
   private static final Duration SMALL_LAG = Duration.ofSeconds(1);
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(1);
   private static final int SEQUENCES_PER_QUERY = 200;
 
   Duration run() throws SQLException {
+    Duration maxPause = parameters.maxPause();
     try (SqlSession target = servers.openTarget();
         SqlSession source = servers.openSource()) {
       prepareTarget(source, target);
@@ -40,6 +46,8 @@ record PostgresImportCutover(
         target.within(maxPause.plusSeconds(1));
         fence.close(pause);
         applyLastChanges(source, target, pause);
+        // Clients have written since the comparison.
+        OmittedData.requireAccepted(new UnreplicatedData(source).find(), parameters);
         if (!source.value(ImportCatalog.ROW_VERSIONS).equals(catalog)) {
           throw PluginException.user(
               "DDL ran on the source during the cutover. Repeat the cutover.");
@@ -101,7 +109,7 @@ record PostgresImportCutover(
     if (!ImportMarker.awaitCatchUp(source, target, servers.name(), pause.remaining(awaited))) {
       throw pause.exceeded(awaited);
     }
-    if (!ImportCatalog.fingerprint(source).equals(state.fingerprint())) {
+    if (!ImportCatalog.hasFingerprint(source, state.fingerprint())) {
       throw PluginException.user(SCHEMA_CHANGED);
     }
     List<String> sequences = ImportCatalog.relations(source, "relkind = 'S'");

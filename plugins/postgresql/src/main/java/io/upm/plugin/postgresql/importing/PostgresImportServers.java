@@ -52,7 +52,9 @@ final class PostgresImportServers {
   private final String targetDatabase;
 
   PostgresImportServers(ImportParameters parameters, ActionContext context) {
-    this.source = ImportSource.of(parameters, context, 5432);
+    this.source =
+        ImportSource.of(
+            parameters, context, 5432, () -> runsUnverified(context, parameters.objectName()));
     this.context = context;
     this.name = parameters.objectName();
     this.sourceDatabase = Objects.requireNonNullElse(parameters.database(), "");
@@ -60,6 +62,20 @@ final class PostgresImportServers {
     if (sourceDatabase.isEmpty()) {
       throw PluginException.user(
           "The source names no database. Add it to the address, as in postgresql://USER@HOST/DATABASE.");
+    }
+  }
+
+  private static boolean runsUnverified(ActionContext context, String name) {
+    try (var local =
+        PostgresSession.openLocal(context.instance(), context.accounts(), LOGIN_TIMEOUT)) {
+      return !local
+          .rows(
+              "SELECT 1 FROM pg_subscription WHERE subname::text = ? AND strpos(subconninfo, ?) > 0",
+              name,
+              " sslmode=" + Quoted.connection("require"))
+          .isEmpty();
+    } catch (SQLException e) {
+      throw PostgresFailure.queryFailed(e);
     }
   }
 

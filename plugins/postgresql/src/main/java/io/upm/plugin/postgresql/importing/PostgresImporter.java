@@ -9,6 +9,7 @@ import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.ImportStatus;
 import io.upm.plugin.kit.importing.ImportStatus.State;
 import io.upm.plugin.kit.importing.Importer;
+import io.upm.plugin.kit.importing.OmittedData;
 import io.upm.plugin.kit.importing.TableComparison;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -20,6 +21,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -130,7 +132,7 @@ public final class PostgresImporter implements Importer {
           "The source has lost the replication slot %s or its WAL. Abort the import and start it again."
               .formatted(name));
     }
-    return ImportCatalog.fingerprint(source).equals(state.fingerprint())
+    return ImportCatalog.hasFingerprint(source, state.fingerprint())
         ? Optional.empty()
         : Optional.of(PostgresImportCutover.SCHEMA_CHANGED);
   }
@@ -227,6 +229,13 @@ public final class PostgresImporter implements Importer {
   }
 
   @Override
+  public List<OmittedData> findOmittedData() throws SQLException {
+    try (SqlSession source = servers.openSource()) {
+      return new UnreplicatedData(source).find();
+    }
+  }
+
+  @Override
   public TableComparison compare() throws SQLException {
     return new PostgresImportComparison(servers, context, maxPause).run();
   }
@@ -234,7 +243,7 @@ public final class PostgresImporter implements Importer {
   @Override
   public Duration cutOver() throws SQLException {
     return new PostgresImportCutover(
-            servers, context, ImportRecord.find(servers).orElseThrow(), maxPause)
+            servers, context, ImportRecord.find(servers).orElseThrow(), parameters)
         .run();
   }
 

@@ -14,6 +14,7 @@ import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.Password;
+import io.upm.spi.action.ActionResult;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,7 +57,7 @@ class PostgresImportIT {
       CREATE UNLOGGED TABLE cache (k text);
       INSERT INTO orders (note) SELECT g::text FROM generate_series(1, 5000) g; INSERT INTO totals VALUES (5000);
       CREATE MATERIALIZED VIEW report AS SELECT count(*) FROM orders;
-      GRANT USAGE ON SCHEMA sales TO app; GRANT ALL ON ALL TABLES IN SCHEMA public, sales TO app; SELECT lo_create(0)
+      GRANT USAGE ON SCHEMA sales TO app; GRANT ALL ON ALL TABLES IN SCHEMA public, sales TO app
       """;
 
   private static final String MORE_OBJECTS =
@@ -99,8 +101,7 @@ class PostgresImportIT {
     source.sql("ALTER DATABASE shop SET search_path = sales, public");
     target.sql("CREATE DATABASE shop OWNER app");
     assertThat(run("check", "shop").get("omissions"))
-        .contains(
-            "tables of these roles: owner.", "public.cache", "Large objects", "public.report");
+        .contains("tables of these roles: owner.", "public.cache", "public.report");
     var writer = new PostgresImportWriter(app(source, "shop"), () -> app(target, "shop"));
     try (writer) {
       run("start", "shop");
@@ -141,6 +142,67 @@ class PostgresImportIT {
     assertThatThrownBy(() -> run("abort", "shop")).hasMessageContaining("the cutover is done");
     sql(source, "shop", run("cutover", "shop").getOrDefault("unfence", ""));
     sql(source, "shop", "DELETE FROM sales.odd");
+  }
+
+  @Test
+  void leavesOutOnlyTheDataThatTheUserNames() throws Exception {
+    createShop("partial");
+    sql(source, "partial", "SELECT lo_from_bytea(0, 'contract')");
+    assertThatThrownBy(() -> run("start", "partial"))
+        .hasMessageContainingAll("can't start", "large objects (1)", "--omit large-objects");
+    assertThatThrownBy(() -> runOmitting("unlogged-rows", "start", "partial"))
+        .hasMessageContaining("--omit large-objects");
+    runOmitting("large-objects", "start", "partial");
+    awaitFollowing(target, "partial");
+
+    sql(source, "partial", "INSERT INTO public.cache VALUES ('late')");
+    assertThatThrownBy(() -> runOmitting("large-objects", "cutover", "partial"))
+        .hasMessageContainingAll("public.cache", "--omit unlogged-rows");
+    // The row may also arrive after the comparison.
+    var importer =
+        new PostgresImporter(
+            parameters("partial", null, "large-objects"), context(target, PASSWORD));
+    assertThatThrownBy(importer::cutOver)
+        .hasMessageContainingAll("--omit unlogged-rows", "accepts writes again");
+
+    assertThat(runOmitting("large-objects,unlogged-rows", "cutover", "partial").message())
+        .contains("checksums match", "omits the source's large objects (1)", "public.cache");
+  }
+
+  @Test
+  void refusesRowsThatUsersHaveAddedToAnExtensionsTable() throws Exception {
+    createShop("extended");
+    sql(
+        source,
+        "extended",
+        """
+        CREATE TABLE public.units (id int); INSERT INTO public.units VALUES (1); GRANT SELECT ON public.units TO PUBLIC;
+        ALTER EXTENSION pg_trgm ADD TABLE public.units;
+        UPDATE pg_extension SET extconfig = ARRAY['public.units'::regclass::oid], extcondition = '{WHERE id > 1}' WHERE extname = 'pg_trgm'
+        """);
+    assertThat(run("check", "extended").get("blockers")).isEmpty();
+
+    sql(source, "extended", "INSERT INTO public.units VALUES (2)");
+
+    assertThat(run("check", "extended").get("blockers"))
+        .contains("public.units", "--omit extension-rows");
+  }
+
+  @Test
+  void verifiesTheSourceByDefaultUnlessTheImportRunsWithoutThat() throws Exception {
+    createShop("unverified");
+    BenchContext withoutCa = context(target, PASSWORD, "");
+    assertThatThrownBy(() -> target.run("import-check", parameters("unverified"), withoutCa))
+        .hasMessageContainingAll(
+            "can't log in", "certification path", "--ca-file", "--tls require");
+
+    target.run("import-start", parameters("unverified", "require", null), withoutCa);
+
+    assertThat(
+            target.run("import-status", parameters("unverified"), withoutCa).values().get("state"))
+        .isIn("copying", "following");
+    target.run("import-abort", parameters("unverified"), withoutCa);
+    assertNoTrace("unverified");
   }
 
   @Test
@@ -216,7 +278,7 @@ class PostgresImportIT {
   @Test
   void refusesAnUnsafeCutoverAndAbortsWithoutATrace() throws Exception {
     createShop("risky");
-    sql(source, "risky", "SELECT lo_unlink(oid) FROM pg_largeobject_metadata");
+
     run("start", "risky");
     awaitFollowing(target, "risky");
 
@@ -235,7 +297,7 @@ class PostgresImportIT {
             "public.orders (5000 rows on both, with different values)",
             "public.totals (1 rows on the source, 0 on the target)");
     sql(source, "risky", "SELECT lo_from_bytea(4711, 'abc')");
-    assertThat(run("status", "risky")).containsEntry("state", "broken");
+    assertThatThrownBy(() -> run("cutover", "risky")).hasMessageContaining("--omit large-objects");
     sql(source, "risky", "SELECT lo_unlink(4711)");
     assertThat(run("status", "risky")).containsEntry("state", "following");
     sql(source, "risky", "ALTER DATABASE risky SET lock_timeout = '77s'");
@@ -814,7 +876,17 @@ class PostgresImportIT {
     return unit.run("import-" + step, parameters(database), context(unit, password)).values();
   }
 
+  private ActionResult runOmitting(String omit, String step, String database) {
+    return target.run(
+        "import-" + step, parameters(database, null, omit), context(target, PASSWORD));
+  }
+
   private ImportParameters parameters(String database) {
+    return parameters(database, null, null);
+  }
+
+  private ImportParameters parameters(
+      String database, @Nullable String tls, @Nullable String omit) {
     return new ImportParameters(
         database,
         source.box().address(),
@@ -822,12 +894,18 @@ class PostgresImportIT {
         "admin",
         database,
         null,
+        tls,
         null,
         null,
-        null);
+        null,
+        omit);
   }
 
   private BenchContext context(PostgresUnit unit, String password) {
+    return context(unit, password, ca);
+  }
+
+  private static BenchContext context(PostgresUnit unit, String password, String ca) {
     return new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
       @Override
       public Optional<Password> secret(String key) {

@@ -37,7 +37,11 @@ record SourceLogin(ImportSource source) {
   /** As in other clients, the scheme {@code redis} means no TLS, and the user is optional. */
   static SourceLogin of(ImportParameters parameters, ActionContext context) {
     String scheme = context.secret("scheme").map(Password::reveal).orElse("");
-    Tls usual = scheme.matches("(?i)redis|valkey") ? Tls.DISABLE : Tls.REQUIRE;
+    // The server doesn't record an import's mode, but the tool's Secret shows who has started it.
+    boolean isOfOlderTool =
+        context.secret("id").isPresent() && context.secret("verifiesByDefault").isEmpty();
+    Tls encrypted = isOfOlderTool ? Tls.REQUIRE : Tls.VERIFY;
+    Tls usual = scheme.matches("(?i)redis|valkey") ? Tls.DISABLE : encrypted;
     ImportSource source =
         ImportSource.withOptionalLogin(
             parameters, context, RedisEngine.REDIS.number(), DEFAULT_USER, usual);

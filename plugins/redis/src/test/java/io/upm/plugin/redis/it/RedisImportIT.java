@@ -97,8 +97,11 @@ class RedisImportIT {
       source.call("ACL", "SETUSER", "mover", "on", ">" + ForeignServer.PASSWORD);
       source.call(("ACL SETUSER mover " + DOCUMENTED_RULES).split(" "));
       ImportParameters parameters = source.parameters("b2", "mover", SOURCE_TLS_PORT, null);
-      var unverified = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss");
-      assertThat(set.run("check", parameters, unverified).values()).containsEntry("blockers", "");
+      var withoutCa = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss");
+      assertThatThrownBy(() -> set.run("check", parameters, withoutCa))
+          .hasMessageContaining("--ca-file");
+      var ofOlderTool = Map.of("password", ForeignServer.PASSWORD, "scheme", "rediss", "id", "b2");
+      assertThat(set.run("check", parameters, ofOlderTool).values()).containsEntry("blockers", "");
       Path other = Files.createDirectory(folder.resolve("other"));
       TestCertificate.makeFor(other, names).write(other);
       assertThatThrownBy(() -> set.run("check", parameters, secretWithCa(other)))
