@@ -112,13 +112,10 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
           FileWork.get("the dump's files can't be written", () -> dump.storeIn(backup)));
       backup.publish(idle.addTo(position));
       return backup.result(
-          "backup %s is complete%s%s%s%s"
+          "backup %s is complete%s%s%s"
               .formatted(
                   backup.place(),
                   listIfAny(", without these invalid views: ", facts.lost()),
-                  listIfAny(
-                      "; these non-transactional tables may include later changes: ",
-                      facts.loose()),
                   position.containsKey(StoredDump.PREPARED)
                       ? "; it lacks the prepared transactions that XA RECOVER lists, so take another one when they have ended"
                       : "",
@@ -138,17 +135,15 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
    * @param bytes the size of the tables, as an estimate for the dump
    * @param known the manifest's values for a partial backup
    * @param lost the invalid views, which can't be dumped
-   * @param loose the non-transactional tables, which may be inconsistent with the rest
    */
-  private record Preflight(
-      long bytes, Map<String, String> known, List<String> lost, List<String> loose) {}
+  private record Preflight(long bytes, Map<String, String> known, List<String> lost) {}
 
   private static Preflight facts(Optional<DumpScope> part, MysqlSession session)
       throws SQLException {
-    List<String> loose = NonTransactionalTables.of(part, session);
+
     if (part.isPresent()) {
       Map<String, String> known = part.get().manifestValues(session);
-      return new Preflight(part.get().bytes(session), known, InvalidViews.of(part, session), loose);
+      return new Preflight(part.get().bytes(session), known, InvalidViews.of(part, session));
     }
     return new Preflight(
         session
@@ -158,7 +153,6 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
             .map(row -> Long.parseLong(row.get("bytes")))
             .orElse(0L),
         Map.of(),
-        InvalidViews.of(part, session),
-        loose);
+        InvalidViews.of(part, session));
   }
 }

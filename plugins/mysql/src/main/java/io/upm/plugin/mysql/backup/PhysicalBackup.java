@@ -81,6 +81,7 @@ public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> 
         copied -> context.progress(new Progress(Math.min(copied, bytes), 2 * bytes, "copying")));
     // Check again, because a table that can't be cloned may have been created meanwhile.
     LocalMysql.query(context, LocalClone::bytes);
+    String loss = LocalMysql.query(context, MemoryTables::describeLoss);
     Map<String, String> position =
         Map.of(
             LogicalBackup.GTID_SET,
@@ -97,6 +98,6 @@ public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> 
                 new Progress(bytes + packed, bytes + Math.max(bytes, packed), "uploading")));
     position = BinlogArchiver.markIfContinued(position, backup, context.instance());
     backup.publish(disabledEvents.addTo(position), ended);
-    return backup.result(position);
+    return backup.result("backup %s is complete%s".formatted(backup.place(), loss), position);
   }
 }

@@ -181,7 +181,7 @@ record StoredDump(
           () -> {
             if (System.nanoTime() - deadline > 0) {
               throw PluginException.retryable(
-                  "The dump could not log in within a minute. Check that the server has four free connections.",
+                  "The dump could not log in within a minute. Check that the server has five free connections.",
                   null);
             }
           });

@@ -26,7 +26,7 @@ public final class DumpLimits {
       throws SQLException {
     var clauses = new ArrayList<>(describeColumns(server, scope));
     clause(
-            "FLOAT, JSON and emoji values may change in these tables, whose names differ only in case from those of views: ",
+            "FLOAT, JSON and emoji values, and non-transactional rows, may change in these tables, whose names differ only in case from those of views: ",
             DumpedTable.findShadowed(server, scope).stream()
                 .map(DumpedTable::qualifiedName)
                 .toList())

@@ -16,14 +16,16 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the two files that complete mysqldump's output. The head precedes it, and creates the
- * tables that it skips, and the routines, which views may need. The tail is a script for the {@code
- * mysql} client, whose output follows it: the rows of those tables, and all triggers and events.
+ * Writes the files that complete mysqldump's output. The head precedes it, and creates the tables
+ * that it skips, and the routines, which views may need. The tail is a script for the {@code mysql}
+ * client, whose output follows it: the rows of those tables, and all triggers and events. A third
+ * script prints the rows of the {@link LockedTables}, between the head and mysqldump's output.
  */
 public final class DumpScripts implements AutoCloseable {
   private static final String LOAD_SETTINGS =
@@ -38,14 +40,15 @@ public final class DumpScripts implements AutoCloseable {
       SET @length = 0;
       SELECT 'DO 0';
       SELECT IF((@length := IF(@length > 500000, 0, @length) + %1$s) = %1$s, %2$s, ','),
-        IFNULL(CONCAT('(', %3$s, ')'), EXP(RAND() + 1000 * LENGTH(%4$s))) FROM %5$s%6$s;
+        IFNULL(CONCAT('(', %3$s, ')'), EXP(RAND() + 1000 * LENGTH(%4$s))) FROM %5$s;
       SELECT ';';
-      ROLLBACK TO SAVEPOINT unlocked;
       """;
 
   private final SqlSession server;
   private final OutputStream head;
   private final Writer tail;
+  private final LockedTables locked;
+  private final Writer lockedRows;
   private final List<String> omittedPrograms = new ArrayList<>();
   private final List<String> invalidPrograms = new ArrayList<>();
   private final Map<SeparatePrograms, List<String>> separatePrograms =
@@ -54,10 +57,12 @@ public final class DumpScripts implements AutoCloseable {
   /** The statements that create and select the current database. A partial dump has none. */
   private List<String> selectDatabase = List.of();
 
-  DumpScripts(SqlSession server, Path head, Path tail) throws IOException {
+  DumpScripts(SqlSession server, LockedTables locked, Path folder) throws IOException {
     this.server = server;
-    this.head = new BufferedOutputStream(Files.newOutputStream(head));
-    this.tail = Files.newBufferedWriter(tail);
+    this.locked = locked;
+    this.head = new BufferedOutputStream(Files.newOutputStream(folder.resolve("head.sql")));
+    this.lockedRows = Files.newBufferedWriter(folder.resolve("locked.sql"));
+    this.tail = Files.newBufferedWriter(folder.resolve("tail.sql"));
     addToHead(DumpRepair.CHECKED_PROGRAMS + "\n" + LOAD_SETTINGS);
   }
 
@@ -93,13 +98,31 @@ public final class DumpScripts implements AutoCloseable {
   /** Adds tables to the database that the loading client uses. */
   public void add(List<DumpedTable> tables) throws IOException, SQLException {
     for (DumpedTable table : tables) {
-      TableDefinition definition = TableDefinition.read(table, server);
+      Optional<TableDefinition> ofLocked = locked.definition(table);
+      TableDefinition definition =
+          ofLocked.isPresent() ? ofLocked.get() : TableDefinition.read(table, server);
       addToHead("DROP TABLE IF EXISTS %s;\n".formatted(Sql.quoted(table.name())));
       head.write(definition.statement());
       addToHead(";\n");
-      print(LOAD_SETTINGS);
-      tail.write(rowsQuery(table, table.name(), definition.storedColumns(), /* where= */ ""));
+      if (ofLocked.isPresent()) {
+        addLockedRows(table, definition.storedColumns());
+      } else {
+        print(LOAD_SETTINGS);
+        tail.write(snapshotQuery(table, table.name(), definition.storedColumns(), /* where= */ ""));
+      }
     }
+  }
+
+  /** A locked table can't have an alias that its lock lacks, but a derived table can. */
+  private void addLockedRows(DumpedTable table, List<DumpedColumn> columns) throws IOException {
+    String use = selectDatabase.isEmpty() ? "" : selectDatabase.getLast();
+    lockedRows.write(printQuery((LOAD_SETTINGS + use).getBytes(StandardCharsets.UTF_8)));
+    String from =
+        "(SELECT %s FROM %s) t"
+            .formatted(
+                columns.isEmpty() ? "1" : columnList(columns),
+                table.qualifiedName() + Sql.NOT_A_VIEW);
+    lockedRows.write(rowsQuery(table, table.name(), columns, from));
   }
 
   /** Adds a database's routines. */
@@ -173,18 +196,26 @@ public final class DumpScripts implements AutoCloseable {
    */
   public static String rowsScript(
       DumpedTable table, TableDefinition definition, String target, String condition) {
-    return rowsQuery(table, target, definition.storedColumns(), " WHERE " + condition);
+    return snapshotQuery(table, target, definition.storedColumns(), " WHERE " + condition);
+  }
+
+  /** The rollback releases the table's metadata lock. */
+  private static String snapshotQuery(
+      DumpedTable table, String target, List<DumpedColumn> columns, String where) {
+    return rowsQuery(table, target, columns, table.qualifiedName() + " t" + Sql.NOT_A_VIEW + where)
+        + "ROLLBACK TO SAVEPOINT unlocked;\n";
+  }
+
+  private static String columnList(List<DumpedColumn> columns) {
+    return columns.stream()
+        .map(column -> Sql.quoted(column.name()))
+        .collect(Collectors.joining(","));
   }
 
   private static String rowsQuery(
-      DumpedTable table, String target, List<DumpedColumn> columns, String where) {
+      DumpedTable table, String target, List<DumpedColumn> columns, String from) {
     String insert =
-        ";INSERT INTO %s (%s) VALUES"
-            .formatted(
-                Sql.quoted(target),
-                columns.stream()
-                    .map(column -> Sql.quoted(column.name()))
-                    .collect(Collectors.joining(",")));
+        ";INSERT INTO %s (%s) VALUES".formatted(Sql.quoted(target), columnList(columns));
     return ROWS.formatted(
         Stream.concat(
                 Stream.of(Integer.toString(3 + 4 * columns.size())),
@@ -196,8 +227,7 @@ public final class DumpScripts implements AutoCloseable {
             : columns.stream().map(DumpedColumn::literal).collect(Collectors.joining(", ',', ")),
         "'A row of %s exceeds max_allowed_packet. Raise that variable.'"
             .formatted(table.name().replaceAll("\\W", "_")),
-        table.qualifiedName() + " t" + Sql.NOT_A_VIEW,
-        where);
+        from);
   }
 
   private StoredProgram.Script scriptOf(StoredProgram program, SeparatePrograms part)
@@ -229,12 +259,17 @@ public final class DumpScripts implements AutoCloseable {
   }
 
   private void print(byte[] bytes) throws IOException {
-    tail.write("SELECT _latin1 X'%s';\n".formatted(HexFormat.of().formatHex(bytes)));
+    tail.write(printQuery(bytes));
+  }
+
+  private static String printQuery(byte[] bytes) {
+    return "SELECT _latin1 X'%s';\n".formatted(HexFormat.of().formatHex(bytes));
   }
 
   @Override
   public void close() throws IOException {
-    try (head) {
+    try (head;
+        lockedRows) {
       tail.close();
     }
   }

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** A table that mysqldump can't copy exactly. */
+/** A table that mysqldump can't copy exactly, or not as of its snapshot. */
 public record DumpedTable(String database, String name) {
   /**
    * mysqldump rounds FLOAT values, loses the sign of zero, confuses an ENUM's error value with an
@@ -30,7 +30,7 @@ public record DumpedTable(String database, String name) {
       SELECT db, name FROM (
         SELECT db, name, has_rows, MAX(is_inexact AND has_rows) OVER namesakes AS is_needed, MIN(has_rows) OVER namesakes AS is_possible
         FROM (SELECT table_schema AS db, table_name AS name, table_type = 'BASE TABLE' AND engine NOT IN ('MRG_MYISAM', 'FEDERATED') AS has_rows,
-            (table_schema, table_name) IN (%s) AS is_inexact
+            (table_schema, table_name) IN (%s) OR engine IN %s AS is_inexact
           FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')) t
         WINDOW namesakes AS (PARTITION BY CONVERT(CAST(CONCAT(db, '.', name) AS BINARY) USING latin1))) t
       WHERE has_rows AND is_needed AND %s ORDER BY 1, 2\
@@ -57,7 +57,9 @@ public record DumpedTable(String database, String name) {
 
   private static List<DumpedTable> select(
       String condition, SqlSession server, BiPredicate<String, String> scope) throws SQLException {
-    return server.rows(CANDIDATES.formatted(INEXACT_TABLES, condition)).stream()
+    return server
+        .rows(CANDIDATES.formatted(INEXACT_TABLES, LockedTables.ENGINES, condition))
+        .stream()
         .map(row -> new DumpedTable(row.getOrDefault("db", ""), row.getOrDefault("name", "")))
         .filter(table -> scope.test(table.database(), table.name()))
         .toList();

@@ -28,7 +28,8 @@ import java.util.function.Function;
  *
  * <p>Both programs take their snapshots while the caller holds up all writes, so they see the same
  * data. The caller calls {@link #start}, locks, calls {@link #takeSnapshots}, unlocks, and calls
- * {@link #proceed}. Files in a private directory signal these steps to the shell.
+ * {@link #proceed}. Files in a private directory signal these steps to the shell. {@link
+ * LockedTables} get a second client.
  */
 public final class ExactDump implements AutoCloseable {
   /** The script is fixed. Its arguments are the directory, the filter and mysqldump's options. */
@@ -37,11 +38,17 @@ public final class ExactDump implements AutoCloseable {
       dir=$1 repair=$2; shift 2
       await() { until [[ -e $dir/$1 ]]; do [[ -d $dir ]] || return; sleep 0.01; done; }
       fail() { : >"$dir/failed"; sed '/^--/d' "$dir/log" >&2; return 1; }
+      query() { mysql --defaults-file="$dir/source.cnf" --batch --raw --quick --skip-column-names --skip-reconnect %1$s; }
+      definitions() { await planned && [[ ! -e $dir/failed ]] && cat "$dir/head.sql" >&3; }
+      begin() {
+        [[ -e $dir/lock.sql ]] || { definitions; return; }
+        { cat "$dir/lock.sql" && definitions && cat "$dir/locked.sql"; } | { query || fail; }
+      }
       dump() {
         { cat "$dir/snapshot.sql" &&
-          { mysqldump --defaults-file="$dir/source.cnf" "$@" 2>"$dir/log" || fail; } | { await planned && [[ ! -e $dir/failed ]] && cat "$dir/head.sql" -; } >&3 &&
+          { mysqldump --defaults-file="$dir/source.cnf" "$@" 2>"$dir/log" || fail; } | { begin && cat; } >&3 &&
           cat "$dir/tail.sql"
-        } | { mysql --defaults-file="$dir/source.cnf" --batch --raw --quick --skip-column-names --skip-reconnect %1$s || fail; }
+        } | { query || fail; }
       } 3>&1
       mkdir "$dir/started" && await locked || exit
       [[ -e $dir/target.cnf ]] || { dump "$@"; exit; }
@@ -49,14 +56,15 @@ public final class ExactDump implements AutoCloseable {
       """
           .formatted(String.join(" ", MysqlPrograms.CLIENT_OPTIONS));
 
-  static final String SNAPSHOT =
+  static final String SETTINGS =
       """
       SET NAMES utf8mb4 COLLATE utf8mb4_bin;
       SET character_set_results = 'binary', sql_mode = '', time_zone = '+00:00', transaction_isolation = 'REPEATABLE-READ', max_execution_time = 0,
         wait_timeout = 1728000, net_write_timeout = 86400, sql_big_selects = 1, sql_select_limit = ~0, group_concat_max_len = 4294967295, cte_max_recursion_depth = 1000;
-      START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
-      SAVEPOINT unlocked;
       """;
+
+  static final String SNAPSHOT =
+      SETTINGS + "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;\nSAVEPOINT unlocked;\n";
 
   /** mysqldump logs this for its first database, after it has started its transaction. */
   private static final String HAS_SNAPSHOT = "-- Setting savepoint";
@@ -66,6 +74,7 @@ public final class ExactDump implements AutoCloseable {
   private final SqlSession server;
   private final BiPredicate<String, String> scope;
   private final List<DumpedTable> tables;
+  private final LockedTables locked;
   private final StagingFolder folder;
   private final String lockName = "upm_dump_" + UUID.randomUUID();
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -88,6 +97,7 @@ public final class ExactDump implements AutoCloseable {
     this.server = server;
     this.scope = scope;
     this.tables = DumpedTable.find(server, scope);
+    this.locked = new LockedTables(tables, server);
     this.folder = StagingFolder.make(run, "dump-");
   }
 
@@ -127,6 +137,11 @@ public final class ExactDump implements AutoCloseable {
     // The named lock shows that the client has its snapshot.
     Files.writeString(
         file("snapshot.sql"), SNAPSHOT + "DO GET_LOCK('%s', 0);\n".formatted(lockName));
+    if (!locked.isEmpty()) {
+      Files.writeString(
+          file("lock.sql"),
+          locked.lockScript() + "DO GET_LOCK('%s_tables', 0);\n".formatted(lockName));
+    }
     Files.createFile(file("log"));
     var command =
         new ArrayList<>(
@@ -170,10 +185,16 @@ public final class ExactDump implements AutoCloseable {
       checkDeadline.run();
       server.pause(POLL_INTERVAL);
     }
+    locked.readDefinitions(server);
+  }
+
+  private boolean isTaken(String namedLock) throws SQLException {
+    return server.value("SELECT IS_FREE_LOCK('%s')".formatted(namedLock)).equals("0");
   }
 
   private boolean hasSnapshots() throws IOException, SQLException {
-    return server.value("SELECT IS_FREE_LOCK('%s')".formatted(lockName)).equals("0")
+    return isTaken(lockName)
+        && (locked.isEmpty() || isTaken(lockName + "_tables"))
         && Files.readString(file("log"), StandardCharsets.ISO_8859_1).contains(HAS_SNAPSHOT);
   }
 
@@ -182,10 +203,11 @@ public final class ExactDump implements AutoCloseable {
    * snapshot.
    */
   public void proceed(Contents contents) throws IOException, SQLException {
-    try (var scripts = new DumpScripts(server, file("head.sql"), file("tail.sql"))) {
+    try (var scripts = new DumpScripts(server, locked, folder.path())) {
       contents.addTo(scripts);
     }
-    if (!DumpedTable.find(server, scope).equals(tables)) {
+    if (!DumpedTable.find(server, scope).equals(tables)
+        || !locked.areSameAs(new LockedTables(tables, server))) {
       throw PluginException.retryable(
           "Tables were created or dropped while the dump started. Try again.", null);
     }

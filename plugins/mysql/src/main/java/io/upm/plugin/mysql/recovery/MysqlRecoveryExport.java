@@ -113,6 +113,11 @@ final class MysqlRecoveryExport {
       notes.add(note);
       return;
     }
+    if (engine.equals("MEMORY")) {
+      notes.add(
+          "Table %s uses the MEMORY engine, so it lacks the rows from before a physical backup."
+              .formatted(name));
+    }
     var table = new DumpedTable(database, name);
     TableDefinition definition = TableDefinition.read(table, server);
     String stagedName = new StagingDatabase(subject.id()).tablePrefix() + tables.size();

@@ -2,11 +2,13 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.testkit.DataSafety;
@@ -15,9 +17,12 @@ import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -57,8 +62,7 @@ class DatabaseBackupIT {
           .containsKey("binaryLogFile")
           .doesNotContainKeys("gtidExecuted", "tables");
       assertThat(table.values()).containsEntry("tables", "1");
-      assertThat(whole.message())
-          .endsWith("; these non-transactional tables may include later changes: shop.old");
+      assertThat(whole.message()).endsWith("is complete");
       assertThat(table.message()).endsWith("is complete");
 
       wrongBackups();
@@ -105,6 +109,61 @@ class DatabaseBackupIT {
       assertThatThrownBy(() -> restore(place(whole), "shop_later"))
           .hasMessageContaining("is read-only");
     }
+  }
+
+  /** Each round of the writer adds a row to each table, so one moment has nearly equal counts. */
+  @ParameterizedTest
+  @MethodSource("images")
+  void dumpsNonTransactionalTablesAsOfTheSnapshot(String image) throws Exception {
+    List<String> engines = List.of("InnoDB", "MyISAM", "MEMORY", "CSV", "ARCHIVE");
+    try (MysqlUnit made = MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0))) {
+      unit = made;
+      store = new FolderStore(made.box());
+      unit.run("CREATE DATABASE shop");
+      engines.forEach(engine ->
+          unit.run(
+              "CREATE TABLE shop.of_%1$s (n INT NOT NULL, f FLOAT NOT NULL DEFAULT 1.5) ENGINE = %1$s"
+                  .formatted(engine)));
+      var stop = new AtomicBoolean();
+      var writer =
+          new FutureTask<>(() -> {
+            try (MysqlSession session = made.admin()) {
+              for (int round = 0; !stop.get(); round++) {
+                session.within(Duration.ofMinutes(1));
+                for (String engine : engines) {
+                  session.run("INSERT INTO shop.of_%s (n) VALUES (?)".formatted(engine), round);
+                }
+              }
+            }
+            return true;
+          });
+      Thread.startVirtualThread(writer);
+      await().until(() -> !unit.value("SELECT COUNT(*) FROM shop.of_MEMORY").equals("0"));
+      String part = place(backUp(null, "shop", null));
+      String full = place(backUp(null, null, null));
+      stop.set(true);
+      writer.get();
+
+      restore(part, "shop_copy");
+      assertOneMoment("shop_copy", engines);
+      unit.stop();
+      new MysqlRestore(InstantSource.system())
+          .run(new MysqlRestore.Parameters(full, null, null, "true", null), context());
+      unit.start();
+      assertOneMoment("shop", List.of("InnoDB", "MyISAM", "CSV", "ARCHIVE"));
+    }
+  }
+
+  private void assertOneMoment(String database, List<String> engines) {
+    List<Integer> counts =
+        engines.stream()
+            .map(engine ->
+                Integer.valueOf(
+                    unit.value("SELECT COUNT(n) FROM %s.of_%s".formatted(database, engine))))
+            .toList();
+    assertThat(counts.getFirst()).isPositive();
+    assertThat(counts)
+        .allSatisfy(count -> assertThat(count).isBetween(counts.getFirst() - 1, counts.getFirst()));
   }
 
   private void fill() {
