@@ -167,6 +167,7 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
       throw Place.wrong("backupType", parameters.backupType(), "full before PostgreSQL 17");
     }
     BackupSource.requireCurrentData(context);
+    UnloggedTables unlogged = UnloggedTables.find(_ -> true, context);
     try (NewBackup backup = begin(parameters.common(), context);
         PostgresSession session =
             PostgresSession.openLocal(instance, context.accounts(), Duration.ofMinutes(1))) {
@@ -184,7 +185,7 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
           "the backup_manifest can't be saved",
           () -> {
             try (StagingFolder staging = StagingFolder.make(instance.layout().data(), ".backup-")) {
-              return new BackupRun(backup, staging.path(), context, clock(), bytes)
+              return new BackupRun(backup, unlogged, staging.path(), context, clock(), bytes)
                   .run(oldestBase, segmentBytes, completeUntil);
             }
           });
@@ -227,7 +228,12 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
   }
 
   private record BackupRun(
-      NewBackup backup, Path staging, ActionContext context, InstantSource clock, long dataBytes) {
+      NewBackup backup,
+      UnloggedTables unlogged,
+      Path staging,
+      ActionContext context,
+      InstantSource clock,
+      long dataBytes) {
     ActionResult run(Optional<Instant> oldestBase, long segmentBytes, Instant completeUntil)
         throws IOException {
       String generation = ArchiveGeneration.of(PostgresLayout.of(context.instance()).data());
@@ -243,10 +249,11 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
       if (!generation.equals(ArchiveGeneration.of(PostgresLayout.of(context.instance()).data()))) {
         throw PluginException.retryable("a new WAL archive was started during the backup", null);
       }
+      position.putAll(unlogged.values());
       backup.publish(position);
       position.put("backupType", base.isPresent() ? "incremental" : "full");
       position.put("archive", archiveLocation(generation));
-      return backup.result(position);
+      return unlogged.addTo(backup.result(position));
     }
 
     /**

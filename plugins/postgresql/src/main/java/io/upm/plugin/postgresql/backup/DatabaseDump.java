@@ -11,6 +11,8 @@ import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
@@ -21,6 +23,7 @@ import jakarta.validation.constraints.Pattern;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,15 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
           + " coalesce(to_jsonb(d) ->> 'datlocale', to_jsonb(d) ->> 'daticulocale') AS locale,"
           + " to_jsonb(d) ->> 'daticurules' AS icu_rules FROM pg_database d WHERE datallowconn AND datname::text = ?";
 
-  /** The {@link BackupParameters}, and the database. */
+  /** A connection limit of -2 marks a database that is being dropped. */
+  private static final String DATABASES =
+      "SELECT datname, datallowconn FROM pg_database WHERE datconnlimit <> -2 AND datname <> 'template0' ORDER BY 1";
+
+  private static final String USER_TABLES =
+      "SELECT 1 FROM pg_class c WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't'"
+          + " AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e')) LIMIT 1";
+
+  /** The {@link BackupParameters}, and the databases. */
   public record Parameters(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
@@ -75,7 +86,22 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
           @Nullable String encryption,
       @JsonPropertyDescription(
               "Name of the database. If omitted, all databases and the roles are dumped.")
-          @Nullable String database) {}
+          @Nullable String database,
+      @JsonPropertyDescription("Databases that a dump of all databases leaves out.")
+          @FormField(advanced = true)
+          @Nullable List<String> omitDatabases) {
+
+    /** Creates parameters that omit no database. */
+    public Parameters(
+        String destination,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Nullable String compression,
+        @Nullable String encryption,
+        @Nullable String database) {
+      this(destination, endpoint, region, compression, encryption, database, null);
+    }
+  }
 
   public DatabaseDump(InstantSource clock) {
     super(PostgresEngine.DESCRIPTOR, NAME, Parameters.class, clock);
@@ -90,7 +116,16 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
   public ActionResult run(Parameters parameters, ActionContext context) {
     BackupSource.requireCurrentData(context);
     String named = Objects.requireNonNullElse(parameters.database(), "");
-    List<String> names = named.isBlank() ? allDatabases(context) : List.of(named);
+    List<String> names =
+        named.isBlank()
+            ? allDatabases(
+                Objects.requireNonNullElse(parameters.omitDatabases(), List.of()), context)
+            : List.of(named);
+    // On a standby, pg_dump omits their rows without a warning.
+    UnloggedTables unlogged =
+        isStandby(context)
+            ? UnloggedTables.find(names::contains, context)
+            : new UnloggedTables(List.of());
     var common =
         new BackupParameters(
             parameters.destination(),
@@ -100,27 +135,18 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
             parameters.encryption());
     try (NewBackup backup = begin(NAME, set -> set.below("databases"), common, context)) {
       var position = new HashMap<String, String>();
-      long omitted = 0;
+
       for (String name : names) {
         String prefix = named.isBlank() ? names.indexOf(name) + "." : NO_PREFIX;
         describe(name, context).forEach((key, value) -> position.put(prefix + key, value));
-        omitted += Long.parseLong(unloggedTablesOnStandby(name, context));
+
         putObjects(name, prefix, backup, context);
       }
       if (named.isBlank()) {
         DumpedGlobals.storeRoles(backup, context);
       }
       backup.publish(position);
-      String dumped = String.join(", ", names);
-      if (omitted == 0) {
-        return backup.result(Map.of("database", dumped));
-      }
-      ActionResult result =
-          backup.result(Map.of("database", dumped, "emptyUnloggedTables", Long.toString(omitted)));
-      return new ActionResult(
-          "%s; it lacks the rows of %s unlogged tables, which only the primary has"
-              .formatted(result.message(), omitted),
-          result.values());
+      return unlogged.addTo(backup.result(Map.of("database", String.join(", ", names))));
     }
   }
 
@@ -155,27 +181,40 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
         .contains(name.replaceFirst("^\\d+\\.", ""));
   }
 
-  private static List<String> allDatabases(ActionContext context) {
-    try (PostgresSession session =
-        PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofMinutes(1))) {
-      return session
-          .rows(
-              "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1' ORDER BY 1")
-          .stream()
-          .map(row -> row.getOrDefault("datname", ""))
-          .toList();
-    } catch (SQLException e) {
-      throw PostgresFailure.queryFailed(e);
+  /**
+   * @throws PluginException of kind USER if one can't be dumped, and the user has not named it
+   */
+  private static List<String> allDatabases(List<String> omitted, ActionContext context) {
+    var names = new ArrayList<String>();
+    for (Map<String, String> row : query(PostgresLogin.MAINTENANCE, DATABASES, context)) {
+      String name = row.getOrDefault("datname", "");
+      boolean isOpen = "t".equals(row.get("datallowconn"));
+      if (omitted.contains(name)
+          || (name.equals("template1")
+              && (!isOpen || query(name, USER_TABLES, context).isEmpty()))) {
+        continue;
+      }
+      if (!isOpen) {
+        throw PluginException.user(
+            "Database %s can't be dumped, because it allows no connections. Run ALTER DATABASE %s ALLOW_CONNECTIONS true, or name it in the parameter omitDatabases."
+                .formatted(name, Quoted.identifier(name)));
+      }
+      names.add(name);
     }
+    return names;
   }
 
-  /** On a standby, pg_dump omits the rows of unlogged tables without a warning. */
-  private static String unloggedTablesOnStandby(String database, ActionContext context) {
+  private static boolean isStandby(ActionContext context) {
+    return !query(PostgresLogin.MAINTENANCE, "SELECT 1 WHERE pg_is_in_recovery()", context)
+        .isEmpty();
+  }
+
+  private static List<Map<String, String>> query(
+      String database, String query, ActionContext context) {
     PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
     try (PostgresSession session =
         PostgresSession.open(login.withDatabase(database), Duration.ofMinutes(1))) {
-      return session.value(
-          "SELECT count(*) FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' AND pg_is_in_recovery()");
+      return session.rows(query);
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }

@@ -196,6 +196,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
             ? ""
             : "; DROP DATABASE had already started for %s, which can't be used"
                 .formatted(String.join(", ", outcome.invalidDatabases())))
+        + UnloggedTables.describeLoss(files.backup().manifest().position())
         + (backlog == 0
             ? ""
             : "; the archive was behind, so it lacks at least %d of the original's WAL files"

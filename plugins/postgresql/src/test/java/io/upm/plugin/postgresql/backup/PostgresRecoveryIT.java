@@ -14,6 +14,7 @@ import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.Health;
 import io.upm.spi.store.BackupManifest;
 import io.upm.testkit.DataSafety;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -236,8 +238,30 @@ class PostgresRecoveryIT {
               null,
               null,
               "postgres");
-      assertThat(standby.run("logical-backup", dump, bench.context(standby)).values())
-          .containsEntry("emptyUnloggedTables", "1");
+      ActionResult ofStandby = standby.run("logical-backup", dump, bench.context(standby));
+      assertThat(ofStandby.values()).containsEntry("emptyUnloggedTables", "1");
+      assertThat(ofStandby.message()).contains("unlogged tables", "postgres.public.t");
+      assertThat(bench.backUp(primary, "full")).containsEntry("emptyUnloggedTables", "1");
+
+      primary.sql("CREATE DATABASE frozen ALLOW_CONNECTIONS false");
+      Function<List<String>, ActionResult> dumpAllBut =
+          omitted ->
+              primary.run(
+                  "logical-backup",
+                  new DatabaseDump.Parameters(
+                      ObjectStoreFixture.DESTINATION,
+                      bench.endpoint(primary),
+                      null,
+                      null,
+                      null,
+                      null,
+                      omitted),
+                  bench.context(primary));
+      assertThatThrownBy(() -> dumpAllBut.apply(List.of()))
+          .hasMessageContainingAll("frozen", "omitDatabases");
+      assertThat(dumpAllBut.apply(List.of("frozen")).values())
+          .containsEntry("database", "postgres")
+          .doesNotContainKey("emptyUnloggedTables");
 
       standby.sql("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()");
       awaitTrue(standby, "SELECT NOT " + StandbyStart.IS_STREAMING);
