@@ -93,13 +93,13 @@ public final class HeldPrimaryStart {
   /**
    * Uses up the permit, and returns whether the server starts as the primary.
    *
-   * @throws PluginException if it has expired while the start was prepared
+   * @throws PluginException if it must wait first, because the preparation of the start has
+   *     upgraded its data or outlasted the permit
    */
   synchronized boolean takePermit(Instance instance) {
-    boolean wasGiven = permittedUntil.isPresent();
     boolean isValid = isPermitted();
     permittedUntil = Optional.empty();
-    if (!wasGiven || find(instance).isEmpty()) {
+    if (find(instance).isEmpty()) {
       return false;
     }
     if (!isValid) {

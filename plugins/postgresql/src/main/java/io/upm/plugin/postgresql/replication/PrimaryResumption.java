@@ -9,6 +9,7 @@ import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,6 +28,9 @@ record PrimaryResumption(PostgresSituation situation) {
 
   /** Key of the note of a failover that began because the primary did not resume. */
   private static final String NOT_RESUMED = "notResumed";
+
+  /** Key of the note of a resumption with data that pg_upgrade has just created. */
+  private static final String UPGRADED = "upgraded";
 
   /** Covers the server's start, and the difference between the clocks. */
   private static final Duration PERMIT_MARGIN = Duration.ofSeconds(20);
@@ -49,7 +53,10 @@ record PrimaryResumption(PostgresSituation situation) {
 
   private Decision recordIntent(StoppedPrimary stopped) {
     String primary = situation.primaryName();
-    Map<String, String> notes = Map.of(RESUMED_AT, stopped.toString(), Intent.SUCCESSOR, primary);
+    var notes = new HashMap<>(Map.of(RESUMED_AT, stopped.toString(), Intent.SUCCESSOR, primary));
+    if (isUpgraded(stopped)) {
+      notes.put(UPGRADED, "true");
+    }
     return new Remember(
         situation
             .memory()
@@ -68,6 +75,15 @@ record PrimaryResumption(PostgresSituation situation) {
     String primary = situation.primaryName();
     Memory memory = situation.memory();
     String position = intent.notes().getOrDefault(RESUMED_AT, "");
+    Optional<ReachableServer> awaitingOldStandbys =
+        situation
+            .writablePrimary()
+            .filter(_ -> intent.notes().containsKey(UPGRADED))
+            .filter(server -> !server.state().commits().synchronousStandbyNames().isEmpty());
+    if (awaitingOldStandbys.isPresent()) {
+      // As after a promotion of upgraded data, commits don't wait for the first re-clone.
+      return situation.steps().setSynchronousStandbys(awaitingOldStandbys.get(), "");
+    }
     if (situation.known(primary).isPresent()) {
       return new Remember(
           memory.withoutIntent().with(RESUMED_AT, position), primary + " has started");
@@ -109,10 +125,24 @@ record PrimaryResumption(PostgresSituation situation) {
     Optional<StoppedPrimary> last = memory.fact(RESUMED_AT).flatMap(StoppedPrimary::parse);
     return Optional.ofNullable(
             situation.observation().stoppedPrimaries().get(situation.primaryName()))
-        .filter(stopped ->
-            memory.fact(PostgresSituation.SYSTEM_ID).equals(Optional.of(stopped.systemId()))
-                && stopped.timeline() == situation.timeline()
-                && last.filter(stopped::isAtOrBefore).isEmpty()
-                && !situation.any(ReachableServer::isPrimary));
+        .filter(stopped -> isOnCurrentTimeline(stopped) || isUpgraded(stopped))
+        .filter(stopped -> last.filter(stopped::isAtOrBefore).isEmpty())
+        .filter(_ -> !situation.any(ReachableServer::isPrimary));
+  }
+
+  private boolean isOnCurrentTimeline(StoppedPrimary stopped) {
+    return isRecordedAs(PostgresSituation.SYSTEM_ID, stopped)
+        && stopped.timeline() == situation.timeline();
+  }
+
+  /** pg_upgrade creates a cluster with a new system identifier, on the first timeline. */
+  private boolean isUpgraded(StoppedPrimary stopped) {
+    return stopped.timeline() == 1
+        && !isRecordedAs(PostgresSituation.SYSTEM_ID, stopped)
+        && !isRecordedAs(PostgresSituation.PREVIOUS_SYSTEM_ID, stopped);
+  }
+
+  private boolean isRecordedAs(String fact, StoppedPrimary stopped) {
+    return situation.memory().fact(fact).filter(stopped.systemId()::equals).isPresent();
   }
 }

@@ -255,7 +255,8 @@ class PostgresUpgradeIT {
     var loop = new PostgresLoop(set);
     set.forEach(PostgresUnit::start);
     loop.settle();
-    former.sql("CREATE TABLE titles AS SELECT 1 AS n");
+    former.sql(
+        "CREATE TABLE titles AS SELECT 1 AS n", "CREATE UNLOGGED TABLE drafts AS TABLE titles");
     set.getLast().stop();
     Instance alone = former.instance();
     former.become(
@@ -275,11 +276,14 @@ class PostgresUpgradeIT {
     move(set.getLast(), standby);
     leadToCopy(former, primary);
     set.clear();
-    set.addAll(List.of(primary.start(), standby));
+    assertThatThrownBy(primary::launch).hasMessageContaining("still the primary");
+    set.addAll(List.of(primary, standby));
     loop.follow(PostgresLoop.set(set));
     assertThatThrownBy(() -> standby.lifecycle().start(beside(standby, primary)))
         .hasMessageContaining("It is re-cloned once the primary runs");
-    loop.until(_ -> primary.probe().role().equals("primary"));
+    loop.until(_ -> primary.probe().role().equals("primary") && loop.memory().intent().isEmpty());
+    assertThat(primary.value("TABLE drafts")).isEqualTo("1");
+    assertThat(primary.value("SHOW synchronous_standby_names")).isEmpty();
     for (PostgresUnit other : List.of(standby, stale)) {
       other.lifecycle().start(beside(other, primary));
       hasGivenWay(other);
