@@ -73,16 +73,17 @@ final class UpmParametersIT {
     assertThatThrownBy(() -> MysqlPlainClients.find(new MysqlUnitContext(unit)))
         .hasMessageContaining("performance_schema is off");
     var plan = MysqlUnit.Plan.of(unit.box().image(), MysqlEngine.STANDALONE, 0);
-    try (var server = MysqlUnit.running(plan.withParameters(Map.of("performance_schema", "ON")))) {
+    try (var server = MysqlUnit.running(plan.withMemory(1024))) {
       String url =
           "jdbc:mysql://%s:%s/?allowPublicKeyRetrieval=true&sslMode="
               .formatted(server.box().address(), server.box().port());
-      try (var _ = DriverManager.getConnection(url + "DISABLED", "monitor", "mon secret");
-          var _ = DriverManager.getConnection(url + "REQUIRED", "root", "admin secret")) {
+      server.run("CREATE USER plain IDENTIFIED BY 'a', secure IDENTIFIED BY 'b'");
+      try (var _ = DriverManager.getConnection(url + "DISABLED", "plain", "a");
+          var _ = DriverManager.getConnection(url + "REQUIRED", "secure", "b")) {
         assertThat(MysqlPlainClients.find(new MysqlUnitContext(server)))
-            .singleElement()
             .extracting(Client::user)
-            .isEqualTo("monitor");
+            .containsOnlyOnce("plain")
+            .doesNotContain("secure");
       }
     }
   }
