@@ -4464,7 +4464,7 @@ spec:
                     type: string
                 type: object
               dataClaim:
-                description: "Identifies the unit's data: the UID of its PVC, plus a counter if data loss was accepted on that PVC before. Absent if other units have the same data. While it is set, the unit doesn't start on an empty volume until you accept the data loss."
+                description: "Identifies the unit's data: the UID of its PVC, plus a counter if data loss was accepted on that PVC before. Absent if the unit's topology handles lost volumes. While it is set, the unit starts on an empty volume only if another unit has its data, or if you accept the data loss."
                 type: string
               engineStarts:
                 description: Number of engine starts since its container started.

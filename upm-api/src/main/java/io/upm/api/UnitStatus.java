@@ -46,9 +46,9 @@ public record UnitStatus(
     @JsonPropertyDescription("The unit's PVCs.") List<ClaimStatus> persistentVolumeClaim,
     @JsonPropertyDescription(
             "Identifies the unit's data: the UID of its PVC, plus a counter if data"
-                + " loss was accepted on that PVC before. Absent if other units have the same"
-                + " data. While it is set, the unit doesn't start on an empty volume until"
-                + " you accept the data loss.")
+                + " loss was accepted on that PVC before. Absent if the unit's topology"
+                + " handles lost volumes. While it is set, the unit starts on an empty volume only"
+                + " if another unit has its data, or if you accept the data loss.")
         @Nullable String dataClaim,
     @JsonPropertyDescription(
             "Version that the unit's data was prepared for, for engines that need this"
