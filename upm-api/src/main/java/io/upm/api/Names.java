@@ -141,6 +141,9 @@ public final class Names {
   /** On a Unit: its set's {@code spec.backup.allowStandbys}. */
   public static final String ANNOTATION_ALLOW_STANDBYS = "upm.io/allow-standbys";
 
+  /** On a UnitSet: the kinds of data that a move or a switchover to a standby may leave out. */
+  public static final String ANNOTATION_OMIT = "upm.io/omit";
+
   /**
    * On a standby's topology object: promotes it without its source. It applies only while its value
    * is the units' {@code standbyEpoch}.

@@ -7,6 +7,7 @@ import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +102,16 @@ public final class StandbyCodec {
 
   public static Map<String, String> encodeAllowed(AllowedStandbys allowed) {
     return Map.of(ALLOW_SETTING, word(allowed));
+  }
+
+  /** Returns the setting with the comma-separated kinds of data that a handover may leave out. */
+  public static Map<String, String> encodeOmitted(String kinds) {
+    return Map.of(settingName("omit"), kinds);
+  }
+
+  public static boolean omits(Map<String, String> settings, String kind) {
+    return List.of(settings.getOrDefault(settingName("omit"), "").strip().split("\\s*,\\s*", -1))
+        .contains(kind);
   }
 
   public static AllowedStandbys decodeAllowed(Map<String, String> settings) {

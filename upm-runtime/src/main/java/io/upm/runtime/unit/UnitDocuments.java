@@ -56,6 +56,11 @@ public final class UnitDocuments {
         .flatMap(AllowedStandbys::parse)
         .map(StandbyCodec::encodeAllowed)
         .ifPresent(settings::putAll);
+    Optional.ofNullable(unit.getMetadata().getAnnotations())
+        .map(all -> all.get(Names.ANNOTATION_OMIT))
+        .filter(_ -> !subject.engine().standbyModes().isEmpty())
+        .map(StandbyCodec::encodeOmitted)
+        .ifPresent(settings::putAll);
     settings.putAll(origin(subject));
     return new InstanceDocument(
         0,

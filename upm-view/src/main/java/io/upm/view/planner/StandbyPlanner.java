@@ -62,7 +62,8 @@ public record StandbyPlanner(Side source, Side standby) {
             .warn(
                 "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
                     .formatted(standby.label()))
-            .warn("Rows that bypass the engine's logs, as those of unlogged tables do, are lost.")
+            .warn(
+                "While unlogged tables have rows, the source stays the primary, unless it has the annotation upm.io/omit=unlogged-rows.")
             .warn("Replication slots, if the engine has any, are lost with their unread changes.")
             .warn(
                 "Any other standby stops following until its spec.standbyOf names the new primary.");

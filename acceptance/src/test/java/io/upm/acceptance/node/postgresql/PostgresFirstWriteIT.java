@@ -41,12 +41,19 @@ class PostgresFirstWriteIT extends FirstWrite {
     assertThat(upm.runInProcess("logs", SET, "--tail", "1").expect(0).out())
         .contains("[first-0] ", "[first-1] ");
 
+    upm.connect("CREATE UNLOGGED TABLE drafts AS TABLE notes", SET, "-d", "shop").expect(0);
     upm.runInProcess("stop", SET, "--hibernate").expect(0);
     assertThat(cluster.pod(SET + "-0")).isEmpty();
     assertThat(upm.status(SET).out()).contains("Hibernated").doesNotContain("Problems");
     upm.runInProcess("start", SET).expect(0);
     assertThat(
-            upm.connect("SELECT count(*) FROM notes", SET, "-d", "shop", "--", "-At")
+            upm.connect(
+                    "SELECT count(*) FROM notes JOIN drafts ON notes::text = drafts::text",
+                    SET,
+                    "-d",
+                    "shop",
+                    "--",
+                    "-At")
                 .expect(0)
                 .out())
         .isEqualTo("2\n");

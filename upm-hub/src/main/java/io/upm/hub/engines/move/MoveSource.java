@@ -151,7 +151,7 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
                     .formatted(set.name())));
     if (method == MoveMethod.STANDBY) {
       warnings.add(
-          "Only what the engine's logs contain moves. Rows that bypass them, as those of unlogged tables do, are lost.");
+          "Only what the engine's logs contain moves. While unlogged tables have rows, the source stays the primary, unless it has the annotation upm.io/omit=unlogged-rows.");
     }
     finishAction()
         .filter(_ -> method == MoveMethod.RESTORE)

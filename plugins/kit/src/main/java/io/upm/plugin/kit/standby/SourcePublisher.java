@@ -80,7 +80,10 @@ final class SourcePublisher {
       lastFlush = unit.now();
     }
     if (!successor.isEmpty()) {
-      checkSuccessor(epoch, successor, requests, status);
+      status.notice = unit.engine().handoverObstacle(unit.instance());
+      if (status.notice.isEmpty()) {
+        checkSuccessor(epoch, successor, requests, status);
+      }
       return;
     }
     status.peer =

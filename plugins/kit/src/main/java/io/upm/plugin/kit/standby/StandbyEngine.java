@@ -64,6 +64,11 @@ public interface StandbyEngine {
     return Optional.empty();
   }
 
+  /** Says why a primary must not hand over yet, such as data that its logs lack, and what to do. */
+  default Optional<String> handoverObstacle(Instance instance) {
+    return Optional.empty();
+  }
+
   /** Makes a primary archive its current log. */
   void flush(Instance instance);
 

@@ -49,8 +49,9 @@ public final class FinishWalArchive implements AgentAction<FinishWalArchive.Para
   @Override
   public String description() {
     return "Archives the last WAL of a stopped primary. A restore from it has every commit, but no"
-        + " rows of unlogged tables, no replication slots and no settings from ALTER SYSTEM, and its"
-        + " subscriptions are disabled.";
+        + " replication slots and no settings from ALTER SYSTEM, and its subscriptions are disabled."
+        + " It is refused while unlogged tables have rows, unless the UnitSet has the annotation"
+        + " upm.io/omit=unlogged-rows.";
   }
 
   @Override
@@ -61,6 +62,7 @@ public final class FinishWalArchive implements AgentAction<FinishWalArchive.Para
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
+    UnloggedRows.requireNoneOrOmitted(instance);
     var settings = ArchiveSettings.of(instance);
     if (!settings.isEnabled()) {
       throw PluginException.user(

@@ -14,6 +14,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.UnloggedRows;
 import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.archive.WalFeed;
 import io.upm.plugin.postgresql.backup.BaseFiles;
@@ -153,6 +154,11 @@ public final class PostgresStandby implements StandbyEngine {
     return Optional.of(
         new ConfiguredParameters(
             PostgresParameters.of(instance.version()), values, PostgresValues::same));
+  }
+
+  @Override
+  public Optional<String> handoverObstacle(Instance instance) {
+    return UnloggedRows.obstacle(instance);
   }
 
   @Override

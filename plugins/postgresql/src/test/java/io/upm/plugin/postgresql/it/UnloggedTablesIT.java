@@ -1,9 +1,13 @@
 package io.upm.plugin.postgresql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.archive.FinishWalArchive;
+import io.upm.plugin.postgresql.standby.PostgresStandby;
+import io.upm.records.standby.StandbyCodec;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +47,25 @@ class UnloggedTablesIT {
       unit.kill();
       assertThat(isHeld(unit)).isFalse();
       assertThat(unit.start().value("SELECT pg_is_in_recovery()")).isEqualTo("t");
+    }
+  }
+
+  @Test
+  void handsOverToAnotherSetOnlyWithoutRowsOrWithConsent() {
+    try (var unit = new PostgresUnit(PostgresUnit.IMAGES.all().getLast()).start()) {
+      var engine = new PostgresStandby(unit.agent());
+      unit.sql("CREATE UNLOGGED TABLE staging (id serial PRIMARY KEY, note text)");
+      assertThat(engine.handoverObstacle(unit.instance())).isEmpty();
+
+      unit.sql("INSERT INTO staging DEFAULT VALUES");
+      assertThat(engine.handoverObstacle(unit.instance()).orElseThrow())
+          .endsWith("upm.io/omit=unlogged-rows");
+      assertThatThrownBy(() -> unit.run("finish-log-archive", new FinishWalArchive.Parameters()))
+          .hasMessageContaining("Unlogged tables have rows");
+
+      unit.become(
+          unit.instance().version(), StandbyCodec.encodeOmitted("unlogged-rows"), List.of());
+      assertThat(engine.handoverObstacle(unit.instance())).isEmpty();
     }
   }
 
