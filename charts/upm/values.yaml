@@ -33,7 +33,8 @@ defaultVersions: {}
 plugins:
   # The signature policy for all plugins. A Plugin's own signaturePolicy can only be stricter. Required: one of trustedKeys must have
   # signed it. IfPresent: a signature must be valid if there is one and any key is trusted. None: signatures aren't checked.
-  signaturePolicy: IfPresent
+  # Empty: once a key is trusted, a build needs a signature, unless it is installed already.
+  signaturePolicy: ""
   # The policy for the TCK reports of installed plugins. It doesn't apply to plugins in the runtime's image. IfPresent: a report, if
   # there is one, must cover the plugin's features. Required: there must also be a report.
   tckPolicy: IfPresent

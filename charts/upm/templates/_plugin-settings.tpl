@@ -24,5 +24,8 @@
 {{- with $trust.authorities }}
 {{- $_ := set $settings "authorities" (list ($settings.authorities | default "" | trim) . | compact | join "\n") }}
 {{- end }}
+{{- if not $settings.signaturePolicy }}
+{{- $_ := unset $settings "signaturePolicy" }}
+{{- end }}
 {{- toJson $settings }}
 {{- end }}

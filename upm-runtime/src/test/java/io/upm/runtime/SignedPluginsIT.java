@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,6 +110,35 @@ class SignedPluginsIT {
 
     awaitReady("NotSigned", "the policy is Required");
     assertThat(scene.serving()).isEmpty();
+  }
+
+  @Test
+  void aTrustedKeyRefusesUnsignedBuildsExceptInstalledOnes() throws Exception {
+    makeSecret();
+    push("1.0.0", false);
+    push("1.1.0", false);
+    push("1.2.0", true);
+    scene.stop();
+    start(SignaturePolicy.IF_PRESENT);
+    install("1.0.0", SECRET);
+    awaitReady("Serving", "1.0.0");
+
+    scene.stop();
+    scene.start(
+        PluginTrust.parse(
+            "{\"trustedKeys\": [{\"name\": \"us\", \"publicKey\": \"%s\"}], \"unencryptedRegistries\": [\"%s\"]}"
+                .formatted(
+                    Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()),
+                    registry.host())));
+    scene.awaitServing("1.0.0");
+
+    install("1.1.0", SECRET);
+    awaitReady("NotSigned", "1.1.0");
+    assertThat(scene.serving()).contains("1.0.0");
+    install("1.2.0", SECRET);
+    awaitReady("Serving", "1.2.0");
+    install("1.0.0", SECRET);
+    awaitReady("Serving", "1.0.0");
   }
 
   private void push(String version, boolean signed)

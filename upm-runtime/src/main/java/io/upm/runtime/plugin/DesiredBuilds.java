@@ -16,9 +16,14 @@ import org.jspecify.annotations.Nullable;
  * Derives the builds to fetch from a Plugin's spec and status. Has no side effects.
  *
  * @param minimumPolicy the runtime's signature policy; an object may be stricter
+ * @param policyOfInstalledBuilds replaces it for a build that the status lists without a signer
  */
-record DesiredBuilds(SignaturePolicy minimumPolicy) {
+record DesiredBuilds(SignaturePolicy minimumPolicy, SignaturePolicy policyOfInstalledBuilds) {
   private static final String SHA256 = "sha256:";
+
+  DesiredBuilds(SignaturePolicy minimumPolicy) {
+    this(minimumPolicy, minimumPolicy);
+  }
 
   /**
    * Returns the build that the spec selects.
@@ -41,7 +46,7 @@ record DesiredBuilds(SignaturePolicy minimumPolicy) {
         spec.version(),
         specified.or(() -> recorded),
         specified.isEmpty(),
-        minimumPolicy.stricterOf(spec.signaturePolicy()),
+        policyOf(plugin, specified.or(() -> recorded)),
         Optional.ofNullable(spec.pullSecret()),
         Math.max(1, plugin.getMetadata().getGeneration()));
   }
@@ -105,6 +110,18 @@ record DesiredBuilds(SignaturePolicy minimumPolicy) {
     return plugin.getMetadata().getName();
   }
 
+  /**
+   * Only the digest identifies an installed build, because a source can serve other bytes later.
+   */
+  private SignaturePolicy policyOf(Plugin plugin, Optional<String> digest) {
+    boolean installedUnsigned =
+        entries(plugin).stream()
+            .anyMatch(entry ->
+                entry.signedBy() == null && digest.equals(Optional.of(bare(entry.digest()))));
+    return (installedUnsigned ? policyOfInstalledBuilds : minimumPolicy)
+        .stricterOf(plugin.getSpec().signaturePolicy());
+  }
+
   private DesiredBuild fromStatus(Plugin plugin, VersionStatus entry) {
     @Nullable String source = entry.source();
     return new DesiredBuild(
@@ -113,7 +130,7 @@ record DesiredBuilds(SignaturePolicy minimumPolicy) {
         entry.version(),
         Optional.of(bare(entry.digest())),
         true,
-        minimumPolicy.stricterOf(plugin.getSpec().signaturePolicy()),
+        policyOf(plugin, Optional.of(bare(entry.digest()))),
         Optional.ofNullable(plugin.getSpec().pullSecret()),
         0);
   }

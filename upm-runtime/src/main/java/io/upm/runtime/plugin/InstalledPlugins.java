@@ -60,7 +60,9 @@ public final class InstalledPlugins implements AutoCloseable {
     this.plugins = plugins;
     var cache = new PluginCache(settings.cache(), clock);
     var signatures = new SignatureVerifier(settings.trust().keys());
-    this.desiredBuilds = new DesiredBuilds(settings.trust().signaturePolicy());
+    this.desiredBuilds =
+        new DesiredBuilds(
+            settings.trust().signaturePolicy(), settings.trust().policyOfInstalledBuilds());
     this.verifier =
         new PluginVerifier(
             cache,

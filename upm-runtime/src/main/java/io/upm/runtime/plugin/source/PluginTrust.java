@@ -34,13 +34,16 @@ import org.jspecify.annotations.Nullable;
  * @param keys trusted signing keys, by name
  * @param authorities CAs to trust in addition to the JVM's
  * @param unencryptedRegistries host and port of registries that are accessed without TLS
+ * @param policyOfInstalledBuilds replaces {@code signaturePolicy} for a build that a Plugin's
+ *     status already lists without a signer
  */
 public record PluginTrust(
     SignaturePolicy signaturePolicy,
     TckPolicy tckPolicy,
     Map<String, PublicKey> keys,
     List<Certificate> authorities,
-    Set<String> unencryptedRegistries) {
+    Set<String> unencryptedRegistries,
+    SignaturePolicy policyOfInstalledBuilds) {
   public static final PluginTrust DEFAULT =
       new PluginTrust(
           SignaturePolicy.IF_PRESENT, TckPolicy.IF_PRESENT, Map.of(), List.of(), Set.of());
@@ -52,6 +55,16 @@ public record PluginTrust(
     keys = Map.copyOf(keys);
     authorities = List.copyOf(authorities);
     unencryptedRegistries = Set.copyOf(unencryptedRegistries);
+  }
+
+  /** Creates settings whose signature policy also applies to installed builds. */
+  public PluginTrust(
+      SignaturePolicy signaturePolicy,
+      TckPolicy tckPolicy,
+      Map<String, PublicKey> keys,
+      List<Certificate> authorities,
+      Set<String> unencryptedRegistries) {
+    this(signaturePolicy, tckPolicy, keys, authorities, unencryptedRegistries, signaturePolicy);
   }
 
   /** The file's format. */
@@ -87,19 +100,24 @@ public record PluginTrust(
     }
   }
 
-  /** Parses the content of such a file. */
+  /**
+   * Parses the content of such a file. Without a signature policy, a trusted key makes signatures
+   * required. Installed builds are then exempt, so that their databases keep their failover.
+   */
   public static PluginTrust parse(String json) throws JsonProcessingException {
     Document document = new JsonMapper().readValue(json, Document.class);
     var keys = new TreeMap<String, PublicKey>();
     for (Key key : Optional.ofNullable(document.trustedKeys()).orElse(List.of())) {
       keys.put(key.name(), publicKey(key.name(), key.publicKey()));
     }
+    Optional<SignaturePolicy> stated = Optional.ofNullable(document.signaturePolicy());
     return new PluginTrust(
-        Optional.ofNullable(document.signaturePolicy()).orElse(SignaturePolicy.IF_PRESENT),
+        stated.orElse(keys.isEmpty() ? SignaturePolicy.IF_PRESENT : SignaturePolicy.REQUIRED),
         Optional.ofNullable(document.tckPolicy()).orElse(TckPolicy.IF_PRESENT),
         keys,
         certificates(Optional.ofNullable(document.authorities()).orElse("")),
-        Optional.ofNullable(document.unencryptedRegistries()).orElse(Set.of()));
+        Optional.ofNullable(document.unencryptedRegistries()).orElse(Set.of()),
+        stated.orElse(SignaturePolicy.IF_PRESENT));
   }
 
   /**

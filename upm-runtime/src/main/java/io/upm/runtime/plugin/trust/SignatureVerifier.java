@@ -46,7 +46,7 @@ public final class SignatureVerifier {
       if (desired.policy() == SignaturePolicy.REQUIRED) {
         throw new PluginRejectedException(
             Reason.NOT_SIGNED,
-            "version %s at %s has no signature, and the policy is Required"
+            "version %s at %s has no signature, and the policy is Required; sign it with a trusted key"
                 .formatted(desired.version(), desired.source().text()));
       }
       return Optional.empty();
