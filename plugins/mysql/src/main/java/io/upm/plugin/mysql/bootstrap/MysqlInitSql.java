@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.bootstrap;
 
+import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.MessageText;
@@ -26,6 +27,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -54,11 +56,15 @@ public final class MysqlInitSql implements NewDataStep {
     if (!Files.exists(script) || (MysqlEngine.sharesData(instance.mode()) && !isFirst(instance))) {
       return;
     }
+    String written = Files.readString(script);
+    String resolved =
+        SecretReferences.resolve(
+            "init_sql", written, context.accounts(), value -> escape(instance, value));
     try (PrivateServer server =
         PrivateServer.open(instance, context.processes(), newData, staging)) {
       server.loadGrantTables();
       server.execute(preparation(instance), "the server can't be prepared for init_sql");
-      runAsAdministrator(instance, server, Files.readAllBytes(script));
+      runAsAdministrator(instance, server, written, resolved);
       server.execute(
           "SET GLOBAL gtid_purged = CONCAT('+', @@server_uuid, ':1');\n",
           "the result of init_sql can't be recorded");
@@ -137,8 +143,19 @@ public final class MysqlInitSql implements NewDataStep {
         .formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
   }
 
+  /** Escapes a value for a string in single quotes. */
+  private static String escape(Instance instance, String value) {
+    boolean backslashEscapes =
+        OptionFile.in(instance.layout().config())
+            .find("sql_mode")
+            .filter(mode -> mode.toUpperCase(Locale.ROOT).contains("NO_BACKSLASH_ESCAPES"))
+            .isEmpty();
+    return (backslashEscapes ? value.replace("\\", "\\\\") : value).replace("'", "''");
+  }
+
   /** The administrator becomes the definer of the script's views and stored programs. */
-  private void runAsAdministrator(Instance instance, PrivateServer server, byte[] script) {
+  private void runAsAdministrator(
+      Instance instance, PrivateServer server, String written, String resolved) {
     ProcessSpec client = server.client();
     var command = new ArrayList<>(client.command());
     command.add("--user=" + instance.user(MysqlEngine.ADMIN));
@@ -148,7 +165,7 @@ public final class MysqlInitSql implements NewDataStep {
             .processes()
             .run(
                 new ProcessSpec(command, client.environment(), client.directory()),
-                script,
+                resolved.getBytes(StandardCharsets.UTF_8),
                 SCRIPT_TIMEOUT);
     if (!result.succeeded()) {
       String error =
@@ -160,7 +177,7 @@ public final class MysqlInitSql implements NewDataStep {
               .orElse("the client exited with code " + result.exitCode());
       throw PluginException.user(
           "spec.parameters.init_sql failed, so no data was created. Correct it, and it runs again from the start: "
-              + MessageText.truncate(error));
+              + MessageText.truncate(SecretReferences.withoutValues(error, written)));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.config;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.config.PlainSettings;
+import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
@@ -44,6 +45,7 @@ public final class UpmParameters {
   static List<Problem> check(ConfigInput input) {
     Map<String, String> values = input.parameters();
     var problems = new ArrayList<>(CustomMetrics.check(values));
+    SecretReferences.check(INIT_SQL, values.getOrDefault(INIT_SQL, "")).ifPresent(problems::add);
     String tls = values.getOrDefault(REQUIRE_TLS, "");
     if (isOn(tls) && !input.instance().layout().volumes().containsKey("certificate")) {
       problems.add(

@@ -61,6 +61,26 @@ record InitSqlIT(String image) {
   }
 
   @Test
+  void takesAPasswordFromTheSecret() throws SQLException {
+    String script = "CREATE USER app IDENTIFIED BY '${secret:app}';";
+    String password = "it's \"a\\b\", $1";
+    try (MysqlUnit unit =
+        MysqlUnit.make(plan(MysqlEngine.STANDALONE, 0, script.replace("BY", "B")))) {
+      assertThatThrownBy(unit::begin).hasMessageContaining("init_sql refers to the key app");
+      unit.passwords().put("app", password);
+      assertThatThrownBy(() -> unit.lifecycle().initialize(unit.instance()))
+          .hasMessageContaining("at line 1")
+          .hasMessageNotContaining("a\\");
+
+      unit.render(Map.of("init_sql", script), unit.instance().layout().config());
+      unit.lifecycle().initialize(unit.instance());
+      unit.start();
+
+      unit.session("app", password).close();
+    }
+  }
+
+  @Test
   void aReplicaIsClonedFromTheUnitThatRanIt() {
     try (MysqlUnit first = MysqlUnit.running(plan(MysqlEngine.SEMI_SYNC, 0, SCRIPT));
         MysqlUnit second = MysqlUnit.running(plan(MysqlEngine.SEMI_SYNC, 1, SCRIPT))) {

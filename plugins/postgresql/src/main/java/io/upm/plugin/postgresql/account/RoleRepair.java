@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.account;
 
-import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileCache;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -199,7 +198,9 @@ public final class RoleRepair implements AutoCloseable {
       try {
         FileWork.run(
             "pg_hba.conf can't be written",
-            () -> Directories.write(hba, HostRules.trust(instance) + "\n" + Files.readString(hba)));
+            () ->
+                PostgresLiveSettings.writeHostRules(
+                    instance, HostRules.trust(instance) + "\n" + Files.readString(hba)));
         programs.reload(context.processes());
         programs.runSql(context.processes(), transaction);
       } finally {
@@ -216,7 +217,7 @@ public final class RoleRepair implements AutoCloseable {
 
   private void requirePasswords(Instance instance) {
     synchronized (PostgresLiveSettings.class) {
-      PostgresLiveSettings.writeHostRules(instance);
+      PostgresLiveSettings.writeHostRules(instance, context.accounts());
       PostgresPrograms.of(instance).reload(context.processes());
     }
   }

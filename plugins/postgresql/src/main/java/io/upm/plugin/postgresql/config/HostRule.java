@@ -1,7 +1,9 @@
 package io.upm.plugin.postgresql.config;
 
+import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.spi.Problem;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,6 +38,9 @@ record HostRule(
 
   private static final Pattern HOST_NAME = Pattern.compile("(?=.*[A-Za-z])\\.?\\w[\\w.-]*");
   private static final Pattern FILE_REFERENCE = Pattern.compile("(^|,)\\s*@");
+  private static final String RADIUS_SECRETS = "radiussecrets";
+  private static final Pattern SECRET_OPTION =
+      Pattern.compile("(ldapbindpasswd|radiussecrets)=(.*)");
   private static final Set<String> TYPES =
       Set.of("host", "hostssl", "hostnossl", "hostgssenc", "hostnogssenc");
 
@@ -78,9 +84,14 @@ record HostRule(
         .filter(line -> !fields(line).isEmpty())
         .flatMap(line ->
             refusal(instance, fields(line))
-                .map(allowed -> new Problem(FIELD, line.strip(), allowed))
+                .map(allowed -> new Problem(FIELD, withoutSecrets(line.strip()), allowed))
                 .stream())
         .findFirst();
+  }
+
+  /** A refused line may have a mistyped option, so it ends before any that looks secret. */
+  private static String withoutSecrets(String line) {
+    return line.replaceFirst("(?i)((?:pass|pwd|secret)\\w*\\s*=).*", "$1<redacted>");
   }
 
   static List<String> warnings(Instance instance, Map<String, String> settings) {
@@ -105,6 +116,51 @@ record HostRule(
         " ",
         Stream.concat(Stream.of(type, databases, users, address, method), options.stream())
             .toList());
+  }
+
+  boolean hasSecret() {
+    return options.stream()
+        .anyMatch(option -> SECRET_OPTION.matcher(option.replace("\"", "")).matches());
+  }
+
+  /**
+   * Returns the rule with the values that its options take from the set's Secret.
+   *
+   * @throws io.upm.spi.PluginException if a key is missing
+   */
+  HostRule resolved(Accounts accounts) {
+    return new HostRule(
+        type,
+        databases,
+        users,
+        address,
+        method,
+        options.stream().map(option -> resolve(option, accounts)).toList());
+  }
+
+  /** Returns a rule that refuses the same clients. */
+  HostRule rejecting() {
+    return new HostRule(type, databases, users, address, "reject", List.of());
+  }
+
+  private static String resolve(String option, Accounts accounts) {
+    Matcher secret = SECRET_OPTION.matcher(option.replace("\"", ""));
+    if (!secret.matches() || !SecretReferences.occurIn(option)) {
+      return option;
+    }
+    // The server splits the RADIUS secrets once more, as a list of quoted items.
+    boolean isList = secret.group(1).equals(RADIUS_SECRETS);
+    String value =
+        SecretReferences.resolve(
+            PostgresParameters.HOST_RULES,
+            secret.group(2),
+            accounts,
+            text -> isList ? quoted(text) : text);
+    return secret.group(1) + "=" + quoted(value);
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\"", "\"\"") + '"';
   }
 
   boolean verifiesClientCertificate() {
@@ -149,7 +205,7 @@ record HostRule(
     }
     return parse(fields)
         .filter(rule -> TYPES.contains(rule.type))
-        .map(rule -> rule.refuseClients(instance).or(rule::refuseMethod))
+        .map(rule -> rule.refuseClients(instance).or(rule::refuseMethod).or(rule::refuseReferences))
         .orElse(
             Optional.of(
                 "write one rule on each line as TYPE DATABASE USER ADDRESS METHOD, such as"
@@ -196,12 +252,29 @@ record HostRule(
         .findFirst()
         .map(option ->
             "leave out %s, which is not a supported option of the method %s"
-                .formatted(option, method))
+                .formatted(withoutSecrets(option), method))
         .or(() ->
             REQUIRED_OPTIONS.getOrDefault(method, List.of()).stream()
                 .filter(names -> !hasOption(names))
                 .findFirst()
                 .map(names -> "add the option " + names.replace("|", " or ")));
+  }
+
+  private Optional<String> refuseReferences() {
+    String valid =
+        "ldapbindpasswd=%1$s|radiussecrets=%1$s(,\\s*%1$s)*".formatted(SecretReferences.REFERENCE);
+    boolean misplaced =
+        options.stream()
+            .map(option -> option.replace("\"", ""))
+            .anyMatch(option ->
+                !option.matches(valid)
+                    && (SecretReferences.occurIn(option)
+                        || SecretReferences.check(PostgresParameters.HOST_RULES, option)
+                            .isPresent()));
+    return misplaced
+        ? Optional.of(
+            "write ${secret:KEY} only as the whole value of ldapbindpasswd, or for each of the radiussecrets")
+        : Optional.empty();
   }
 
   private boolean hasOption(String names) {

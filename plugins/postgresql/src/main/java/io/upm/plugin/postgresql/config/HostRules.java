@@ -1,6 +1,8 @@
 package io.upm.plugin.postgresql.config;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -32,9 +34,14 @@ public final class HostRules {
    *
    * @param upmAddresses the addresses of the runtime and of the other units, from which the
    *     superuser may always log in
+   * @param accounts has the keys that rules refer to. A rule whose key is missing rejects its
+   *     clients, so that the server starts, and no later rule admits them
    */
   public static List<String> lines(
-      Instance instance, Map<String, String> settings, Collection<String> upmAddresses) {
+      Instance instance,
+      Map<String, String> settings,
+      Collection<String> upmAddresses,
+      Accounts accounts) {
     boolean requiresTls = "on".equals(settings.get(PostgresParameters.REQUIRE_TLS));
     String host = requiresTls ? "hostssl" : "host";
     String superuser = '"' + instance.user(PostgresEngine.ADMIN) + '"';
@@ -56,10 +63,28 @@ public final class HostRules {
     if (requiresTls && !userRules.isEmpty()) {
       lines.add("hostnossl all,replication all all reject");
     }
-    userRules.forEach(rule -> lines.add(rule.line()));
+    userRules.forEach(rule -> lines.add(resolvedOrRejecting(rule, accounts).line()));
     lines.addAll(
         allow(host, ALL, networks(settings.getOrDefault(PostgresParameters.NETWORKS, ALL))));
     return lines;
+  }
+
+  private static HostRule resolvedOrRejecting(HostRule rule, Accounts accounts) {
+    try {
+      return rule.resolved(accounts);
+    } catch (PluginException e) {
+      return rule.rejecting();
+    }
+  }
+
+  /** Throws a {@link PluginException} if the set's Secret lacks a key that a rule refers to. */
+  public static void requireSecrets(Map<String, String> settings, Accounts accounts) {
+    HostRule.in(settings).forEach(rule -> rule.resolved(accounts));
+  }
+
+  /** Whether a rule has a password, or refers to one. */
+  public static boolean hasSecrets(Map<String, String> settings) {
+    return HostRule.in(settings).stream().anyMatch(HostRule::hasSecret);
   }
 
   /** Whether the superuser may log in only from some addresses. */

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.config;
 
 import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.config.OpenParameters;
+import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -64,6 +65,9 @@ public final class PostgresValues {
 
   private static Optional<Problem> checkListed(
       Instance instance, Parameter parameter, String name, String value) {
+    if (parameter.name().equals(PostgresParameters.INIT_SQL)) {
+      return SecretReferences.check(parameter.name(), value);
+    }
     return parameter.name().equals(PostgresParameters.HOST_RULES)
         ? HostRule.check(instance, value)
         : allowed(parameter, value)

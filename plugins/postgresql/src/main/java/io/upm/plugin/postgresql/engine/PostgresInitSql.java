@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -90,13 +91,17 @@ record PostgresInitSql(Instance instance, AgentContext context, String script) {
    * @throws PluginException of kind USER if a statement fails
    */
   void run(Path data) throws IOException {
+    String resolved =
+        SecretReferences.resolve(
+            PostgresParameters.INIT_SQL, script, context.accounts(), this::escape);
     // The server of a crashed attempt may still have its socket. It exits once its data is deleted.
     Path scratch = Files.createTempDirectory(instance.layout().run(), "init");
     try {
       start(data, scratch);
-      ProcessRunner.Result result = psql(scratch, script);
+      ProcessRunner.Result result = psql(scratch, resolved);
       if (!result.succeeded()) {
-        throw failure("failed: " + errorIn(result.output()));
+        throw failure(
+            "failed: " + SecretReferences.withoutValues(errorIn(result.output()), script));
       }
       // The script may have changed UPM's roles, and a standby couldn't repair them.
       result =
@@ -125,6 +130,16 @@ record PostgresInitSql(Instance instance, AgentContext context, String script) {
       }
       Directories.delete(scratch);
     }
+  }
+
+  /** Escapes a value for a string in single quotes. */
+  private String escape(String value) {
+    boolean backslashEscapes =
+        "off"
+            .equals(
+                SettingsFile.read(PostgresLayout.of(instance).configuration())
+                    .get("standard_conforming_strings"));
+    return (backslashEscapes ? value.replace("\\", "\\\\") : value).replace("'", "''");
   }
 
   /** The server has the set's parameters, because an extension may need its preloaded library. */

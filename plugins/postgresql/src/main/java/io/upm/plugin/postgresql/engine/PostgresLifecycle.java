@@ -59,7 +59,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.summarizer = new SummarizerWatch(context, metrics.session());
     this.upkeep = new ServerMaintenance(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
-    this.addresses = new UpmAddresses(context.processes());
+    this.addresses = new UpmAddresses(context.processes(), context.accounts());
     this.standby = new StandbyAgent(context, standbyEngine);
     this.heldStart = new HeldPrimaryStart(context);
   }

@@ -45,7 +45,7 @@ public final class ServerStart {
                   .requiredOverrides(SettingsFile.read(layout.configuration())));
           SettingsFile.write(layout.synchronizedStandbySlots(), Map.of());
           DerivedSettings.writeForStart(instance);
-          PostgresLiveSettings.writeHostRules(instance);
+          PostgresLiveSettings.writeHostRules(instance, accounts);
           // Kubernetes makes a volume's files accessible to its fsGroup, and the server refuses
           // such permissions.
           if (Files.exists(layout.data())) {

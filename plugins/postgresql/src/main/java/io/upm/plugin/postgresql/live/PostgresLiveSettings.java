@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.live;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.plugin.kit.metric.CustomMetrics;
@@ -24,6 +25,7 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessRunner;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -149,6 +151,7 @@ public final class PostgresLiveSettings implements LiveParameters {
     if (!Collections.disjoint(values.keySet(), LIBRARY_DEFAULTS.keySet())) {
       refuseBrokenLibraries(instance, next);
     }
+    HostRules.requireSecrets(values, accounts);
     SettingsFile.write(file, next);
     // Both views parse the current files without applying them.
     List<String> refused =
@@ -160,13 +163,13 @@ public final class PostgresLiveSettings implements LiveParameters {
             .map(row -> "%s \"%s\"".formatted(row.get("name"), row.get("setting")))
             .toList();
     if (refused.isEmpty()) {
-      writeHostRules(instance);
+      writeHostRules(instance, accounts);
       refused =
           values.containsKey(PostgresParameters.HOST_RULES) ? refusedHostRules(session) : List.of();
     }
     if (!refused.isEmpty()) {
       SettingsFile.write(file, previous);
-      writeHostRules(instance);
+      writeHostRules(instance, accounts);
       throw PluginException.user("the server rejects " + String.join(", ", refused));
     }
     session.value("SELECT pg_reload_conf()");
@@ -229,18 +232,33 @@ public final class PostgresLiveSettings implements LiveParameters {
   private void applyWithoutSession(Instance instance, Map<String, String> values) {
     Path file = PostgresLayout.of(instance).liveSettings();
     SettingsFile.write(file, merge(instance, SettingsFile.read(file), values));
-    writeHostRules(instance);
+    writeHostRules(instance, accounts);
     PostgresPrograms.of(instance).reload(processes);
   }
 
   /** Writes {@code pg_hba.conf} for the current settings. */
-  public static void writeHostRules(Instance instance) {
-    PostgresLayout layout = PostgresLayout.of(instance);
-    List<String> lines =
-        HostRules.lines(instance, currentSettings(instance), UpmAddresses.read(instance));
+  public static void writeHostRules(Instance instance, Accounts accounts) {
+    writeHostRules(instance, hostRules(instance, accounts));
+  }
+
+  /** Replaces {@code pg_hba.conf}. If a rule has a password, only the server's user can read it. */
+  public static void writeHostRules(Instance instance, String text) {
+    Path file = PostgresLayout.of(instance).hba();
     FileWork.run(
         "pg_hba.conf can't be written",
-        () -> Directories.write(layout.hba(), String.join("\n", lines) + "\n"));
+        () -> {
+          if (HostRules.hasSecrets(currentSettings(instance))) {
+            OwnerOnly.write(file, text.getBytes(StandardCharsets.UTF_8));
+          } else {
+            Directories.write(file, text);
+          }
+        });
+  }
+
+  static String hostRules(Instance instance, Accounts accounts) {
+    List<String> lines =
+        HostRules.lines(instance, currentSettings(instance), UpmAddresses.read(instance), accounts);
+    return String.join("\n", lines) + "\n";
   }
 
   /** Returns the rendered settings, with the changes since the server started. */

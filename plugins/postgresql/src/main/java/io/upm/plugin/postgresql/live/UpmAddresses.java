@@ -1,16 +1,19 @@
 package io.upm.plugin.postgresql.live;
 
 import io.upm.plugin.kit.FileCache;
+import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.HostRules;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.instance.ProcessRunner;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +33,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The units' addresses come from DNS. The runtime reports its own with a control request when
  * the server has rejected it, over the agent's authenticated connection.
+ *
+ * <p>The same refresh applies a changed key of the Secret that a rule refers to.
  */
 public final class UpmAddresses implements AutoCloseable {
   /** The key of the runtime's address in a control request, and in the response if it was added. */
@@ -41,12 +46,15 @@ public final class UpmAddresses implements AutoCloseable {
   private static final String UNIT = "unit";
 
   private final ProcessRunner processes;
+  private final Accounts accounts;
   private final FileCache<Boolean> limited = new FileCache<>();
+  private final FileCache<Boolean> hasSecrets = new FileCache<>();
   private long nextLookup = System.nanoTime();
   private @Nullable Thread worker;
   private volatile boolean reloadNeeded;
 
-  public UpmAddresses(ProcessRunner processes) {
+  public UpmAddresses(ProcessRunner processes, Accounts accounts) {
+    this.accounts = accounts;
     this.processes = processes;
   }
 
@@ -85,8 +93,11 @@ public final class UpmAddresses implements AutoCloseable {
       if (isLimited(instance)) {
         admitUnits(instance);
       }
+      if (hasSecrets(instance)) {
+        applySecrets(instance);
+      }
     } catch (PluginException e) {
-      LOG.warn("The units' addresses can't be written to pg_hba.conf: {}", e.getMessage());
+      LOG.warn("pg_hba.conf can't be updated: {}", e.getMessage());
     }
   }
 
@@ -111,7 +122,29 @@ public final class UpmAddresses implements AutoCloseable {
   private void store(Instance instance, Map<String, String> addresses) {
     reloadNeeded = true;
     SettingsFile.write(file(instance), addresses);
-    PostgresLiveSettings.writeHostRules(instance);
+    rewriteRules(instance);
+  }
+
+  private void applySecrets(Instance instance) {
+    Path rules = PostgresLayout.of(instance).hba();
+    synchronized (PostgresLiveSettings.class) {
+      String written = FileWork.get("pg_hba.conf can't be read", () -> Files.readString(rules));
+      if (reloadNeeded || !written.equals(PostgresLiveSettings.hostRules(instance, accounts))) {
+        rewriteRules(instance);
+      }
+    }
+  }
+
+  private boolean hasSecrets(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    return hasSecrets.get(
+        List.of(layout.configuration(), layout.liveSettings()),
+        () -> HostRules.hasSecrets(PostgresLiveSettings.currentSettings(instance)));
+  }
+
+  private void rewriteRules(Instance instance) {
+    reloadNeeded = true;
+    PostgresLiveSettings.writeHostRules(instance, accounts);
     PostgresPrograms.of(instance).reload(processes);
     reloadNeeded = false;
   }

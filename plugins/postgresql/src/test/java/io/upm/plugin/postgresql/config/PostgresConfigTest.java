@@ -17,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgresConfigTest {
   private static Instance instance(String version, long memoryMiB) {
@@ -135,7 +137,7 @@ class PostgresConfigTest {
   void letsClientsInFromTheirNetworksOnly() {
     var settings = Map.of("client_networks", "10.0.0.0/8, fd00::1", "require_tls", "on");
 
-    assertThat(HostRules.lines(instance("17.10", 1024), settings, List.of()))
+    assertThat(HostRules.lines(instance("17.10", 1024), settings, List.of(), _ -> Optional.empty()))
         .allMatch(line -> line.endsWith(" scram-sha-256"))
         .endsWith(
             "hostssl all,replication \"my-admin\",\"replication\" all scram-sha-256",
@@ -279,6 +281,32 @@ class PostgresConfigTest {
     assertThat(rendered(1024, given)).containsEntry("init_sql", "SELECT '\\n';\nfsync = 'off'");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ldapbindpassword=hunter2",
+        "ldapbindpasswd=hunter2 ldapbinddn=${secret:dn}",
+        "ldapbindpasswd=hunter2${secret:a}",
+        "ldapbindpasswd=${Secret:a}"
+      })
+  void refusesAMistypedSecretOptionWithoutQuotingIt(String options) {
+    assertThat(
+            HostRule.check(instance("17.10", 1024), "host a b all ldap ldapbasedn=dc=a " + options)
+                .orElseThrow()
+                .sentence())
+        .doesNotContain("hunter2");
+  }
+
+  @Test
+  void refusesAMistypedReferenceInTheScript() {
+    var script = Map.of("init_sql", "CREATE USER app PASSWORD '${secret: app}'");
+
+    assertThat(new PostgresConfig().check(new ConfigInput(instance("17.10", 1024), script)))
+        .singleElement()
+        .asString()
+        .contains("init_sql", "write ${secret:KEY}");
+  }
+
   @Test
   void putsTheUsersRulesAfterUpmsOwnAndBeforeTheNetworks() {
     var settings =
@@ -289,7 +317,9 @@ class PostgresConfigTest {
                 "# reports\n\n  HOST \"a #b\", c  +staff 10.0.0.7 MD5 # why\nhost all all 10.0.0.0 255.0.0.0 reject");
     assertThat(HostRule.check(instance("17.10", 1024), settings.getOrDefault("pg_hba", "")))
         .isEmpty();
-    assertThat(HostRules.lines(instance("17.10", 1024), settings, List.of("10.9.9.9")))
+    assertThat(
+            HostRules.lines(
+                instance("17.10", 1024), settings, List.of("10.9.9.9"), _ -> Optional.empty()))
         .endsWith(
             "hostssl all,replication \"replication\" all scram-sha-256",
             "hostssl all,replication \"my-admin\" 10.9.9.9/32 scram-sha-256",

@@ -17,6 +17,7 @@ import io.upm.spi.instance.ProcessRunner;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,51 @@ class PostgresDeclaredSettingsIT {
       unit.applyParameters();
       await().until(() -> login(unit, "user=other sslmode=require").succeeded());
       assertThat(login(unit, "user=other sslmode=disable").output()).contains("rejects connection");
+    }
+  }
+
+  @Test
+  void theScriptAndTheRulesTakeTheirPasswordsFromTheSecret() {
+    String secret = "it's \"a\\b\", $1";
+    String script =
+        "CREATE USER app PASSWORD '${secret:app}'; CREATE TABLE kept AS SELECT '${secret:app}' AS value;";
+    try (var unit = new PostgresUnit(image)) {
+      unit.parameters().put("init_sql", script + "SELECT '${secret:app}'::int;");
+      unit.parameters()
+          .put(
+              "pg_hba",
+              """
+              host all one all ldap ldapserver=127.0.0.1 ldapbasedn=dc=a ldapbinddn=cn=a ldapbindpasswd=${secret:app}
+              host all two all radius radiusservers=127.0.0.1 radiussecrets="${secret:app}"
+              host all three all ldap ldapserver=127.0.0.1 ldapbasedn=dc=a ldapbindpasswd=${secret:later}
+              """);
+      assertThatThrownBy(unit::launch).hasMessageContaining("init_sql refers to the key app");
+      unit.passwords().put("app", secret);
+      assertThatThrownBy(unit::launch)
+          .hasMessageContaining("invalid input syntax")
+          .hasMessageNotContaining("it's");
+
+      unit.parameters().put("init_sql", script);
+      unit.start();
+      String rule =
+          "SELECT concat(auth_method, ' ', array_to_string(options, ' '), error) FROM pg_hba_file_rules WHERE user_name = '{%s}'";
+      assertThat(unit.value("SELECT value FROM kept")).isEqualTo(secret);
+      assertThat(unit.value(rule.formatted("one"))).contains("ldapbindpasswd=" + secret);
+      assertThat(unit.value(rule.formatted("two")))
+          .contains("radiussecrets=\"it's \"\"a\\b\"\", $1\"");
+      assertThat(unit.value(rule.formatted("three"))).startsWith("reject");
+      assertThat(unit.layout().configuration()).content().doesNotContain("it''s");
+
+      unit.passwords().put("later", "added");
+      await()
+          .untilAsserted(() -> {
+            unit.lifecycle().probe(unit.instance());
+            assertThat(unit.layout().hba()).content().contains("ldapbindpasswd=\"added\"");
+            assertThat(
+                    PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(unit.layout().hba())))
+                .isEqualTo("rw-------");
+          });
     }
   }
 

@@ -198,7 +198,7 @@ class PostgresInUseIT {
     var wait = loop.settleWaiting("pg_hba.conf rejects connection");
 
     for (PostgresUnit unit : units) {
-      PostgresLiveSettings.writeHostRules(unit.instance());
+      PostgresLiveSettings.writeHostRules(unit.instance(), unit.context().accounts());
       PostgresPrograms.of(unit.instance()).reload(unit.box());
     }
     assertThat(wait.unblock()).doesNotContain("promote");
