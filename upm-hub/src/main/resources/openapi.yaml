@@ -2608,7 +2608,7 @@ components:
       additionalProperties: false
     UserChange:
       type: object
-      description: The fields of an account to change. A new password and disabling end its sessions.
+      description: The fields of an account to change. A new password and disabling end its sessions. A new password also revokes its API tokens.
       properties:
         displayName: {type: string}
         password: {type: string, format: password}
