@@ -29,8 +29,7 @@ declare_tests() {
   step schemathesis "API fuzzer for tests" packages java
   step client_tools "client tools for tests" packages java
   step hub_mysql "MySQL for the hub's tests" packages java
-  step previous_release "UPM 0.2.0 for tests" packages java
-  step last_release "UPM 0.3.0 for tests" packages java
+  step previous_releases "earlier releases for tests" packages java
   if any_due needs_hub_mysql; then for_hub+=" hub_mysql"; fi
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
@@ -88,7 +87,7 @@ declare_tests() {
   suite readme "java programs browser" "README's commands"
   suite dockerfile "java programs go" "Dockerfile"
   suite release "java programs agent runtime $(if ((HUB)); then echo hub; fi)" "release"
-  suite upgrade "java programs agent runtime servers previous_release last_release" "upgrade from 0.2.0 and 0.3.0"
+  suite upgrade "java programs agent runtime servers previous_releases" "upgrade from earlier releases"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
   if ! has_only_quick cli; then suite cli "java programs servers" "command line tool"; fi
@@ -125,7 +124,7 @@ run_suite() {
   case $SUITE in
     scripts) checks "$REPO/hack/upm/check" ;;
     lint) debian_packages shellcheck; use_actionlint; checks "$REPO/hack/upm/check-lint" ;;
-    upgrade) checks "$REPO/hack/upm/check-upgrade" "$PREVIOUS_RELEASE_DIR" "$LAST_RELEASE_DIR" ;;
+    upgrade) checks "$REPO/hack/upm/check-upgrade" "${PREVIOUS_RELEASES[@]/#/$UPM_CACHE/bin/upm-}" ;;
     pages) checks "$REPO/hack/upm/check-pages" ;;
     chart) checks "$REPO/charts/check" ;;
     cluster) checks "$REPO/hack/cluster/cluster" smoke ;;

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The programs that tests need: a linter for workflows, a browser, OIDC providers, an API fuzzer, a MySQL server, object stores, client tools and UPM 0.2.0.
+# The programs that tests need: a linter for workflows, a browser, OIDC providers, an API fuzzer, a MySQL server, object stores, client tools and earlier releases.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
@@ -16,8 +16,7 @@ MINIO_VERSION=2025.01.20.14.49.07
 MINIO_DIR=$UPM_CACHE/bin/minio-$MINIO_VERSION
 MYSQL_CLIENT_VERSION=8.4.2
 CLIENT_TOOLS_DIR=$UPM_CACHE/bin/client-tools
-PREVIOUS_RELEASE_DIR=$UPM_CACHE/bin/upm-0.2.0
-LAST_RELEASE_DIR=$UPM_CACHE/bin/upm-0.3.0
+PREVIOUS_RELEASES=(0.2.0 0.3.0 0.4.0)
 
 do_browser() {
   lower_priority
@@ -131,14 +130,10 @@ install_azurite() {
   printf '#!/usr/bin/env bash\nexec %q %q "$@"\n' "$path/node" "$AZURITE_DIR/node_modules/.bin/azurite-blob" | install /dev/stdin "$AZURITE_DIR/azurite"
 }
 
-do_previous_release() {
+do_previous_releases() {
+  local version
   lower_priority
-  "$REPO/hack/upm/previous-release" "$PREVIOUS_RELEASE_DIR"
-}
-
-do_last_release() {
-  lower_priority
-  "$REPO/hack/upm/previous-release" "$LAST_RELEASE_DIR" 0.3.0
+  for version in "${PREVIOUS_RELEASES[@]}"; do "$REPO/hack/upm/previous-release" "$UPM_CACHE/bin/upm-$version" "$version"; done
 }
 
 # Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.
