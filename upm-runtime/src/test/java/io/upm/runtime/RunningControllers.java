@@ -100,7 +100,7 @@ final class RunningControllers implements AutoCloseable {
                     environment(client, "unitset", metrics),
                     engine,
                     new NoTopologies(),
-                    "upm-system"),
+                    cluster.namespace()),
                 units,
                 Optional.of(new ProjectReconciler(environment(client, "project", metrics))),
                 new GrpcCallReconciler(

@@ -101,6 +101,16 @@ public interface EnginePlugin {
   }
 
   /**
+   * Returns the names of the ports that applications connect to in this mode, although the
+   * descriptor doesn't mark them as client ports. A set's NetworkPolicy admits its clients to them.
+   *
+   * @param mode {@code spec.topology.mode}
+   */
+  default Set<String> additionalClientPorts(String mode) {
+    return Set.of();
+  }
+
+  /**
    * Whether the instances in this mode form a voting quorum, from which only their topology can
    * remove a member. The host doesn't let a set leave that mode while it has more than one unit.
    *

@@ -163,6 +163,11 @@ public interface Engine {
    */
   boolean announcesOnePort(String mode);
 
+  /** Returns the names of the other ports that applications connect to in this mode. */
+  default Set<String> additionalClientPorts(String mode) {
+    return Set.of();
+  }
+
   /**
    * Returns whether a set of several units must stay in this mode, because its members form a
    * quorum.

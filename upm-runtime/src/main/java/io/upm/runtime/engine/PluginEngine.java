@@ -140,6 +140,12 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public Set<String> additionalClientPorts(String mode) {
+    return callPlugin(
+        "additionalClientPorts", plugin -> Set.copyOf(plugin.additionalClientPorts(mode)));
+  }
+
+  @Override
   public Optional<String> edition(EngineVersion version) {
     return callPlugin("edition", plugin -> Objects.requireNonNull(plugin.edition(version)));
   }

@@ -11,11 +11,12 @@ import io.upm.api.Names;
 import io.upm.api.NetworkPolicySpec;
 import io.upm.api.Owners;
 import io.upm.api.UnitSet;
-import io.upm.spi.engine.EngineDescriptor;
+import io.upm.runtime.engine.Engine;
 import io.upm.spi.engine.Port;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Builds the NetworkPolicy of a set, which limits incoming connections. Has no side effects. */
@@ -26,7 +27,7 @@ final class NetworkPolicies {
   private NetworkPolicies() {}
 
   static NetworkPolicy of(
-      UnitSet set, NetworkPolicySpec spec, EngineDescriptor engine, String runtimeNamespace) {
+      UnitSet set, NetworkPolicySpec spec, Engine engine, String runtimeNamespace) {
     NetworkPolicyPeer namespace =
         new NetworkPolicyPeerBuilder().withNewPodSelector().endPodSelector().build();
     NetworkPolicyPeer cluster =
@@ -37,7 +38,7 @@ final class NetworkPolicies {
         List.of(
             rule(
                 spec.clients().isEmpty() ? List.of(namespace) : spec.clients(),
-                engine.ports().stream().filter(Port::client).map(Port::name).toList()),
+                clientPorts(set, engine)),
             rule(
                 spec.monitoring().isEmpty() ? List.of(cluster) : spec.monitoring(),
                 List.of(Names.PORT_AGENT_HTTP))));
@@ -50,15 +51,13 @@ final class NetworkPolicies {
    * @param portNumbers the ports that differ from the engine's default, by name
    */
   static NetworkPolicy closingInternalPorts(
-      UnitSet set,
-      EngineDescriptor engine,
-      Map<String, Integer> portNumbers,
-      String runtimeNamespace) {
+      UnitSet set, Engine engine, Map<String, Integer> portNumbers, String runtimeNamespace) {
     var closed = new TreeSet<>(List.of(Names.AGENT_GRPC_PORT, MAX_PORT + 1));
     // The user's own topology object may have members outside the namespace.
     if (set.getSpec().topology() != null) {
-      engine.ports().stream()
-          .filter(port -> !port.client())
+      List<String> ofClients = clientPorts(set, engine);
+      engine.descriptor().ports().stream()
+          .filter(port -> !ofClients.contains(port.name()))
           .forEach(port -> closed.add(portNumbers.getOrDefault(port.name(), port.number())));
     }
     var open = new ArrayList<NetworkPolicyPort>();
@@ -76,6 +75,17 @@ final class NetworkPolicies {
   /** Whether this is a policy of {@link #closingInternalPorts}. */
   static boolean admitsAllClients(NetworkPolicy policy) {
     return policy.getSpec().getIngress().stream().anyMatch(rule -> rule.getFrom().isEmpty());
+  }
+
+  private static List<String> clientPorts(UnitSet set, Engine engine) {
+    Set<String> additional =
+        set.getSpec().topology() == null
+            ? Set.of()
+            : engine.additionalClientPorts(set.getSpec().topology().mode());
+    return engine.descriptor().ports().stream()
+        .filter(port -> port.client() || additional.contains(port.name()))
+        .map(Port::name)
+        .toList();
   }
 
   private static NetworkPolicy build(

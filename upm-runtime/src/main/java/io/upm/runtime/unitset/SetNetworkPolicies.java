@@ -12,6 +12,7 @@ import io.upm.api.Names;
 import io.upm.api.NetworkPolicySpec;
 import io.upm.api.Owners;
 import io.upm.api.UnitSet;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.LeanStore;
 import io.upm.runtime.kube.RefusableWrites;
@@ -103,7 +104,7 @@ final class SetNetworkPolicies {
   private Optional<NetworkPolicy> desired(ObservedSet view) {
     UnitSet set = view.set();
     NetworkPolicySpec spec = set.getSpec().networkPolicy();
-    var engine = view.engines().engine().orElseThrow().descriptor();
+    Engine engine = view.engines().engine().orElseThrow();
     if (spec != null) {
       return Optional.of(NetworkPolicies.of(set, spec, engine, runtimeNamespace));
     }

@@ -56,6 +56,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean usersEverywhere;
   private volatile Optional<BackupProfile> backupProfile = Optional.empty();
   private volatile Optional<BackupProfile> profileOfNewSets = Optional.empty();
+  private volatile boolean findsClients;
   private volatile boolean votes;
   private volatile boolean hasStandbys;
   private volatile boolean cache;
@@ -317,6 +318,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public Set<String> additionalClientPorts(String mode) {
+    return mode.equals("quorum") ? Set.of("peer") : Set.of();
+  }
+
+  @Override
   public boolean announcesOnePort(String mode) {
     return mode.equals("quorum");
   }
@@ -366,7 +372,9 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     if (parameters.path("options").has("glow")) {
       return List.of(new Problem("spec.parameters.options", "glow", "write gloss"));
     }
-    return ACTIONS.contains(action) || PROVISIONS.contains(action)
+    return ACTIONS.contains(action)
+            || PROVISIONS.contains(action)
+            || (findsClients && action.equals(RevisedDefault.AFFECTED_CLIENTS_ACTION))
         ? List.of()
         : List.of(new Problem("spec.action", action, "one of " + String.join(", ", ACTIONS)));
   }
@@ -459,6 +467,10 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public void onChange(Consumer<String> listener) {
     listeners.add(listener);
+  }
+
+  public void reportsAffectedClients() {
+    findsClients = true;
   }
 
   public void revise(RevisedDefault... all) {

@@ -95,6 +95,11 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
+  public Set<String> additionalClientPorts(String mode) {
+    return mode.equals(RedisEngine.SENTINEL_MODE) ? Set.of(RedisEngine.SENTINEL.name()) : Set.of();
+  }
+
+  @Override
   public List<Edition> editions() {
     return RedisVersions.editions();
   }
