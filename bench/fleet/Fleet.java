@@ -47,6 +47,7 @@ final class Fleet {
         storages:
           - {name: data, mountPath: /DATA_MOUNT, size: 2Gi}
         secret: {name: bench-secret, mountPath: /SECRET_MOUNT}
+        env: [{name: ARCH_MODE, value: standalone}]
       """;
 
   private final KubernetesClient client;

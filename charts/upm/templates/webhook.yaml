@@ -36,7 +36,7 @@ webhooks:
       - name: not-the-hubs-store
         expression: "!(request.?namespace.orValue('') == '{{ .Release.Namespace }}' && request.?name.orValue('') == 'upm-hub-store')"
       {{- end }}
-  # This webhook only warns. "kubectl scale" bypasses the one above.
+  # "kubectl scale" bypasses the one above.
   - name: scale.upm.syntropycloud.io
     admissionReviewVersions: [v1]
     {{- include "upm.webhookScope" . }}

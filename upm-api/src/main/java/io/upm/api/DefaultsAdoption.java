@@ -8,6 +8,8 @@ import java.util.TreeSet;
 
 /** Reads the names of a UnitSet's outdated defaults, and of those that it is asked to adopt. */
 public final class DefaultsAdoption {
+  private static final String NO_NAMES = "None";
+
   private DefaultsAdoption() {}
 
   /** Returns the names in the set's annotation. The result ignores case. */
@@ -17,7 +19,15 @@ public final class DefaultsAdoption {
 
   /** Returns the names that the set has from its original; empty if it doesn't name one. */
   public static Optional<SortedSet<String>> inherited(UnitSet set) {
-    return annotation(set, Names.ANNOTATION_INHERITED_DEFAULTS).map(DefaultsAdoption::parse);
+    Optional<SortedSet<String>> names =
+        annotation(set, Names.ANNOTATION_INHERITED_DEFAULTS).map(DefaultsAdoption::parse);
+    names.ifPresent(all -> all.remove(NO_NAMES));
+    return names;
+  }
+
+  /** Returns the value of the annotation that {@link #inherited} reads. */
+  public static String inheritance(List<String> names) {
+    return names.isEmpty() ? NO_NAMES : String.join(",", names);
   }
 
   /** Returns the names of the lacking defaults that are not unsafe. The result ignores case. */

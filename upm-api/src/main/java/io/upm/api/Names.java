@@ -268,8 +268,8 @@ public final class Names {
   public static final String ANNOTATION_ADOPT_DEFAULTS = "upm.io/adopt-defaults";
 
   /**
-   * On a UnitSet: the names in its original's {@code status.defaults.safety}, separated by commas.
-   * A set that is created with this annotation gets no others by itself.
+   * On a UnitSet: the names in its original's {@code status.defaults.safety}, separated by commas,
+   * or {@code None}. A set that is created with this annotation gets no others by itself.
    */
   public static final String ANNOTATION_INHERITED_DEFAULTS = "upm.io/inherited-defaults";
 

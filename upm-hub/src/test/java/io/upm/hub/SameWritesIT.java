@@ -184,6 +184,9 @@ class SameWritesIT extends OnRecordedHub {
               .contains("Repeat any later changes", "doesn't take: secret")
               .containsPattern("20260222T020000Z-ledger-0 is not authenticated.* policies: .*90d");
           assertHas(stored("shop/unitsets/ledger").path("spec"), "{" + policies + "}");
+          assertHas(
+              stored("shop/unitsets/ledger").at("/metadata/annotations"),
+              "{'upm.io/inherited-defaults':'None'}");
           assertThat(owner.get(ApiProbe.SHOP + "/backup-stores/s3/content").each("path"))
               .containsExactly("lost/ledger");
           assertThat(developer.get(ApiProbe.SHOP + "/backup-stores/s3/content").status())
@@ -454,7 +457,8 @@ class SameWritesIT extends OnRecordedHub {
     String managed = admin.get(CHECK).problem(Reason.MANAGED_EXTERNALLY);
 
     assertUnchanged(() -> tool.run(SWITCHOVER).failure(2));
-    assertThat(switchOver(SWITCHOVER + " --yes")).contains(key, "encryption key", paused, "paused", managed);
+    assertThat(switchOver(SWITCHOVER + " --yes"))
+        .contains(key, "encryption key", paused, "paused", managed);
     assertThat(managed)
         .contains(
             "remove spec.standbyOf from local/sandbox/orders", RecordedStandbys.STANDBY_FOLDER);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Names;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -93,7 +94,10 @@ class BadSpecsIT {
   @ParameterizedTest
   @MethodSource("io.upm.runtime.validation.GoodSets#all")
   void doNotIncludeWhatIsAllowed(List<String> changes) {
-    assertThat(admission.refusal("unitsets", true, tree(changes))).isEmpty();
+    ObjectNode set = tree(changes);
+    set.withObject("/metadata/labels").put(Names.LABEL_MODE, "single");
+
+    assertThat(admission.refusal("unitsets", true, set)).isEmpty();
   }
 
   @ParameterizedTest
@@ -113,7 +117,8 @@ class BadSpecsIT {
     assertThat(admission.refusal("unitsets", true, tree(List.of("spec/version=1.20"))))
         .contains("in quotes");
     assertThat(
-            admission.refusal("unitsets", true, tree(List.of("spec/resources/requests/cpu=0.1"))))
+            admission.refusal(
+                "unitsets", true, tree(List.of("spec/units=1", "spec/resources/requests/cpu=0.1"))))
         .isEmpty();
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what {@code upm status} prints for a snapshot of the cluster. */
 class StatusOutputTest {
   @ParameterizedTest
-  @ValueSource(strings = {"IndependentUnits", "EndOfLife"})
+  @ValueSource(strings = {"SingleFailureDomain", "EndOfLife"})
   void theseConditionsAreWarningsAndLeaveTheSetHealthy(String type) {
     var set = Snapshots.set("set.yaml");
     Condition warning = set.getStatus().conditions().getLast();

@@ -33,8 +33,11 @@ import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
 import io.upm.runtime.unit.MinimumMemory;
 import io.upm.runtime.unit.UnitRules;
+import io.upm.runtime.unitset.DefaultsTable;
 import io.upm.runtime.unitset.JoiningSet;
+import io.upm.runtime.unitset.OriginalSet;
 import io.upm.runtime.unitset.ProxyPlan;
+import io.upm.runtime.unitset.SafetyDefaults;
 import io.upm.runtime.unitset.SetDefaulting;
 import io.upm.runtime.unitset.SetValidation;
 import io.upm.runtime.validation.EndOfLife;
@@ -274,6 +277,7 @@ public final class AdmissionValidator {
     }
     return switch (kind) {
       case "UnitSet" -> checkUnitSet(request, object, old);
+      case "Scale" -> checkScale(request, object, old);
       case "Unit" -> checkUnit(request, object);
       case "Project" -> checkProject(request, object);
       case "GrpcCall" -> checkCall(object, old);
@@ -312,13 +316,17 @@ public final class AdmissionValidator {
       return typos;
     }
     DefaultsStatus defaults = defaults(request, written);
-    UnitSet set = SetDefaulting.apply(written, defaults);
+    UnitSet set = withDefaults(request, written, defaults);
     return switch (validateSet(request, set, old)) {
       case SetValidation.Verdict.Invalid wrong ->
           SetDefaulting.asWritten(wrong.problems(), defaults);
       case SetValidation.Verdict.Valid fine
           when !SetBackupRules.check(set.getSpec(), fine.plan().engine()).isEmpty() ->
           SetBackupRules.check(set.getSpec(), fine.plan().engine());
+      case SetValidation.Verdict.Valid _
+          when !checkIndependentUnits(set, set.getSpec().units(), old.at("/spec/units"))
+              .isEmpty() ->
+          checkIndependentUnits(set, set.getSpec().units(), old.at("/spec/units"));
       case SetValidation.Verdict.Valid fine ->
           old.isObject()
               ? JoiningSet.changeOfCluster(effective(request, old), set, fine.plan().engine())
@@ -331,9 +339,61 @@ public final class AdmissionValidator {
     };
   }
 
+  private List<Problem> checkScale(JsonNode request, JsonNode object, JsonNode old) {
+    return findEffective(
+            new SetRef(request.path("namespace").asText(), request.path("name").asText()))
+        .map(set ->
+            checkIndependentUnits(
+                set, object.at("/spec/replicas").asInt(), old.at("/spec/replicas")))
+        .orElse(List.of());
+  }
+
+  /**
+   * A set that has such units already keeps them, also on retained volumes.
+   *
+   * @param before the previous number of units; missing for a new set
+   */
+  private List<Problem> checkIndependentUnits(UnitSet set, int units, JsonNode before) {
+    var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
+    return engineOf(set)
+        .flatMap(engine -> IndependentUnits.refusal(set, units, engine))
+        .filter(_ -> before.isMissingNode() ? !sets.hasVolumes(ref) : before.asInt() < 2)
+        .stream()
+        .toList();
+  }
+
   private UnitSet effective(JsonNode request, JsonNode object) {
     UnitSet written = serialization.convertValue(object, UnitSet.class);
-    return SetDefaulting.apply(written, defaults(request, written));
+    return withDefaults(request, written, defaults(request, written));
+  }
+
+  /**
+   * Only the reconciler finds a new set's original, so such a set is checked without its choices.
+   */
+  private UnitSet withDefaults(JsonNode request, UnitSet written, DefaultsStatus defaults) {
+    UnitSet set = SetDefaulting.apply(written, defaults);
+    Optional<Engine> engine = engineOf(written);
+    var ref = new SetRef(written.getMetadata().getNamespace(), written.getMetadata().getName());
+    Supplier<Optional<OriginalSet>> original =
+        () ->
+            OriginalSet.namedBy(written)
+                .or(() ->
+                    Optional.of(OriginalSet.UNKNOWN)
+                        .filter(_ ->
+                            request.path("oldObject").isObject()
+                                || continuesBackup(written)
+                                || sets.hasVolumes(ref)));
+    return engine
+        .map(one ->
+            DefaultsTable.withSafetyParameters(
+                set,
+                one,
+                SafetyDefaults.choose(written, defaults, engine, List.of(), List.of(), original)))
+        .orElse(set);
+  }
+
+  private static boolean continuesBackup(UnitSet set) {
+    return set.getSpec().restoreFrom() != null || set.getSpec().standbyOf() != null;
   }
 
   /** The object of an update has the stored status, and so the recorded defaults. */

@@ -6,6 +6,7 @@ import io.upm.api.DatabaseUser;
 import io.upm.api.DatabaseUserSpec;
 import io.upm.api.DatabaseUserSpec.GrantSpec;
 import io.upm.api.DatabaseUserSpec.PasswordReference;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProxySpec;
@@ -21,6 +22,7 @@ import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SecretKeys;
+import io.upm.runtime.unitset.DefaultsTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,6 +85,7 @@ final class UserAccess implements ClientAccess {
             readOnlyHost,
             set.get().getMetadata().getUid(),
             set.get().getSpec(),
+            defaultsOf(set.get()).safety(),
             caVersion(set.get()));
     return published
         .find(declared.object(), inputs)
@@ -95,7 +98,8 @@ final class UserAccess implements ClientAccess {
                               new Outcome(
                                   connections.publishForUser(
                                       (DatabaseUser) declared.object(),
-                                      set.get(),
+                                      DefaultsTable.withSafetyParameters(
+                                          set.get(), serving, defaultsOf(set.get())),
                                       serving,
                                       login,
                                       connections.directEntries(own.orElseThrow(), engine, login)),
@@ -118,6 +122,10 @@ final class UserAccess implements ClientAccess {
             !engine.bypassesProxy(spec(declared).options())
                 || connections.leadsToProxy((DatabaseUser) declared.object(), proxy))
         .orElse(database);
+  }
+
+  private static DefaultsStatus defaultsOf(UnitSet set) {
+    return set.recordedDefaults().orElse(DefaultsStatus.NONE);
   }
 
   /** Applications must get a new CA before the server presents a certificate of it. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,22 @@ public record DefaultsTable(
       UnitSet stored, Optional<Engine> engine, List<Unit> units, DefaultsStatus defaults) {
     return new DefaultsTable(SetDefaulting.apply(stored, defaults), engine, units, defaults)
         .withDefaults();
+  }
+
+  /**
+   * Returns the set with the parameters of its safety defaults, for callers that don't know its
+   * Units.
+   *
+   * @param set the set, with the other defaults in its spec
+   */
+  public static UnitSet withSafetyParameters(UnitSet set, Engine engine, DefaultsStatus defaults) {
+    var table = new DefaultsTable(set, Optional.of(engine), List.of(), defaults);
+    var values = new TreeMap<String, String>();
+    table
+        .applicable()
+        .filter(row -> row.kind() == RevisedDefault.Kind.SAFETY && table.gets(row))
+        .forEach(row -> values.putAll(row.parameters()));
+    return withParameters(set, table.scope().orElseThrow().omittedOf(values));
   }
 
   boolean hasBackupMethod() {
@@ -114,12 +131,15 @@ public record DefaultsTable(
                 !scope.includes(row) || (row.kind() == RevisedDefault.Kind.OPT_IN && !gets(row)))
             .map(RevisedDefault::name)
             .toList();
-    SortedMap<String, JsonNode> added = scope.omittedOf(parameters().valuesWithout(suspended));
+    return withParameters(result, scope.omittedOf(parameters().valuesWithout(suspended)));
+  }
+
+  private static UnitSet withParameters(UnitSet set, SortedMap<String, JsonNode> added) {
     if (added.isEmpty()) {
-      return result;
+      return set;
     }
     added.putAll(set.getSpec().parameters());
-    return result.copyWith(result.getSpec().toBuilder().parameters(added).build());
+    return set.copyWith(set.getSpec().toBuilder().parameters(added).build());
   }
 
   private DefaultParameters parameters() {

@@ -1,7 +1,9 @@
 package io.upm.runtime.unitset;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.NetworkPolicySpec;
+import io.upm.api.UnitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,4 +18,13 @@ import java.util.Optional;
 public record OriginalSet(
     List<String> safety,
     Map<String, JsonNode> parameters,
-    Optional<NetworkPolicySpec> networkPolicy) {}
+    Optional<NetworkPolicySpec> networkPolicy) {
+  /** An original about which nothing is recorded. */
+  public static final OriginalSet UNKNOWN = new OriginalSet(List.of(), Map.of(), Optional.empty());
+
+  /** Returns what a restore or a move has written into the set's annotation. */
+  public static Optional<OriginalSet> namedBy(UnitSet set) {
+    return DefaultsAdoption.inherited(set)
+        .map(names -> new OriginalSet(List.copyOf(names), Map.of(), Optional.empty()));
+  }
+}

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
-import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
@@ -37,9 +36,7 @@ public final class OriginalSets {
   public Optional<OriginalSet> of(UnitSet set) {
     var cluster = new NamespaceReader(client, set.getMetadata().getNamespace());
     return ofRetainedVolumes(cluster, set)
-        .or(() ->
-            DefaultsAdoption.inherited(set)
-                .map(names -> new OriginalSet(List.copyOf(names), Map.of(), Optional.empty())))
+        .or(() -> OriginalSet.namedBy(set))
         .or(() -> backupOf(cluster, set.getSpec()).flatMap(one -> describe(cluster, one, set)));
   }
 

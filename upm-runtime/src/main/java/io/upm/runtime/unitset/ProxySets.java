@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.upm.api.Conditions;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Owners;
@@ -65,7 +66,7 @@ final class ProxySets {
             .getAnnotations()
             .put(
                 Names.ANNOTATION_INHERITED_DEFAULTS,
-                String.join(",", SafetyDefaults.forProxy(defaults, plan.engine())));
+                DefaultsAdoption.inheritance(SafetyDefaults.forProxy(defaults, plan.engine())));
         yield apply(database, plan, live);
       }
     };

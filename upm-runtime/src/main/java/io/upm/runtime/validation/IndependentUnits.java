@@ -3,31 +3,28 @@ package io.upm.runtime.validation;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
+import io.upm.spi.Problem;
 import io.upm.spi.engine.Mode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Warns about a UnitSet with several units and no topology. That is valid, but users of other
- * operators expect replicas, and get empty servers behind their application's address.
+ * The rules for a UnitSet with several units and no mode. Users of other operators expect replicas,
+ * and would get empty, writable servers behind their application's address.
  */
 public final class IndependentUnits {
 
   private IndependentUnits() {}
 
   /**
-   * Returns the warning; empty if the user chose a mode, or the engine can't replicate.
+   * Returns the warning; empty if the user chose a mode, or the engine has no data to replicate.
    *
    * @param units the desired number of units
    */
   public static Optional<String> warning(UnitSet set, int units, Engine engine) {
-    List<String> modes =
-        engine.descriptor().modes().stream()
-            .filter(mode -> !mode.topologyKind().isEmpty())
-            .map(Mode::name)
-            .toList();
-    if (units < 2 || modes.isEmpty() || choosesMode(set)) {
+    List<String> modes = replicatedModes(engine);
+    if (units < 2 || modes.isEmpty() || engine.proxy().isPresent() || choosesMode(set)) {
       return Optional.empty();
     }
     String name = set.getMetadata().getName();
@@ -36,6 +33,29 @@ public final class IndependentUnits {
                 + " replicated, new units start empty, and Service %s-headless-svc leads to all of"
                 + " them. For replication, set spec.topology.mode to one of: %s")
             .formatted(name, units, name, String.join(", ", modes)));
+  }
+
+  /** Returns why a set that has no independent units yet can't get this number of units. */
+  public static Optional<Problem> refusal(UnitSet set, int units, Engine engine) {
+    return warning(set, units, engine)
+        .map(_ ->
+            new Problem(
+                "spec.topology.mode",
+                "",
+                ("use one of %s, because %d units without a mode would be independent, writable servers."
+                        + " For those, or for a topology object of your own, set the variable %s in spec.env to a mode, such as %s")
+                    .formatted(
+                        String.join(", ", replicatedModes(engine)),
+                        units,
+                        EngineRules.MODE_VARIABLE,
+                        engine.descriptor().modes().getFirst().name())));
+  }
+
+  private static List<String> replicatedModes(Engine engine) {
+    return engine.descriptor().modes().stream()
+        .filter(mode -> !mode.topologyKind().isEmpty())
+        .map(Mode::name)
+        .toList();
   }
 
   private static boolean choosesMode(UnitSet set) {

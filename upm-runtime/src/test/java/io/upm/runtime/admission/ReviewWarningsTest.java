@@ -8,8 +8,10 @@ import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.validation.SetSubject.Surroundings;
+import io.upm.spi.engine.RevisedDefault;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,14 +40,38 @@ class ReviewWarningsTest {
           });
 
   @Test
-  void warnsWhenTheSpecChanges() {
-    ObjectNode request = TestManifests.tree("kind: {kind: UnitSet}");
-    request.set("object", TestManifests.tree(TestManifests.SET));
+  void refusesNewUnitsWithoutAModeAndWarnsOfExistingOnes() {
+    ObjectNode request = creation();
+    assertThat(review.validate(request).problems())
+        .singleElement()
+        .asString()
+        .contains("spec.topology.mode", "pair, quorum", "ARCH_MODE", "single");
+    assertThat(warnings("spec/env/+={name: ARCH_MODE, value: single}")).isEmpty();
 
+    request.set("oldObject", TestManifests.tree(TestManifests.SET, "spec/units=1"));
+    assertThat(review.validate(request).problems()).hasSize(1);
+
+    request.set("oldObject", TestManifests.tree(TestManifests.SET, "spec/units=2"));
     assertThat(review.validate(request).warnings())
         .singleElement()
         .asString()
         .contains("3 units and no spec.topology");
+  }
+
+  @Test
+  void anExposedSetGetsNoWarningIfItsDefaultsRequireTls() {
+    engine.offers("1.2.3");
+    String exposed = "spec/unitService={type: NodePort}";
+    assertThat(warnings("spec/units=1", exposed)).anyMatch(one -> one.contains("without TLS"));
+
+    engine.revise(
+        new RevisedDefault("Tls", "It is on.", Map.of("verbose", "true")).preventing("It is off."));
+
+    assertThat(warnings("spec/units=1", exposed)).isEmpty();
+    assertThat(
+            warnings(
+                "spec/units=1", exposed, "metadata/annotations={upm.io/inherited-defaults: ''}"))
+        .anyMatch(one -> one.contains("without TLS"));
   }
 
   @Test
@@ -59,23 +85,23 @@ class ReviewWarningsTest {
   }
 
   @Test
-  void warnsWhenTheSetIsScaled() {
-    AdmissionValidator.Verdict verdict =
-        review.validate(
-            TestManifests.tree(
-                """
-                kind: {kind: Scale}
-                namespace: demo
-                name: db
-                object: {spec: {replicas: 2}}
-                oldObject: {spec: {replicas: 1}}
-                """));
+  void refusesASecondUnitWithoutAModeAndWarnsOfAThird() {
+    String scale =
+        """
+        kind: {kind: Scale}
+        namespace: demo
+        name: db
+        object: {spec: {replicas: 3}}
+        oldObject: {spec: {replicas: %d}}
+        """;
 
-    assertThat(verdict.problems()).isEmpty();
-    assertThat(verdict.warnings())
+    assertThat(review.validate(TestManifests.tree(scale.formatted(1))).problems())
+        .extracting("field")
+        .containsExactly("spec.topology.mode");
+    assertThat(review.validate(TestManifests.tree(scale.formatted(2))).warnings())
         .singleElement()
         .asString()
-        .contains("2 units and no spec.topology");
+        .contains("3 units and no spec.topology");
   }
 
   @Test

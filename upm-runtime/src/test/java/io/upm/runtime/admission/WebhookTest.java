@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Test;
 
 /** Calls the webhook over real TLS, as the API server does. */
 class WebhookTest {
+  private static final String PAIR = "spec/topology={mode: pair}";
+
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final AcmeEngine engine = new AcmeEngine();
@@ -91,7 +93,7 @@ class WebhookTest {
 
   @Test
   void letsGoodSpecsPass() throws Exception {
-    JsonNode response = ask("UnitSet", TestManifests.tree(TestManifests.SET), null);
+    JsonNode response = ask("UnitSet", TestManifests.tree(TestManifests.SET, PAIR), null);
 
     assertThat(response.path("allowed").asBoolean()).isTrue();
     assertThat(response.path("uid").asText()).isEqualTo("request-uid");
@@ -184,9 +186,9 @@ class WebhookTest {
 
   @Test
   void refusesToChangeWhatTheDataOfAUnitWereMadeWith() throws Exception {
-    ObjectNode wanted = TestManifests.tree(TestManifests.SET, "spec/parameters={page: 32K}");
+    ObjectNode wanted = TestManifests.tree(TestManifests.SET, "spec/parameters={page: 32K}", PAIR);
 
-    assertThat(message("UnitSet", wanted, TestManifests.tree(TestManifests.SET)))
+    assertThat(message("UnitSet", wanted, TestManifests.tree(TestManifests.SET, PAIR)))
         .contains("spec.parameters.page: \"32K\" is not allowed: \"16K\", which the data");
     assertThat(ask("UnitSet", wanted, null).path("allowed").asBoolean()).isTrue();
   }
@@ -213,7 +215,7 @@ class WebhookTest {
   @Test
   void passesOnTheEnginesWarnings() throws Exception {
     ObjectNode set =
-        TestManifests.tree(TestManifests.SET, "spec/storages/0/size=7Mi", "spec/units=2");
+        TestManifests.tree(TestManifests.SET, "spec/storages/0/size=7Mi", "spec/units=2", PAIR);
 
     JsonNode response = ask("UnitSet", set, null);
 
@@ -251,7 +253,9 @@ class WebhookTest {
         };
 
     assertThat(
-            ask("UnitSet", TestManifests.tree(TestManifests.SET), null).path("allowed").asBoolean())
+            ask("UnitSet", TestManifests.tree(TestManifests.SET, PAIR), null)
+                .path("allowed")
+                .asBoolean())
         .isTrue();
   }
 

@@ -106,6 +106,8 @@ public enum Hint {
       "The set lacks these newer defaults: NAME. To review and adopt them, run: upm adopt-defaults SELF -n NAMESPACE"),
   ADOPT_SAFE_DEFAULTS(
       "To see the affected clients and adopt the safe values, run: upm adopt-defaults SELF NAME -n NAMESPACE. To keep an old value, write its parameter into the spec."),
+  KEEP_INDEPENDENT(
+      "If the servers are meant to be independent, say so: WHERE label unitset SELF upm.api/service.arch.mode=standalone"),
   PARAMETERS("Fix spec.parameters: EDIT"),
   DRIFT(
       "Undo the manual change in the engine, or put the new value into" + " spec.parameters: EDIT"),

@@ -253,7 +253,8 @@ public record SetDefinition(JsonNode tree) {
   public void addDefaultsTo(ObjectNode metadata) {
     ObjectNode annotations = metadata.withObjectProperty("annotations");
     annotations.putIfAbsent(
-        Names.ANNOTATION_INHERITED_DEFAULTS, TextNode.valueOf(String.join(",", safetyDefaults())));
+        Names.ANNOTATION_INHERITED_DEFAULTS,
+        TextNode.valueOf(DefaultsAdoption.inheritance(safetyDefaults())));
     if (!names(ADOPTED).isEmpty()) {
       annotations.putIfAbsent(
           Names.ANNOTATION_ADOPT_DEFAULTS, TextNode.valueOf(String.join(",", names(ADOPTED))));

@@ -2,6 +2,7 @@ package io.upm.view.operation;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Reasons;
@@ -43,8 +44,13 @@ public final class WaitMessages {
       return name + " doesn't exist yet";
     }
     StatusView view = StatusAssembly.assemble(snapshot);
-    Optional<String> imageProgress =
+    // An open choice delays nothing.
+    List<Concern> concerns =
         view.concerns().stream()
+            .filter(concern -> !concern.reason().equals(BackupStoreStatus.NOT_CHOSEN))
+            .toList();
+    Optional<String> imageProgress =
+        concerns.stream()
             .filter(concern -> concern.reason().equals(Reasons.BUILDING_IMAGE))
             .map(Concern::message)
             .findFirst();
@@ -52,14 +58,14 @@ public final class WaitMessages {
     problems.observe(
         imageProgress.isPresent()
             ? List.of()
-            : view.concerns().stream().map(WaitMessages::describe).toList(),
+            : concerns.stream().map(WaitMessages::describe).toList(),
         now);
     if (imageProgress.isPresent()) {
       return imageProgress.filter(shown::add).orElse("");
     }
     String stage = stage(snapshot, view.subject());
     boolean newStage = shown.add(stage);
-    return view.concerns().stream()
+    return concerns.stream()
         .filter(this::isWorthShowing)
         .findFirst()
         .filter(concern -> shown.add(ProblemTimer.key(describe(concern))))

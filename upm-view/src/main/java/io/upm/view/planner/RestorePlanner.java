@@ -141,6 +141,10 @@ public final class RestorePlanner {
             .retain("labels", "annotations")
             .put("name", target.name())
             .put("namespace", target.cluster().namespace());
+    definition.ifPresent(original -> original.addDefaultsTo(metadata));
+    if (!isReplacement() && originalSpec().has("networkPolicy")) {
+      fields.putIfAbsent("networkPolicy", originalSpec().get("networkPolicy"));
+    }
     RestoreChoice choice = source.choice();
     ObjectNode manifest =
         RestoreManifest.build(metadata, fields, request.store(), source.set(), choice);

@@ -76,7 +76,9 @@ public final class StatusAssembly {
         DeclaredRows.of(snapshot.related()),
         CallRows.of(snapshot.related().calls()),
         BackupRows.of(snapshot.related().backups()),
-        stoppedState().isEmpty() ? concerns() : concernsWhileStopped(),
+        stoppedState().isEmpty()
+            ? Stream.concat(concerns().stream(), UnsafeDefaultConcerns.of(snapshot)).toList()
+            : concernsWhileStopped(),
         Stream.of(warnings().stream(), oomKills(), unknownValues()).flatMap(each -> each).toList(),
         connectionSecrets(),
         snapshot.recoveryWindow().orElse(null),
@@ -244,7 +246,6 @@ public final class StatusAssembly {
 
   private List<String> warnings() {
     return Stream.of(
-            independentUnits(),
             snapshot
                 .set()
                 .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.STANDBY))
@@ -314,15 +315,6 @@ public final class StatusAssembly {
                             ? " It is not reconciled until you change or delete it."
                             : " This status may be incomplete, and only a newer runtime reconciles that object."))
                 .stream());
-  }
-
-  /** Units are no longer independent once a topology object of the user's own names them. */
-  private Optional<String> independentUnits() {
-    return snapshot
-        .set()
-        .filter(_ -> snapshot.topologies().isEmpty())
-        .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.INDEPENDENT_UNITS))
-        .map(condition -> Fields.text(condition.getMessage()));
   }
 
   /** A past kill is only a warning. An engine that stays down is reported as a problem. */

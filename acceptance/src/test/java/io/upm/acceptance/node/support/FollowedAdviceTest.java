@@ -33,7 +33,7 @@ class FollowedAdviceTest {
 
   /** AdoptDefaultsIT follows these on a control plane, where a plugin can get new defaults. */
   private static final Set<String> FOLLOWED_WITHOUT_NODE =
-      Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS");
+      Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS", "KEEP_INDEPENDENT");
 
   private static final Set<String> NOT_FOLLOWED =
       Set.of(

@@ -1,0 +1,54 @@
+package io.upm.view.status;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.BackupStoreStatus;
+import io.upm.api.ConditionTypes;
+import io.upm.api.DefaultsAdoption;
+import io.upm.api.UnitSet;
+import io.upm.view.Fields;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView.Concern;
+import io.upm.view.advice.Hint;
+import io.upm.view.advice.ProblemFinder.Subject;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The problems of a set that keeps an unsafe default of an older version. They explain no other.
+ */
+final class UnsafeDefaultConcerns {
+  private UnsafeDefaultConcerns() {}
+
+  static Stream<Concern> of(Snapshot snapshot) {
+    return snapshot.set().stream()
+        .flatMap(set ->
+            Stream.concat(
+                lackingDefaults(set),
+                // A topology object of the user's own may replicate the units.
+                snapshot.topologies().isEmpty() ? independentUnits(set) : Stream.empty()));
+  }
+
+  private static Stream<Concern> lackingDefaults(UnitSet set) {
+    String advice =
+        Hint.ADOPT_SAFE_DEFAULTS.render(
+            Subject.of(set), Map.of("NAME", String.join(" ", DefaultsAdoption.unsafe(set))));
+    return DefaultsAdoption.condition(set, ConditionTypes.UNSAFE_DEFAULTS).stream()
+        .map(condition -> concern(set, condition, advice));
+  }
+
+  private static Stream<Concern> independentUnits(UnitSet set) {
+    return DefaultsAdoption.condition(set, ConditionTypes.INDEPENDENT_UNITS).stream()
+        .map(condition -> concern(set, condition, Hint.KEEP_INDEPENDENT.render(Subject.of(set))));
+  }
+
+  private static Concern concern(UnitSet set, Condition condition, String advice) {
+    return new Concern(
+        Subject.of(set).displayName(),
+        condition.getType() + "=" + condition.getStatus(),
+        BackupStoreStatus.NOT_CHOSEN,
+        Fields.text(condition.getMessage()),
+        Fields.time(condition.getLastTransitionTime()),
+        null,
+        advice);
+  }
+}
