@@ -69,7 +69,7 @@ spec:
                 maxLength: 16
                 type: string
               encryption:
-                description: "AES256 or none (the default). AES256 encrypts data before it leaves the Pod, with the Secret's encryptionKey."
+                description: "AES256 or none; required in a new store. AES256 encrypts data before it leaves the Pod, with the Secret's encryptionKey."
                 maxLength: 16
                 type: string
               endpoint:
@@ -105,7 +105,7 @@ spec:
                 maxLength: 63
                 type: string
               requireAuthentication:
-                description: "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to false."
+                description: "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to true for a store that was created with AES256 under a UPM later than 0.4.0."
                 type: boolean
               secretRef:
                 description: "Secret in the same namespace with the keys accessKey and secretKey and, if needed, sessionToken, ca.crt for a private CA, and encryptionKey. Without an access key, the Pod's role is used."
@@ -175,10 +175,17 @@ spec:
             - fieldPath: .asOf
               message: "it can't be added or removed, so create a second BackupStore for the same bucket"
               rule: has(self.asOf) == has(oldSelf.asOf)
+            - fieldPath: .encryption
+              message: "set it to AES256, which needs an encryptionKey in the store's Secret, or to none for backups that any reader of the bucket can read"
+              optionalOldSelf: true
+              rule: has(self.encryption) || type(oldSelf) != optional_type || dyn(oldSelf).hasValue()
+            - fieldPath: .encryption
+              message: "it can't be removed, so set it to AES256 or none"
+              rule: has(self.encryption) || !has(oldSelf.encryption)
           status:
             properties:
               conditions:
-                description: "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not. Overwritable, LifecycleSafe, Versioned and Locked: the bucket's rules."
+                description: "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not. Overwritable, LifecycleSafe, Versioned and Locked: the bucket's rules. Encrypted and Authenticated: how new backups are protected, and whether restores demand that. KeySaved: whether all encryption keys are recorded as saved outside the cluster."
                 items:
                   properties:
                     lastTransitionTime:

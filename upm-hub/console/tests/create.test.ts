@@ -35,6 +35,7 @@ test('the wizard creates a project, a backup store and a database with a proxy',
   await button(page, 'Create backup store').click();
   await field(page.getByRole('dialog'), 'Name').fill(store);
   await field(page, 'Bucket').fill('backups');
+  await field(page, 'Backup encryption').selectOption('None');
   await checkPage(page, 'create-store');
   await reviewAndApply(page, 'Create');
   await field(page, 'Retention').fill('30d');

@@ -86,6 +86,7 @@ test('a command says that its manifest lacks the secrets', async () => {
   await button(page, 'Create backup store').click();
   await field(dialog, 'Name').fill('only-planned');
   await field(dialog, 'Bucket').fill('backups');
+  await field(dialog, 'Backup encryption').selectOption('None');
   await field(dialog, 'Access key').fill('an-access-key');
   await field(dialog, 'Secret key').fill('a-secret-key');
 

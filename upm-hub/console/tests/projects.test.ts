@@ -21,6 +21,7 @@ test('a project is deleted, and a backup store is created once although an answe
   await button(page, 'Create backup store').click();
   await field(dialog, 'Name').fill(store);
   await field(dialog, 'Bucket').fill('backups');
+  await field(dialog, 'Backup encryption').selectOption('None');
   await button(dialog, 'Review').click();
   await see(button(dialog, 'Create'));
   // The hub creates the store, but the browser never learns that. Only the same Idempotency-Key lets the retry succeed.

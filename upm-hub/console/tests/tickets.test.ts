@@ -60,6 +60,7 @@ test('a rule turns a change into a ticket, which a second user approves', async 
   await button(olivia, 'Create backup store').click();
   await field(olivia, 'Name').fill(store);
   await field(olivia, 'Bucket').fill('backups');
+  await field(olivia, 'Backup encryption').selectOption('None');
   await button(olivia, 'Review').click();
   await see(olivia.getByText('1 approval from group administrators'));
   await field(olivia, 'Reason').fill('The <b>old</b> bucket is full.');
@@ -141,7 +142,7 @@ steps:
     title: Create the store
     method: POST
     path: ${STORES}
-    body: {name: "\${parameters.store}", bucket: backups}
+    body: {name: "\${parameters.store}", bucket: backups, encryption: none}
     remains: The store \${parameters.store} is kept.
   - name: gate
     kind: check
@@ -188,7 +189,11 @@ longTest('a new workflow runs as an emergency, fails, is retried, cancelled and 
   await see(olivia.getByText(`The store ${store} is kept.`));
 
   await api('admin', 'DELETE', rule);
-  await api('olivia', 'POST', `${SHOP}/backup-stores`, { name: `${store}-gate`, bucket: 'backups' });
+  await api('olivia', 'POST', `${SHOP}/backup-stores`, {
+    name: `${store}-gate`,
+    bucket: 'backups',
+    encryption: 'none',
+  });
   await confirm(olivia, 'Retry');
   const waiting = olivia.locator('[aria-current=step]');
   await see(waiting.getByText('The third store is missing.'));

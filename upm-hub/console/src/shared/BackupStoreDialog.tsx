@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { createBackupStore } from '../api';
 import { ChangeDialog } from './ChangeDialog';
-import { TextField } from './Field';
+import { CheckField, SelectField, TextField } from './Field';
 import { optional, useForm } from './form';
 
 interface Props {
@@ -23,9 +23,13 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
     accessKey: '',
     secretKey: '',
     caCertificate: '',
+    encryption: 'AES256',
     encryptionKey: '',
+    encryptionKeySaved: false,
+    acceptsOlder: false,
     asOf: '',
   });
+  const encrypts = values.encryption === 'AES256';
   const body = {
     name: values.name.trim(),
     bucket: values.bucket.trim(),
@@ -35,7 +39,10 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
     accessKey: optional(values.accessKey),
     secretKey: optional(values.secretKey),
     caCertificate: optional(values.caCertificate),
-    encryptionKey: values.encryptionKey || undefined,
+    encryption: encrypts ? ('AES256' as const) : ('none' as const),
+    encryptionKey: encrypts ? optional(values.encryptionKey) : undefined,
+    encryptionKeySaved: (encrypts && values.encryptionKeySaved) || undefined,
+    requireAuthentication: encrypts && values.acceptsOlder ? false : undefined,
     asOf: optional(values.asOf),
   };
   return (
@@ -56,15 +63,30 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
         <TextField {...bind('accessKey')} label={t('store.accessKey')} help={t('store.keysHelp')} />
         <TextField {...bind('secretKey')} label={t('store.secretKey')} type="password" autoComplete="new-password" />
         <TextField {...bind('prefix')} label={t('store.prefix')} help={t('store.prefixHelp')} />
-        <TextField
-          {...bind('encryptionKey')}
-          label={t('store.encryptionKey')}
-          help={t('store.encryptionHelp')}
-          type="password"
-          autoComplete="new-password"
-        />
         <TextField {...bind('asOf')} label={t('store.asOf')} help={t('store.asOfHelp')} />
+        <SelectField
+          {...bind('encryption')}
+          label={t('store.encryption')}
+          help={encrypts ? undefined : t('store.plainHelp')}
+          options={['AES256', { value: 'none', label: t('store.plain') }]}
+        />
+        {encrypts && (
+          <TextField
+            {...bind('encryptionKey')}
+            label={t('store.encryptionKey')}
+            help={t('store.encryptionHelp')}
+            type="password"
+            autoComplete="new-password"
+            required
+          />
+        )}
       </div>
+      {encrypts && (
+        <>
+          <CheckField {...bind('encryptionKeySaved')} label={t('store.keySaved')} help={t('store.keySavedHelp')} />
+          <CheckField {...bind('acceptsOlder')} label={t('store.acceptsOlder')} help={t('store.acceptsOlderHelp')} />
+        </>
+      )}
       <TextField {...bind('caCertificate')} label={t('store.ca')} help={t('store.caHelp')} rows={2} />
     </ChangeDialog>
   );

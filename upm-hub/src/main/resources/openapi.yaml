@@ -3729,7 +3729,7 @@ components:
         encrypted: {type: boolean}
         asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
         protection: {type: string, description: The bucket's versioning and lock period. Absent if they are unknown.}
-        problem: {type: string, description: Why the last test from a database's Pod has failed.}
+        problem: {type: string, description: 'Why the last test from a database''s Pod has failed, or what the store''s encryption lacks.'}
     BackupStoreList:
       type: object
       description: A list.
@@ -3752,7 +3752,10 @@ components:
         secretKey: {type: string, format: password}
         asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
         caCertificate: {type: string, description: A private CA in PEM format.}
-        encryptionKey: {type: string, format: password, description: Turns encryption on.}
+        encryption: {type: string, enum: [AES256, none], description: 'Required, unless encryptionKey is given, which means AES256.'}
+        encryptionKey: {type: string, format: password, description: 32 bytes in base64.}
+        encryptionKeySaved: {type: boolean, description: 'Records that a copy of the key exists outside the cluster. Without that record, the Secret and its namespace can''t be deleted once there are backups.'}
+        requireAuthentication: {type: boolean, description: 'Defaults to true with AES256. With false, restores also accept unencrypted backups and those of UPM 0.3.0.'}
       additionalProperties: false
     Accident:
       type: object

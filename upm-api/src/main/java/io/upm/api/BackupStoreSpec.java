@@ -89,6 +89,17 @@ import org.jspecify.annotations.Nullable;
     value = "has(self.asOf) == has(oldSelf.asOf)",
     message = "it can't be added or removed, so create a second BackupStore for the same bucket",
     fieldPath = ".asOf")
+// Kubernetes 1.29 ignores optionalOldSelf. This form compiles there too, and admits every store.
+@ValidationRule(
+    value = "has(self.encryption) || type(oldSelf) != optional_type || dyn(oldSelf).hasValue()",
+    optionalOldSelf = true,
+    message =
+        "set it to AES256, which needs an encryptionKey in the store's Secret, or to none for backups that any reader of the bucket can read",
+    fieldPath = ".encryption")
+@ValidationRule(
+    value = "has(self.encryption) || !has(oldSelf.encryption)",
+    message = "it can't be removed, so set it to AES256 or none",
+    fieldPath = ".encryption")
 public record BackupStoreSpec(
     @Required
         @Size(min = 1, max = 255)
@@ -112,7 +123,7 @@ public record BackupStoreSpec(
         @Nullable String compression,
     @Size(max = 16)
         @JsonPropertyDescription(
-            "AES256 or none (the default). AES256 encrypts data before it leaves the Pod, with the"
+            "AES256 or none; required in a new store. AES256 encrypts data before it leaves the Pod, with the"
                 + " Secret's encryptionKey.")
         @Nullable String encryption,
     @Size(min = 1, max = 16)
@@ -139,7 +150,7 @@ public record BackupStoreSpec(
         @JsonPropertyDescription("For GKE Workload Identity: metadata.google.internal.")
         @Nullable String metadataServer,
     @JsonPropertyDescription(
-            "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to false.")
+            "Refuses backups, archived logs and standby records that the encryption key doesn't authenticate, such as those of UPM 0.3.0. Needs encryption. Defaults to true for a store that was created with AES256 under a UPM later than 0.4.0.")
         @Nullable Boolean requireAuthentication,
     @Size(min = 1, max = 40)
         @JsonPropertyDescription(

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupStoreStatus(
     @JsonPropertyDescription(
-            "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not. Overwritable, LifecycleSafe, Versioned and Locked: the bucket's rules.")
+            "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not. Overwritable, LifecycleSafe, Versioned and Locked: the bucket's rules. Encrypted and Authenticated: how new backups are protected, and whether restores demand that. KeySaved: whether all encryption keys are recorded as saved outside the cluster.")
         List<Condition> conditions) {
   public static final String WRITABLE = "Writable";
   public static final String READABLE = "Readable";

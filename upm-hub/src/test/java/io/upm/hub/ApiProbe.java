@@ -199,7 +199,7 @@ record ApiProbe(
             write(
                 Right.OWN,
                 "POST " + inProject + "/backup-stores",
-                "{'name':'offsite','bucket':'offsite','accessKey':'key','secretKey':'recorded-secret'}",
+                "{'name':'offsite','bucket':'offsite','encryption':'none','accessKey':'key','secretKey':'recorded-secret'}",
                 create + "backupstores",
                 create + "secrets"),
             write(

@@ -276,7 +276,7 @@ abstract class DataApiCases extends OnRecordedHub {
   void createsAndDeletesAStore() {
     String stores = SHOP + "/backup-stores";
     String request =
-        json("{'name':'offsite','bucket':'s3://vault/shop','accessKey':' key ','secretKey':'secret','encryptionKey':'%s'}")
+        json("{'name':'offsite','bucket':'s3://vault/shop','accessKey':' key ','secretKey':'secret','encryptionKey':'%s','encryptionKeySaved':true,'requireAuthentication':false}")
             .formatted("A".repeat(43) + "=");
 
     owner.post(stores, request).ok();
@@ -288,6 +288,12 @@ abstract class DataApiCases extends OnRecordedHub {
                 .decode(stored("shop/secrets/offsite-store").at("/data/accessKey").asText()))
         .asString()
         .isEqualTo("key");
+    assertHas(
+        stored("shop/secrets/offsite-store").at("/metadata/annotations"),
+        "{'upm.io/saved-keys':'66687aadf862bd77'}");
+    assertHas(
+        stored("shop/backupstores/offsite").path("spec"),
+        "{'encryption':'AES256','requireAuthentication':false}");
 
     owner.delete(stores + "/offsite").ok();
     assertThat(exists("shop/backupstores/offsite")).isFalse();
@@ -305,7 +311,9 @@ abstract class DataApiCases extends OnRecordedHub {
 
     owner
         .post(
-            stores, json("{'name':'before','bucket':'vault','asOf':' 2026-11-22 15:00:00+01:00'}"))
+            stores,
+            json(
+                "{'name':'before','bucket':'vault','encryption':'none','asOf':' 2026-11-22 15:00:00+01:00'}"))
         .ok();
 
     assertHas(named(viewer.get(stores), "before"), "{'asOf':'2026-11-22T14:00:00Z'}");

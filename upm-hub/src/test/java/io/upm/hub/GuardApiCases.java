@@ -139,8 +139,10 @@ abstract class GuardApiCases extends OnRecordedHub {
         until POST $shop/restores {'name':'a','from':'orders','until':'2020-01-01 10:00'}
         until POST $shop/restores {'name':'a','from':'orders','until':'2020-01-01T10:00:00Z'}
         until POST $shop/restores {'name':'a','from':'orders','until':'2999-01-01T10:00:00Z'}
-        bucket POST $shop/backup-stores {'name':'a','bucket':'A_B','accessKey':'k','secretKey':'s'}
-        secretKey POST $shop/backup-stores {'name':'a','bucket':'abc','accessKey':'k'}
+        bucket POST $shop/backup-stores {'name':'a','bucket':'A_B','encryption':'none','accessKey':'k','secretKey':'s'}
+        encryption POST $shop/backup-stores {'name':'a','bucket':'abc'}
+        encryptionKey POST $shop/backup-stores {'name':'a','bucket':'abc','encryption':'AES256'}
+        secretKey POST $shop/backup-stores {'name':'a','bucket':'abc','encryption':'none','accessKey':'k'}
         name POST $orders/databases {'name':' '}
         grants[0].privileges POST $orders/database-users {'name':'a','grants':[{'database':'shop','privileges':[]}]}
         grants PATCH $orders/database-users/orders-reader {'options':{}}
@@ -201,7 +203,7 @@ abstract class GuardApiCases extends OnRecordedHub {
       String request =
           "POST "
               + SHOP
-              + "/backup-stores {'name':'warned','bucket':'abc','accessKey':'k','secretKey':'s'}";
+              + "/backup-stores {'name':'warned','bucket':'abc','encryption':'none','accessKey':'k','secretKey':'s'}";
       eventually(() ->
           assertThat(send(request, "dryRun").ok().at("/warnings/0").asText())
               .endsWith("Rotate \"keys\" ≤ yearly."));
@@ -299,7 +301,16 @@ abstract class GuardApiCases extends OnRecordedHub {
             owner.post(
                 SHOP + "/backup-stores",
                 Map.of(
-                    "name", "offsite", "bucket", "abc", "accessKey", secret, "secretKey", secret)),
+                    "name",
+                    "offsite",
+                    "bucket",
+                    "abc",
+                    "encryption",
+                    "none",
+                    "accessKey",
+                    secret,
+                    "secretKey",
+                    secret)),
             owner.delete(SHOP + "/unitsets/archive?deleteVolumes&confirm=archive"),
             admin.get(CLUSTER + "/plugins"),
             admin.get(ORDERS + "/events"),

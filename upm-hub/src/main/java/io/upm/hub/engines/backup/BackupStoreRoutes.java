@@ -21,6 +21,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.backup.EncryptionKeyIds;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
@@ -95,13 +96,16 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             .map(Condition::getMessage)
             .reduce((first, next) -> first + " " + next)
             .orElse(null),
-        status
-            .failures(
-                BackupStoreStatus.WRITABLE,
-                BackupStoreStatus.READABLE,
-                BackupStoreStatus.LIFECYCLE_SAFE,
-                BackupStoreStatus.OVERWRITABLE,
-                BackupStoreStatus.DELETABLE)
+        Stream.of(
+                status.failures(
+                    BackupStoreStatus.WRITABLE,
+                    BackupStoreStatus.READABLE,
+                    BackupStoreStatus.LIFECYCLE_SAFE,
+                    BackupStoreStatus.OVERWRITABLE,
+                    BackupStoreStatus.DELETABLE),
+                status.openChoices().stream().map(Condition::getMessage),
+                status.failures(BackupStoreStatus.KEY_SAVED))
+            .flatMap(messages -> messages)
             .findFirst()
             .orElse(null));
   }
@@ -118,7 +122,10 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             "secretKey",
             "asOf",
             "caCertificate",
-            "encryptionKey");
+            "encryption",
+            "encryptionKey",
+            "encryptionKeySaved",
+            "requireAuthentication");
     UserCluster cluster = fleet.of(call);
     String project = call.path("project");
     String name = ResourcePath.newName(fields, "name", ResourcePath.MAX_NAME_LENGTH);
@@ -136,7 +143,10 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
     Stream.of("endpoint", "region")
         .forEach(field -> fields.text(field).ifPresent(value -> spec.put(field, value)));
     fields.time("asOf").ifPresent(time -> spec.put("asOf", time.toString()));
-    fields.text("encryptionKey").ifPresent(_ -> spec.put("encryption", "AES256"));
+    spec.put("encryption", encryption(fields));
+    fields
+        .flag("requireAuthentication")
+        .ifPresent(value -> spec.put("requireAuthentication", value));
 
     var change =
         new PlannedChange(cluster, "backup-store.create", project, name)
@@ -146,6 +156,11 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
                 "Create the backup store %s for the bucket %s.".formatted(name, bucketAndFolder[0]),
                 ShellCommand.applyManifest());
     ObjectNode keys = keys(fields);
+    Optional<String> savedKey =
+        fields
+            .text("encryptionKey")
+            .filter(_ -> fields.flag("encryptionKeySaved").orElse(false))
+            .flatMap(EncryptionKeyIds::idOf);
     if (!keys.isEmpty()) {
       // The Secret of a deleted store may hold the only key of its backups, so a new store never
       // reuses it.
@@ -156,16 +171,35 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
               .findFirst()
               .orElseThrow();
       spec.putObject("secretRef").put("name", secret);
-      change.write(
-          ClusterWrite.create(
-              Secret.class,
-              ResourcePath.of(Secret.class).manifest(project, secret).set("stringData", keys)));
+      ObjectNode manifest = ResourcePath.of(Secret.class).manifest(project, secret);
+      savedKey.ifPresent(
+          id -> manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_SAVED_KEYS, id));
+      change.write(ClusterWrite.create(Secret.class, manifest.set("stringData", keys)));
     }
-    if (keys.has("encryptionKey")) {
+    if (keys.has("encryptionKey") && savedKey.isEmpty()) {
       change.warn(
           "Keep a copy of the encryption key outside of this cluster. Without it, no backup can be restored.");
     }
     return change.write(ClusterWrite.create(BackupStore.class, store));
+  }
+
+  /** A key alone chooses AES256. Nothing chooses unencrypted backups but the word itself. */
+  private static String encryption(RequestFields fields) {
+    boolean hasKey = fields.text("encryptionKey").isPresent();
+    String choice = fields.text("encryption").orElse(hasKey ? "AES256" : "");
+    if (choice.equalsIgnoreCase("none")) {
+      return "none";
+    }
+    if (!choice.equalsIgnoreCase("AES256")) {
+      throw ApiProblem.invalid(
+          "encryption",
+          "Choose AES256 and give an encryption key, or none for backups that any reader of the bucket can read.");
+    }
+    if (!hasKey) {
+      throw ApiProblem.invalid(
+          "encryptionKey", "AES256 needs a key, such as the output of: openssl rand -base64 32");
+    }
+    return "AES256";
   }
 
   private static ObjectNode keys(RequestFields fields) {

@@ -85,7 +85,7 @@ class RunFaultsIT {
               "database-user.delete", "DELETE shop/databaseusers/orders-reader"),
           new Scenario(
               WorkflowCatalog.CHANGE,
-              "{'method':'POST','path':'/clusters/local/projects/shop/backup-stores','body':{'name':'second','bucket':'second','accessKey':'an-access-key','secretKey':'a-secret-key'}}",
+              "{'method':'POST','path':'/clusters/local/projects/shop/backup-stores','body':{'name':'second','bucket':'second','encryption':'none','accessKey':'an-access-key','secretKey':'a-secret-key'}}",
               List.of("backup-store.create"),
               List.of("POST shop/secrets/second-store", "POST shop/backupstores/second")),
           new Scenario(
