@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.upm.records.log.LogLiterals;
 import io.upm.view.status.LogLine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class Redaction {
   /** Stands in for what was removed. */
-  public static final String MASK = "<redacted>";
+  public static final String MASK = LogLiterals.MASK;
 
   /** Shorter values would match ordinary words. */
   private static final int MIN_SECRET_LENGTH = 6;

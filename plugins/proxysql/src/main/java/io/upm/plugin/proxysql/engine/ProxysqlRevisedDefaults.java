@@ -23,6 +23,11 @@ public final class ProxysqlRevisedDefaults {
                 Map.of(AdminSql.MULTIPLEXING, "false"))
             .preventing(
                 "Clients share server connections, so LAST_INSERT_ID() and ROW_COUNT() can return another client's value."),
+        new RevisedDefault(
+                "PrivateLogs",
+                "A statement that the proxy can't parse is logged without its values.",
+                Map.of("mysql-parse_failure_logs_digest", "true"))
+            .automatic(),
         RequireTlsDefault.row());
   }
 
