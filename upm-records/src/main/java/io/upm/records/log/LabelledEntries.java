@@ -30,6 +30,8 @@ final class LabelledEntries {
           unexpected (?:pageaddr|timeline ID|EOF on)|record with incorrect prev-link|incorrect resource manager|page verification failed|requested (?:WAL segment|starting point)
           [\\w "]{1,60} [(]PID \\d+[)] (?:was terminated|exited)|terminating (?:any other active|connection|walsender|walreceiver|background worker|logical replication|process \\d)
           all server processes terminated|abnormal database system shutdown|shutting down due to|issuing SIGKILL|syncing data directory|configuration file "|parameter "|"\\w+" enabled, yet
+          specified neither "?primary_conninfo|base backup |starting standby mode|recovery (?:required|complete)|WAL (?:file|ends before|was generated)|hot standby is not|out of logical replication|all replication slots are
+          oldest xmin is far|cutoff for (?:removing|freezing)|database is not accepting|autovacuum worker took|using stale statistics|number of requested standby|too many connections for|no pg_hba|setting an MD5
           standby "|invalidating obsolete replication slot|(?:starting|exported) logical decoding|logical (?:decoding found|replication \\w+)|conflict detected on relation|recovered replication state
           connection (?:received|authorized|authenticated|ready|to client lost)|replication connection authorized|disconnection: session time|(?:incomplete|invalid length of) startup packet|SSL error
           duration: [\\d.]+ ms$|process \\d+ (?:still waiting for|acquired|avoided deadlock|detected deadlock)|deadlock detected$|temporary file: path|automatic (?:aggressive )?(?:vacuum|analyze) |skipping (?:vacuum of|analyze of|")
@@ -39,7 +41,7 @@ final class LabelledEntries {
           duplicate key value violates|conflicting key value violates|null value in column "|new row (?:for relation "|violates row-level)|(?:insert or update|update or delete) on table "|no partition of relation "
           (?:relation|column|constraint|index|table|view|sequence|schema|database|role|type|trigger|extension|tablespace|policy|cursor|portal|savepoint|publication|subscription|(?:replication|prepared|materialized) \\w+|column reference) "
           (?:column [\\w.]+|(?:function|procedure) [\\w.]+[(][\\w ,\\[\\]]*[)]) (?:does not exist|is not unique)|operator (?:does not exist|is not unique): |missing FROM-clause entry|invalid reference to FROM-clause
-          permission denied (?:for (?:table|schema|database|sequence|function|view|relation)|to (?:create|alter|drop|set|grant|terminate))|must be (?:owner of|superuser|able to SET ROLE)|unrecognized configuration parameter
+          permission denied (?:for (?:table|schema|database|sequence|function|view|relation)|to (?:create|alter|drop|set|grant|terminate))|must be (?:owner of|superuser|able to SET ROLE)|unrecognized (?:configuration parameter|role option) "
           syntax error at |unterminated (?:quoted|dollar-quoted|/\\* comment|CSV)|trailing junk after|invalid value for parameter "|malformed (?:array|record|range) literal|(?:missing data for|extra data after last expected) column
           value too long for type|(?:smallint|integer|bigint|timestamp|interval) out of range|numeric field overflow$|division by zero$|date/time field value out of range: "|value "|index row (?:size|requires)|nextval: reached
           current transaction is aborted|there is (?:no|already a) transaction in progress|there is no (?:unique|parameter [$])|cannot execute [A-Z ]+ (?:in a read-only|during recovery)|[A-Z ]+ (?:cannot run inside|can only be used in) (?:a )?transaction

@@ -52,9 +52,9 @@ public final class LogLiterals {
   /** What an engine appends to a message, after all of its values. */
   private static final Pattern AFTER_VALUES =
       Pattern.compile(
-          "(?: at character \\d{1,9}|, Error_code: (?:MY-)?\\d{1,6}|, status: \\d{3})$");
+          "(?: at character \\d{1,9}|, Error_code: (?:MY-)?\\d{1,6}|, status: \\d{3})$| \\w++\\.slowlog\\.took=\"[\\d.]{1,9}[a-z]{1,6}\"");
 
-  private static final int MAX_SUFFIX_LENGTH = 24;
+  private static final int MAX_SUFFIX_LENGTH = 300;
 
   private final LabelledEntries labelled = new LabelledEntries();
 

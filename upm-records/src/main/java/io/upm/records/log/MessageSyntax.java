@@ -19,7 +19,7 @@ enum MessageSyntax implements TextSyntax {
             [:=]?\\s{0,2}(?:'[\\w.@%:/=+-]*+'|"[\\w.@%:/=+-]*+"|`\\w++`)
         | (?<=[@.])(?:'[\\w.%:-]*+'|`\\w++`) | '[\\w-]++'(?=\\sis\\sdeprecated) | (?<=[a-z]{2})'[st]\\b | '$
         # These quotes enclose the server's own words.
-        | \\breported:\\s' | ^>>>\\s' | 'CHANGE\\s[A-Z\\s]++'\\w*+'\\sexecuted' | \\bfrom\\s'id=\\d++\\saddr=[^']*+' | \\bargv\\[0]:\\s\\S++ )
+        | \\breported:\\s' | ^>>>\\s' | 'CHANGE\\s[A-Z\\s]++'\\w*+'\\sexecuted' | \\bfrom\\s'id=\\d++\\saddr=[^']*+' | ^argc:\\s\\S++ | \\bargv\\[0]:\\s\\S++ )
       | (?<statement>
           \\b(?:Query|Statement)(?:\\s\\(\\p{XDigit}++\\))?:\\s'? | \\bOS\\sthread\\shandle\\s.*+
         | (?=\\b(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|CALL|SET|CREATE|ALTER)\\s)
@@ -58,7 +58,9 @@ enum MessageSyntax implements TextSyntax {
           |Breaking|Discovered|Closed|Validation|Settings|Startup|Corrupt\\w{0,9})Exception|OutOfMemoryError):\\s)
       | (?<exception>(?:Exception|Error)(?::\\s|(?=\\[)))
       | \\b(?:id|routing|source|document\\s|value\\s|query\\s)(?=\\[) | \\bpath:\\s/[^/,\\s]*+(?:/_\\w++)?+ | \\bparams:\\s | Request(?=\\{)
-      | \\bwith\\sid\\s | \\bfield's\\svalue:\\s | (?=\\{["\\[])
+      | \\bwith\\sid\\s | \\bfield's\\svalue:\\s | \\.slowlog\\.(?:id|routing|source)=
+      # Braces around JSON or a document's id, but not around an IPv6 address.
+      | (?=\\{(?:\\\\?"|\\[(?!\\p{XDigit}*+:[\\p{XDigit}:]*+])))
       """),
 
   /** The message of an exception that a document or query may have caused. */

@@ -163,6 +163,7 @@ class LogLiteralsTest {
         RCX:0000000000004711»
         @# (00007ffd2c0) -> «0000000000004711»
         ------ CURRENT CLIENT INFO ------
+        argc: '3'
         argv[0]: '"set"'
         argv[1]: «'"4711"'»
         @# key «'4711' found in DB containing the following object:»
@@ -195,6 +196,10 @@ class LogLiteralsTest {
         @[INFO][AllocationService] [a-0] current.health="GREEN" reason="shards started [[orders][0]]"
         @[WARN][query] [a-0] [orders][0] took[2ms], source«[{"term":4711}]»
         @[WARN][index] [a-0] [orders/x] took[2ms], id«[4711], routing[], source[{}]»
+        @[WARN][index] [a-0] elasticsearch.slowlog.id=«"4711" elasticsearch.slowlog.source="{\\"a\\":4711}"» elasticsearch.slowlog.took="3.7ms"
+        @[WARN][query] [a-0] elasticsearch.slowlog.message="[orders][0]" elasticsearch.slowlog.source=«"{\\"a\\":4711}"»
+        @[INFO][TransportService] [a-0] bound_addresses {[::]:9300}
+        @[DEBUG][TransportShardBulkAction] [a-0] failed to execute bulk item (index) index «{[orders][4711], source[{}]}»
         @[WARN][suppressed] [a-0] path: /orders/_doc«/4711, params: {id=4711}», status: 500
         org.elasticsearch.index.mapper.DocumentParsingException: [1:15] failed to parse field [age] of type [long] in document with id «'4711'. Preview of field's value: 'a
         second line'»

@@ -17,6 +17,7 @@ class PostgresPrivateLogsIT {
       CREATE TABLE cards (number text PRIMARY KEY, owner text NOT NULL DEFAULT 'a', pin int);
       ALTER ROLE mistyped PASSWORD 'MARK-failed-password';
       ALTER ROLE mistyped PASWORD 'MARK-mistyped-password';
+      ALTER ROLE mistyped 'MARK-misplaced-password';
       CREATE ROLE app LOGIN PASSWORD 'MARK-slow-password' \\; SELECT pg_sleep(0.6);
       INSERT INTO cards SELECT 'MARK-slow-value' FROM pg_sleep(0.6);
       INSERT INTO missing VALUES ('first line
