@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
  */
 public final class CommandHints {
   /**
-   * Matches a command up to the end of its clause. Punctuation between single quotes doesn't end
-   * it.
+   * Matches a command up to the end of its clause, or to the next command. Punctuation between
+   * single quotes doesn't end it.
    */
   private static final Pattern COMMAND =
-      Pattern.compile("\\b(kubectl|upm) ([a-z]+)((?:'[^']*'|[^;,.:)\"']|[;,.:)\"](?!\\s|$))*+)");
+      Pattern.compile(
+          "\\b(kubectl|upm) ([a-z]+)((?:'[^']*'|(?! && )[^;,.:)\"']|[;,.:)\"](?!\\s|$))*+)");
 
   private static final Pattern NAMESPACE_OPTION =
       Pattern.compile(" (-n|-A|--namespace|--all-namespaces)\\b");

@@ -23,6 +23,7 @@ class CommandHintsTest {
         "have another one: kubectl delete pod a-0; or wait | have another one: kubectl -n shop delete pod a-0; or wait",
         "kubectl patch pv v --patch '{\"spec\": {\"a\": \"b\"}}'; x | kubectl patch pv v --patch '{\"spec\": {\"a\": \"b\"}}'; x",
         "\"upm plugin list\" lists them, upm logs a -n shop | \"upm plugin list\" lists them, upm logs a -n shop",
+        "run: upm stop a && upm start a | run: upm stop a -n shop && upm start a -n shop",
         "the API server of upm can't be reached | the API server of upm can't be reached",
       })
   void sayWhereAndWhat(String sentence, String typed) {
