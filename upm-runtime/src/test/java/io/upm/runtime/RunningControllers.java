@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.upm.api.ServiceSpec;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
+import io.upm.runtime.backup.StoreReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanClient;
@@ -87,6 +88,10 @@ final class RunningControllers implements AutoCloseable {
             agents,
             authority,
             new AgentImage("upm.local/nothing:1", true));
+    var backups =
+        new BackupReconciler(
+            environment(client, "backup", metrics), engine, units.index(), new NoTopologies());
+    var schedules = new ScheduleReconciler(environment(client, "backupschedule", metrics), engine);
     var scope =
         new Controllers.Scope(
             cluster.namespace(), UUID.randomUUID().toString(), Set.of(cluster.namespace()));
@@ -108,13 +113,15 @@ final class RunningControllers implements AutoCloseable {
                     agents,
                     units.index(),
                     new NoTopologies()),
-                new BackupReconciler(
-                    environment(client, "backup", metrics),
-                    engine,
-                    units.index(),
-                    new NoTopologies()),
-                new ScheduleReconciler(environment(client, "backupschedule", metrics), engine),
-                /* stores= */ Optional.empty(),
+                backups,
+                schedules,
+                Optional.of(
+                    new StoreReconciler(
+                        environment(client, "backupstore", metrics),
+                        agents,
+                        units.index(),
+                        schedules,
+                        backups)),
                 /* recoveries= */ Optional.empty(),
                 new DatabaseReconciler(
                     environment(client, "database", metrics),
