@@ -3185,6 +3185,11 @@ spec:
                         maxItems: 32
                         type: array
                     type: object
+                  optIn:
+                    additionalProperties:
+                      type: boolean
+                    description: "The defaults that a set has only on request, by name, and whether this one has them."
+                    type: object
                   replicatedMode:
                     description: The value of mode once the set has several ready units.
                     type: string

@@ -47,6 +47,29 @@ public final class DefaultsAdoption {
     return names;
   }
 
+  /**
+   * Returns the names of the opt-in defaults that the set doesn't have. The result ignores case.
+   */
+  public static SortedSet<String> optional(UnitSet set) {
+    SortedSet<String> names = parse("");
+    set.recordedDefaults()
+        .orElse(DefaultsStatus.NONE)
+        .optIn()
+        .forEach((name, has) -> {
+          if (!has) {
+            names.add(name);
+          }
+        });
+    return names;
+  }
+
+  /** Returns the names of all defaults that the set can still adopt. The result ignores case. */
+  public static SortedSet<String> adoptable(UnitSet set) {
+    SortedSet<String> names = lacking(set);
+    names.addAll(optional(set));
+    return names;
+  }
+
   /** Returns one of the two conditions that list lacking defaults. */
   public static Optional<Condition> condition(UnitSet set, String type) {
     return Optional.ofNullable(set.getStatus())

@@ -54,33 +54,44 @@ public record DefaultsStatus(
         List<String> safety,
     @JsonPropertyDescription(
             "The policy of the set that this one is a copy of, while spec.networkPolicy is omitted.")
-        @Nullable NetworkPolicySpec networkPolicy) {
+        @Nullable NetworkPolicySpec networkPolicy,
+    @JsonPropertyDescription(
+            "The defaults that a set has only on request, by name, and whether this one has them.")
+        Map<String, Boolean> optIn) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
       new DefaultsStatus(
           null, null, null, null, null, null, null, null, null, null, null, Map.of(), null, null,
-          null, List.of(), null);
+          null, List.of(), null, Map.of());
 
   public DefaultsStatus {
     safety = Lists.copy(safety);
+    optIn = Lists.copy(optIn);
     volumeSizes = Lists.copy(volumeSizes);
   }
 
   public DefaultsStatus withServiceAccountName(@Nullable String name) {
-    return with(name, safety, networkPolicy);
+    return with(name, safety, networkPolicy, optIn);
   }
 
   public DefaultsStatus withSafety(List<String> names) {
-    return with(serviceAccountName, names, networkPolicy);
+    return with(serviceAccountName, names, networkPolicy, optIn);
   }
 
   public DefaultsStatus withNetworkPolicy(@Nullable NetworkPolicySpec policy) {
-    return with(serviceAccountName, safety, policy);
+    return with(serviceAccountName, safety, policy, optIn);
+  }
+
+  public DefaultsStatus withOptIn(Map<String, Boolean> states) {
+    return with(serviceAccountName, safety, networkPolicy, states);
   }
 
   private DefaultsStatus with(
-      @Nullable String account, List<String> names, @Nullable NetworkPolicySpec policy) {
+      @Nullable String account,
+      List<String> names,
+      @Nullable NetworkPolicySpec policy,
+      Map<String, Boolean> states) {
     return new DefaultsStatus(
         version,
         mode,
@@ -98,7 +109,8 @@ public record DefaultsStatus(
         emptyDir,
         requireTls,
         names,
-        policy);
+        policy,
+        states);
   }
 
   /** Whether the set was created for an engine without accounts, topology or data. */

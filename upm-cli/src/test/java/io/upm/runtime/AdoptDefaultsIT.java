@@ -83,6 +83,19 @@ class AdoptDefaultsIT extends WithControllers {
   }
 
   @Test
+  void anOptInDefaultIsAdoptedOnlyByName() {
+    scene.runtime().engine().revise(LINKS.optIn());
+    create("db");
+
+    assertThat(upm("adopt-defaults", "db", "--yes").expect(0).out())
+        .contains("no default to adopt");
+    assertThat(hasLinks("db")).isFalse();
+
+    upm("adopt-defaults", "db", "Links", "--yes", "--timeout", "1m").expect(0);
+    assertThat(hasLinks("db")).isTrue();
+  }
+
+  @Test
   void aSelectorChoosesTheSetsOfAllNamespaces() {
     String label = "run=" + cluster.namespace();
     create("a", "metadata/labels={run: %s}".formatted(cluster.namespace()));

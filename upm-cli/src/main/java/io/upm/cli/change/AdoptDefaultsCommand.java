@@ -144,7 +144,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
     requireKnown(selected, all);
     var adoptions = new ArrayList<DatabaseAdoption>();
     for (DefaultsPlanner planner : all) {
-      Set<String> names = planner.lacking();
+      Set<String> names = selected.isEmpty() ? planner.lacking() : planner.adoptable();
       names.removeIf(name -> !selected.isEmpty() && !selected.contains(name));
       if (!names.isEmpty()) {
         adoptions.add(
@@ -159,7 +159,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
     Set<String> lacking = DefaultsAdoption.parse("");
     Set<String> adopted = DefaultsAdoption.parse("");
     for (DefaultsPlanner planner : all) {
-      lacking.addAll(planner.lacking());
+      lacking.addAll(planner.adoptable());
       planner
           .sets()
           .forEach(set -> {

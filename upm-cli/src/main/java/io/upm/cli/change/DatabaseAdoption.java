@@ -24,7 +24,7 @@ record DatabaseAdoption(DefaultsPlanner planner, SetChange change, Set<String> n
   List<String> review() {
     var lines = new ArrayList<String>();
     for (UnitSet set : planner.sets()) {
-      if (DefaultsAdoption.lacking(set).stream().noneMatch(names::contains)) {
+      if (DefaultsAdoption.adoptable(set).stream().noneMatch(names::contains)) {
         continue;
       }
       lines.add(
@@ -38,6 +38,10 @@ record DatabaseAdoption(DefaultsPlanner planner, SetChange change, Set<String> n
         }
       }
       rows(set, ConditionTypes.OUTDATED_DEFAULTS).forEach(row -> lines.add("  " + row));
+      DefaultsAdoption.optional(set).stream()
+          .filter(names::contains)
+          .forEach(name ->
+              lines.add("  %s: The set has it while its annotation names it.".formatted(name)));
     }
     return lines.stream().map(Printable::line).toList();
   }
@@ -49,7 +53,7 @@ record DatabaseAdoption(DefaultsPlanner planner, SetChange change, Set<String> n
   /** An annotation changes no generation, so only the conditions show that it was seen. */
   void await() throws InterruptedException {
     for (UnitSet set : planner.sets()) {
-      if (DefaultsAdoption.lacking(set).stream().anyMatch(names::contains)) {
+      if (DefaultsAdoption.adoptable(set).stream().anyMatch(names::contains)) {
         change.awaitSetUnlessHeld(set.getMetadata().getName(), this::isAdopted);
       }
     }
@@ -60,7 +64,7 @@ record DatabaseAdoption(DefaultsPlanner planner, SetChange change, Set<String> n
     boolean awaitsRestart = SetChangeProgress.restartNotice(snapshot).isPresent();
     return snapshot.set().stream()
         .allMatch(set ->
-            DefaultsAdoption.lacking(set).stream()
+            DefaultsAdoption.adoptable(set).stream()
                 .filter(names::contains)
                 .allMatch(name ->
                     awaitsRestart

@@ -10,11 +10,13 @@ import io.upm.spi.PluginException;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,11 +75,12 @@ public final class SafetyDefaults {
     }
     var chooser =
         new SafetyDefaults(SetDefaulting.apply(stored, defaults), engine.get(), engines, units);
+    DefaultsStatus current = defaults.withOptIn(chooser.optInStates());
     if (!SetDefaulting.isNew(stored, units)) {
-      return defaults.withSafety(chooser.extend(defaults.safety().stream()));
+      return current.withSafety(chooser.extend(defaults.safety().stream()));
     }
     Optional<OriginalSet> found = original.get();
-    return defaults
+    return current
         .withSafety(chooser.extend(found.map(chooser::inherit).orElseGet(chooser::available)))
         .withNetworkPolicy(
             found
@@ -97,6 +100,15 @@ public final class SafetyDefaults {
   private static Stream<RevisedDefault> offeredBy(Engine engine) {
     return engine.revisedDefaults().stream()
         .filter(row -> row.kind() == RevisedDefault.Kind.SAFETY);
+  }
+
+  /** No condition lists these, so the tool finds their names here. */
+  private Map<String, Boolean> optInStates() {
+    Set<String> requested = DefaultsAdoption.requested(set);
+    return scope.engine().revisedDefaults().stream()
+        .filter(row -> row.kind() == RevisedDefault.Kind.OPT_IN && scope.includes(row))
+        .map(RevisedDefault::name)
+        .collect(Collectors.toMap(name -> name, requested::contains));
   }
 
   /** An original of 0.4.0 has no list, but its spec may state the safe values. */

@@ -167,7 +167,8 @@ public final class SetDefaulting {
           null,
           requireTls(spec.version()),
           List.of(),
-          /* networkPolicy= */ null);
+          /* networkPolicy= */ null,
+          Map.of());
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
     Optional<DefaultsStatus> retained = ofRetainedVolume.get();
@@ -200,7 +201,8 @@ public final class SetDefaulting {
         /* emptyDir= */ null,
         requireTls(spec.version().isEmpty() ? version : spec.version()),
         List.of(),
-        /* networkPolicy= */ null);
+        /* networkPolicy= */ null,
+        Map.of());
   }
 
   /** Only a new set gets this, because an existing one may have clients without TLS. */
@@ -243,7 +245,8 @@ public final class SetDefaulting {
         emptyDir(recorded),
         recorded.requireTls(),
         recorded.safety(),
-        recorded.networkPolicy());
+        recorded.networkPolicy(),
+        recorded.optIn());
   }
 
   /** A parameter that enables persistence removes the emptyDir, so validation asks for a volume. */

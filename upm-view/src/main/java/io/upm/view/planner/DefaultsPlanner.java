@@ -46,10 +46,17 @@ public record DefaultsPlanner(NamespaceReader cluster, UnitSet database, Optiona
     return names;
   }
 
+  /** Returns those names, and the database's opt-in defaults. The result ignores case. */
+  public SortedSet<String> adoptable() {
+    SortedSet<String> names = lacking();
+    names.addAll(DefaultsAdoption.optional(database));
+    return names;
+  }
+
   /** Plans the adoption of those of the defaults that a set lacks. */
   public OperationPlan adopt(Set<String> names) {
     var plan = new OperationPlan();
-    Set<String> ofDatabase = DefaultsAdoption.lacking(database);
+    Set<String> ofDatabase = DefaultsAdoption.adoptable(database);
     // A proxy gets these from its database, so that a restore or a move keeps them.
     proxy.map(DefaultsAdoption::unsafe).ifPresent(ofDatabase::addAll);
     annotate(plan, database, ofDatabase.stream().filter(names::contains).toList());
