@@ -24,6 +24,7 @@ import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
 import io.upm.runtime.backup.SetBackupRules;
 import io.upm.runtime.call.CallRules;
+import io.upm.runtime.call.StoreCalls;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
@@ -280,9 +281,9 @@ public final class AdmissionValidator {
       case "Scale" -> checkScale(request, object, old);
       case "Unit" -> checkUnit(request, object);
       case "Project" -> checkProject(request, object);
-      case "GrpcCall" -> checkCall(object, old);
-      case "Backup" -> checkBackup(object, old);
-      case "BackupSchedule" -> checkSchedule(object, old);
+      case "GrpcCall" -> checkCall(request, object, old);
+      case "Backup" -> checkBackup(request, object, old);
+      case "BackupSchedule" -> checkSchedule(request, object, old);
       case "Database" -> checkProvisioned(request, Database.class, old, ProvisionRules::check);
       case "DatabaseUser" ->
           checkProvisioned(request, DatabaseUser.class, old, ProvisionRules::check);
@@ -463,28 +464,47 @@ public final class AdmissionValidator {
   }
 
   /** An existing call can always be cancelled, even if its plugin has changed or is gone. */
-  private List<Problem> checkCall(JsonNode object, JsonNode old) {
+  private List<Problem> checkCall(JsonNode request, JsonNode object, JsonNode old) {
     GrpcCallSpec spec = serialization.convertValue(object, GrpcCall.class).getSpec();
     return old.isObject()
         ? CallRules.checkChange(serialization.convertValue(old, GrpcCall.class).getSpec(), spec)
-        : CallRules.check(spec, engines);
+        : orUnstatedEncryption(CallRules.check(spec, engines), request, "spec", spec);
   }
 
   /** An existing backup can always be discarded, even if its plugin has changed or is gone. */
-  private List<Problem> checkBackup(JsonNode object, JsonNode old) {
+  private List<Problem> checkBackup(JsonNode request, JsonNode object, JsonNode old) {
     BackupSpec spec = serialization.convertValue(object, Backup.class).getSpec();
     return old.isObject()
         ? BackupRules.checkChange(
             serialization.convertValue(old, Backup.class).getSpec(), spec, engines)
-        : BackupRules.check(spec, engines);
+        : orUnstatedEncryption(
+            BackupRules.check(spec, engines), request, "spec", BackupRules.call(spec));
   }
 
   /** An existing schedule can always be suspended, even if its plugin has changed or is gone. */
-  private List<Problem> checkSchedule(JsonNode object, JsonNode old) {
+  private List<Problem> checkSchedule(JsonNode request, JsonNode object, JsonNode old) {
     BackupScheduleSpec spec = serialization.convertValue(object, BackupSchedule.class).getSpec();
     return object.path("spec").path("backup").equals(old.path("spec").path("backup"))
         ? ScheduleRules.checkTimes(spec, Instant.now())
-        : ScheduleRules.check(spec, engines, Instant.now());
+        : orUnstatedEncryption(
+            ScheduleRules.check(spec, engines, Instant.now()),
+            request,
+            "spec.backup",
+            BackupRules.call(spec.backup()));
+  }
+
+  /** Returns the problems, or without any, that the call must say whether to encrypt. */
+  private List<Problem> orUnstatedEncryption(
+      List<Problem> problems, JsonNode request, String field, GrpcCallSpec call) {
+    return problems.isEmpty()
+        ? StoreCalls.checkEncryptionIsStated(
+                field,
+                call,
+                engines,
+                name -> sets.secretKeys(request.path("namespace").asText(), name))
+            .stream()
+            .toList()
+        : problems;
   }
 
   /** If the object's UnitSet doesn't exist yet, validation is left to the reconciler. */

@@ -6,10 +6,13 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.unitset.ExistingUnitState;
 import io.upm.runtime.validation.SetSubject.Surroundings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,11 @@ public interface SetLookup {
   /** Whether PVCs with the set's name exist. */
   default boolean hasVolumes(SetRef set) {
     return false;
+  }
+
+  /** Returns the keys of a Secret; none if it doesn't exist or can't be read. */
+  default Set<String> secretKeys(String namespace, String name) {
+    return Set.of();
   }
 
   /** Returns the harm that the set's deletion would do elsewhere. */
@@ -72,6 +80,19 @@ public interface SetLookup {
             .list()
             .getItems()
             .isEmpty();
+      }
+
+      @Override
+      public Set<String> secretKeys(String namespace, String name) {
+        try {
+          return new SecretKeys(client)
+              .of(namespace, name, Duration.ZERO)
+              .map(SecretKeys.Keys::names)
+              .orElse(Set.of());
+        } catch (KubernetesClientException e) {
+          LOG.warn("Secret {}/{} can't be read: {}", namespace, name, e.getMessage());
+          return Set.of();
+        }
       }
 
       @Override
