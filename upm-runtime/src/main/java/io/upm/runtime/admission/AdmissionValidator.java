@@ -312,6 +312,10 @@ public final class AdmissionValidator {
     if (LegacyOperator.manages(written, List.of())) {
       return List.of();
     }
+    List<Problem> masked = MaskedValueRules.check(object, old);
+    if (!masked.isEmpty()) {
+      return masked;
+    }
     List<Problem> typos = UnknownFieldRules.typosInStorage(written, old);
     if (!typos.isEmpty()) {
       return typos;

@@ -118,6 +118,15 @@ class WebhookTest {
   }
 
   @Test
+  void refusesAParameterWhoseSecretIsMasked() throws Exception {
+    ObjectNode set =
+        TestManifests.tree(TestManifests.SET, "spec/parameters={motd: 'token=<redacted>'}");
+
+    assertThat(message("UnitSet", set, null))
+        .contains("spec.parameters.motd", "write the real value");
+  }
+
+  @Test
   void refusesBadSpecsWithAllMessages() throws Exception {
     JsonNode response =
         ask(
