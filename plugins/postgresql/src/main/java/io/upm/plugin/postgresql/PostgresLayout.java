@@ -82,6 +82,11 @@ public record PostgresLayout(Layout layout) {
     return settings().resolve("upm-standby.conf");
   }
 
+  /** The public CAs, with which an import verifies its source. */
+  public Path publicCas() {
+    return settings().resolve("public-cas.crt");
+  }
+
   public Path hba() {
     return layout.run().resolve("pg_hba.conf");
   }

@@ -10,11 +10,11 @@ import java.util.Collections;
 import java.util.TreeSet;
 
 /** The CAs that come with the agent's Java runtime. An engine's image may have none of its own. */
-final class PublicRoots {
+public final class PublicRoots {
   private PublicRoots() {}
 
   /** Returns the certificates in PEM, always in the same order. */
-  static String pem() {
+  public static String pem() {
     // The agent runs without a default trust store, so the file is read directly.
     Path file = Path.of(System.getProperty("java.home"), "lib", "security", "cacerts");
     Base64.Encoder encoder = Base64.getMimeEncoder(64, new byte[] {'\n'});

@@ -2,6 +2,8 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.kit.FileCache;
 import io.upm.plugin.kit.LastGoodCertificate;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PublicCaFile;
 import io.upm.plugin.postgresql.live.DerivedSettings;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.spi.instance.Accounts;
@@ -24,6 +26,7 @@ final class ServerMaintenance {
 
   private final DerivedSettings.Reloader derivedSettings;
   private final PostgresMetrics metrics;
+  private final PublicCaFile publicCas = new PublicCaFile();
   private final FileCache<Map<String, String>> settingsFacts = new FileCache<>();
   private List<Object> settingsInputs = List.of();
   private long probes;
@@ -72,6 +75,9 @@ final class ServerMaintenance {
   }
 
   private Map<String, String> refresh(Instance instance, String role) {
+    if (PostgresEngine.isReplicated(instance.mode())) {
+      publicCas.writeOnce(instance);
+    }
     Health advised =
         LastGoodCertificate.advise(instance, new Health(true, true, role, "", Map.of(), Map.of()));
     return derivedSettings

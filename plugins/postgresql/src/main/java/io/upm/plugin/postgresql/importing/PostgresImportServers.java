@@ -6,10 +6,12 @@ import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.ImportSource;
+import io.upm.plugin.kit.importing.PublicRoots;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.PublicCaFile;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.spi.PluginException;
@@ -34,6 +36,7 @@ final class PostgresImportServers {
   static final Duration UNLIMITED = Duration.ofDays(20);
 
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
+  private static final String ROOT_CERTIFICATES = "sslrootcert";
   private static final String SETTINGS =
       """
       SET role = none; SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '20s';
@@ -47,6 +50,7 @@ final class PostgresImportServers {
 
   private final ImportSource source;
   private final ActionContext context;
+  private final boolean usesPublicCas;
   private final String name;
   private final String sourceDatabase;
   private final String targetDatabase;
@@ -56,6 +60,8 @@ final class PostgresImportServers {
         ImportSource.of(
             parameters, context, 5432, () -> runsUnverified(context, parameters.objectName()));
     this.context = context;
+    this.usesPublicCas =
+        source.tls() == ImportSource.Tls.VERIFY && source.ca().equals(PublicRoots.pem());
     this.name = parameters.objectName();
     this.sourceDatabase = Objects.requireNonNullElse(parameters.database(), "");
     this.targetDatabase = Objects.requireNonNullElse(parameters.targetDatabase(), sourceDatabase);
@@ -168,12 +174,15 @@ final class PostgresImportServers {
     return switch (source.tls()) {
       case DISABLE -> Map.of("sslmode", "disable");
       case REQUIRE -> Map.of("sslmode", "require");
-      case VERIFY -> {
-        FileWork.run(
-            "the source's CA can't be saved", () -> OwnerOnly.update(caFile(), source.ca()));
-        yield Map.of("sslmode", "verify-full", "sslrootcert", caFile().toString());
-      }
+      case VERIFY -> Map.of("sslmode", "verify-full", ROOT_CERTIFICATES, saveCa().toString());
     };
+  }
+
+  private Path saveCa() {
+    return usesPublicCas
+        ? PublicCaFile.write(context.instance())
+        : FileWork.get(
+            "the source's CA can't be saved", () -> OwnerOnly.update(caFile(), source.ca()));
   }
 
   private Path caFile() {
@@ -187,16 +196,22 @@ final class PostgresImportServers {
   /** Returns a connection string for a program, and writes the password file that it names. */
   String sourceConninfo(Path passfile) {
     return conninfo(
-        "passfile", Passfile.write(passfile, Map.of(source.user(), source.password())).toString());
+        tlsOptions(),
+        "passfile",
+        Passfile.write(passfile, Map.of(source.user(), source.password())).toString());
   }
 
   /** Returns a connection string with the password, so that it also works on a promoted standby. */
   String subscriptionConninfo() {
-    return conninfo("password", source.password().reveal());
+    var tls = new TreeMap<>(tlsOptions());
+    if (usesPublicCas) {
+      tls.put(ROOT_CERTIFICATES, PublicCaFile.pathInServer(context.instance()).toString());
+    }
+    return conninfo(tls, "password", source.password().reveal());
   }
 
-  private String conninfo(String passwordOption, String value) {
-    var options = new TreeMap<>(tlsOptions());
+  private String conninfo(Map<String, String> tls, String passwordOption, String value) {
+    var options = new TreeMap<>(tls);
     options.putAll(
         Map.of(
             "host",

@@ -17,9 +17,13 @@ import io.upm.spi.Password;
 import io.upm.spi.action.ActionResult;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.TestCertificate;
+import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -36,6 +40,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from the oldest series into the newest, with an account that is not a superuser. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -208,12 +213,7 @@ class PostgresImportIT {
   @Test
   void continuesAfterAFailoverOfTheTarget() throws Exception {
     createShop("moved");
-    List<PostgresUnit> units =
-        IntStream.range(0, 3)
-            .parallel()
-            .mapToObj(ordinal ->
-                new PostgresUnit(target.box().image(), PostgresEngine.SYNC, ordinal, 0).start())
-            .toList();
+    List<PostgresUnit> units = startReplicatedUnits();
     try (var loop = new PostgresLoop(units)) {
       loop.settle();
       PostgresUnit first = loop.primary();
@@ -246,6 +246,69 @@ class PostgresImportIT {
         assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)).doesNotContain("s3cr");
       }
     }
+  }
+
+  @Test
+  void withThePublicCasContinuesAfterAFailoverWithoutAnAction(@TempDir Path home) throws Exception {
+    createShop("unattended");
+    writeCacerts(home);
+    String javaHome = System.setProperty("java.home", home.toString());
+    try (var loop = new PostgresLoop(startReplicatedUnits())) {
+      loop.settle();
+      PostgresUnit first = loop.primary();
+      first.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
+      BenchContext withoutCa = context(first, PASSWORD, "");
+      first.run("import-start", parameters("unattended"), withoutCa);
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(first.run("import-status", parameters("unattended"), withoutCa).values())
+                  .containsEntry("state", "following"));
+      first.box().signal("STOP");
+      first.kill();
+      loop.until(_ -> !loop.primary().equals(first));
+      first.start();
+      loop.settle();
+
+      sql(source, "unattended", "INSERT INTO public.orders (note) VALUES ('later')");
+
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .until(() ->
+              query(
+                      loop.primary(),
+                      "unattended",
+                      "SELECT count(*) FROM public.orders WHERE note = 'later'")
+                  .equals("1"));
+      loop.primary()
+          .run("import-abort", parameters("unattended"), context(loop.primary(), PASSWORD, ""));
+    } finally {
+      System.setProperty("java.home", javaHome);
+    }
+  }
+
+  /**
+   * No public CA signs a test's certificate, so this Java runtime counts the source's as public.
+   */
+  private void writeCacerts(Path javaHome) throws Exception {
+    KeyStore roots = KeyStore.getInstance("JKS");
+    roots.load(null, null);
+    roots.setCertificateEntry(
+        "source",
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(ca.getBytes(StandardCharsets.US_ASCII))));
+    Path folder = Files.createDirectories(javaHome.resolve("lib/security"));
+    try (OutputStream file = Files.newOutputStream(folder.resolve("cacerts"))) {
+      roots.store(file, "changeit".toCharArray());
+    }
+  }
+
+  private List<PostgresUnit> startReplicatedUnits() {
+    return IntStream.range(0, 3)
+        .parallel()
+        .mapToObj(ordinal ->
+            new PostgresUnit(target.box().image(), PostgresEngine.SYNC, ordinal, 0).start())
+        .toList();
   }
 
   /**
