@@ -92,9 +92,21 @@ plain_login() { legacy exec psql -- psql -XAt "host=$1 port=${2:-5432} user=app 
 
 copy_locks_nobody_out() { "$REPO/upm" restore copy --from orders "${LEGACY[@]}" && says "logged in" plain_login copy-readwrite; }
 
+# lacks_only SET NAMES: whether these are the set's unsafe defaults.
+lacks_only() {
+  diff <(echo "$2") <(legacy get "unitset/$1" --output 'jsonpath={.status.conditions[?(@.type=="UnsafeDefaults")].reason}{"\n"}')
+}
+
 adoption_refuses_plain_logins() {
-  "$REPO/upm" adopt-defaults orders "${LEGACY[@]}" --yes && says "no encryption" plain_login orders-readwrite &&
-    says "SSL required" plain_login orders-proxy-svc 6432 && not_says UnsafeDefaults "$REPO/upm" status orders "${LEGACY[@]}"
+  local output
+  output=$("$REPO/upm" adopt-defaults orders "${LEGACY[@]}" --yes) || { echo "$output"; return 1; }
+  says "upm restart orders -n legacy" echo "$output" && says "no encryption" plain_login orders-readwrite &&
+    says "SSL required" plain_login orders-proxy-svc 6432 && lacks_only orders PrivateLogs && lacks_only orders-proxy PrivateLogs
+}
+
+# restart_ends_unmasked_logs SET
+restart_ends_unmasked_logs() {
+  "$REPO/upm" restart "$1" "${LEGACY[@]}" && "$REPO/upm" status "$1" "${LEGACY[@]}" --wait 2m && lacks_only "$1" ""
 }
 
 before_upgrade_of_defaults() {
@@ -105,7 +117,7 @@ before_upgrade_of_defaults() {
 
 after_upgrade_of_defaults() {
   local unsafe
-  for unsafe in orders/RequireTls orders-proxy/SessionPooling shop/RequireTls locks/RequireLogin; do
+  for unsafe in orders/RequireTls orders/PrivateLogs orders-proxy/SessionPooling shop/RequireTls locks/RequireLogin; do
     check "${unsafe%/*} reports that it lacks ${unsafe#*/}" reports_unsafe "${unsafe%/*}" "${unsafe#*/}"
   done
   check "the runtime has the alert's metric" alert_metric_exists
@@ -114,5 +126,7 @@ after_upgrade_of_defaults() {
   check "no client was refused" no_client_was_refused
   check "a restored copy admits the original's clients" copy_locks_nobody_out
   check "the adoption refuses logins without TLS, also at the proxy" adoption_refuses_plain_logins
+  check "a restart ends the database's unmasked log" restart_ends_unmasked_logs orders
+  check "a restart ends the proxy's unmasked log" restart_ends_unmasked_logs orders-proxy
   kubectl delete namespace legacy --wait=false >/dev/null
 }

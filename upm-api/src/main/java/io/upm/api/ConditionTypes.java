@@ -64,6 +64,11 @@ public final class ConditionTypes {
   /** Present on a Unit once its server has reported a version. The message is that version. */
   public static final String RUNNING_VERSION = "RunningVersion";
 
+  /**
+   * Present on a Unit only when true: its engine writes values to the Pod's log until it restarts.
+   */
+  public static final String UNMASKED_OUTPUT = "UnmaskedOutput";
+
   /** Present on a Unit whose data needs a certain memory limit. The message is that quantity. */
   public static final String MINIMUM_MEMORY = "MinimumMemory";
 

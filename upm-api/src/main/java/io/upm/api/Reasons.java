@@ -26,6 +26,9 @@ public final class Reasons {
   /** {@link ConditionTypes#AGENT_CONNECTED}: the Pod's node says that it can't get the image. */
   public static final String IMAGE_UNAVAILABLE = "ImageUnavailable";
 
+  /** The unsafe default that a restart ends, and that no annotation adopts. */
+  public static final String PRIVATE_LOGS = "PrivateLogs";
+
   private Reasons() {}
 
   /** A Unit has no Pod, because its spec asks for hibernation. */

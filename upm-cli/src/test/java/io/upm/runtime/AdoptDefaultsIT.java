@@ -13,6 +13,7 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.cli.ToolRun;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.testing.SimulatedOperation;
 import io.upm.runtime.testing.TestCluster;
 import io.upm.spi.engine.RevisedDefault;
@@ -93,6 +94,33 @@ class AdoptDefaultsIT extends WithControllers {
 
     upm("adopt-defaults", "db", "Links", "--yes", "--timeout", "1m").expect(0);
     assertThat(hasLinks("db")).isTrue();
+  }
+
+  @Test
+  void anUnmaskedLogIsAProblemThatOnlyARestartEnds() {
+    create("db");
+    upgradePlugin(SAFE_LINKS);
+    String restart = "upm restart db -n " + cluster.namespace();
+    scene.runtime().agents().reportUnmaskedOutput(new UnitKey(cluster.namespace(), "db-0"));
+    await()
+        .atMost(SOON)
+        .until(() ->
+            DefaultsAdoption.unsafe(cluster.get(UnitSet.class, "db")).contains("PrivateLogs"));
+
+    assertThat(upm("adopt-defaults", "db", "--yes", "--timeout", "1m").expect(0).out())
+        .contains(restart);
+
+    assertThat(DefaultsAdoption.requested(cluster.get(UnitSet.class, "db")))
+        .containsExactly("Links");
+    assertThat(upm("adopt-defaults", "db", "PrivateLogs").expect(0).out()).contains(restart);
+    assertThat(upm("status", "db").expect(1).out().replaceAll("\\s+", " "))
+        .contains("PrivateLogs:", restart)
+        .doesNotContain("adopt-defaults");
+    upm("status", "db", "--wait", "1m").expect(0);
+
+    upm("restart", "db", "--timeout", "1m").expect(0);
+
+    await().atMost(SOON).untilAsserted(() -> upm("status", "db").expect(0));
   }
 
   @Test

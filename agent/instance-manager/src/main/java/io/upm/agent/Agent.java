@@ -88,6 +88,7 @@ public final class Agent implements AutoCloseable {
   private final Operations operations;
   private final LogFollower logs;
   private final EngineOutput engineOutput;
+  private final List<DetachedEngine> detachedProcesses;
   private final Mover mover;
   private final ContainerInspector inspector;
   private final Optional<AgentSelfUpgrade> selfUpgrade;
@@ -136,6 +137,7 @@ public final class Agent implements AutoCloseable {
             : ProcessBuilder.Redirect.INHERIT;
     var engine = new DetachedEngine(launcher, run, "engine", output, Clock.systemUTC());
     var companion = new DetachedEngine(launcher, run, "companion", output, Clock.systemUTC());
+    this.detachedProcesses = List.of(engine, companion);
     var configs = new ConfigApplier(state.configs(), state.activeConfig(), processes);
     var live = new LiveConfig(state.configs(), run.resolve("engine.config"));
     var served = new VerifiedConfig(state.configs(), state.verifiedConfig());
@@ -231,6 +233,10 @@ public final class Agent implements AutoCloseable {
     operations.recover();
     engineOutput.create();
     engineOutput.start();
+    // The first report must have this, or the agent would pass for one that doesn't mask.
+    ContainerReport initial =
+        ContainerReport.newBuilder().setOutputAsConfigured(isOutputAsConfigured()).build();
+    board.update(status -> status.withContainer(initial));
     supervisor.start();
     var engine = new EngineScraper(this::runningEngine);
     http =
@@ -366,11 +372,17 @@ public final class Agent implements AutoCloseable {
 
   private void inspectContainer(List<VolumeUsage> usage) {
     ContainerReport report = inspector.inspect(slot.active().flatMap(this::target));
+    boolean isOutputAsConfigured = isOutputAsConfigured();
     board.update(status ->
         status.withContainer(
             report.toBuilder()
+                .setOutputAsConfigured(isOutputAsConfigured)
                 .addAllVolumes(VolumeLevels.of(usage, status.container().getVolumesList()))
                 .build()));
+  }
+
+  private boolean isOutputAsConfigured() {
+    return detachedProcesses.stream().noneMatch(DetachedEngine::bypassesRedirect);
   }
 
   /** Keeps the previous result while a volume does not respond. */

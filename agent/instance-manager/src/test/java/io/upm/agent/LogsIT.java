@@ -59,6 +59,24 @@ class LogsIT {
     }
   }
 
+  @Test
+  void anEngineThatAnOlderAgentStartedIsReportedUntilItsNextStart() throws Exception {
+    try (var pod = Pod.ready()) {
+      long engine = pod.awaitReady().getEnginePid();
+      Pod.kill(pod.container().agent());
+      assertThat(pod.awaitReady().getContainer().getOutputAsConfigured()).isTrue();
+
+      // An agent of 0.4.0 doesn't write this file.
+      Files.delete(pod.container().run().resolve("engine.redirected"));
+      await().until(() -> !pod.awaitReady().getContainer().getOutputAsConfigured());
+      assertThat(pod.awaitReady().getEnginePid()).isEqualTo(engine);
+
+      Pod.kill(ProcessHandle.of(engine).orElseThrow());
+      await().atMost(PATIENCE).until(() -> pod.awaitReady().getEnginePid() != engine);
+      await().until(() -> pod.awaitReady().getContainer().getOutputAsConfigured());
+    }
+  }
+
   private static String entry(String column) {
     return "2026-11-22T20:15:04.120Z\t   12 Query\tSELECT %s, 'private'\n".formatted(column);
   }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
+import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
@@ -96,15 +97,44 @@ public final class AdoptDefaultsCommand extends BaseCommand {
                 ? "None of the %d selected UnitSets has a default to adopt."
                     .formatted(databases.size())
                 : first + " has no default to adopt.");
+        printPendingRestarts(databases);
         return ExitCodes.OK;
       }
       Map<DatabaseAdoption, OperationPlan> plans = review(adoptions);
-      if (dryRun) {
-        return ExitCodes.OK;
+      int exitCode = ExitCodes.OK;
+      if (!dryRun) {
+        confirmation.requireYes("Go ahead?");
+        exitCode = carryOut(plans);
       }
-      confirmation.requireYes("Go ahead?");
-      return carryOut(plans);
+      printPendingRestarts(databases);
+      return exitCode;
     }
+  }
+
+  /**
+   * A restart is the user's decision. The sets are read again, because an adoption may have
+   * replaced their Pods.
+   */
+  private void printPendingRestarts(List<DefaultsPlanner> databases) {
+    for (DefaultsPlanner planner : databases) {
+      planner.sets().stream()
+          .filter(AdoptDefaultsCommand::lacksPrivateLogs)
+          .map(set -> set.getMetadata().getName())
+          .filter(name ->
+              planner
+                  .cluster()
+                  .find(UnitSet.class, name)
+                  .filter(AdoptDefaultsCommand::lacksPrivateLogs)
+                  .isPresent())
+          .forEach(name ->
+              print(
+                  "%1$s needs a restart for %2$s, which hides passwords and values in its log. Run: upm restart %1$s -n %3$s"
+                      .formatted(name, Reasons.PRIVATE_LOGS, planner.cluster().namespace())));
+    }
+  }
+
+  private static boolean lacksPrivateLogs(UnitSet set) {
+    return DefaultsAdoption.unsafe(set).contains(Reasons.PRIVATE_LOGS);
   }
 
   private boolean selectsMany() {
@@ -146,6 +176,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
     for (DefaultsPlanner planner : all) {
       Set<String> names = selected.isEmpty() ? planner.lacking() : planner.adoptable();
       names.removeIf(name -> !selected.isEmpty() && !selected.contains(name));
+      names.remove(Reasons.PRIVATE_LOGS);
       if (!names.isEmpty()) {
         adoptions.add(
             new DatabaseAdoption(planner, changeIn(client, planner.cluster().namespace()), names));
@@ -157,7 +188,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
   /** A name that is adopted already is no mistake, so that a script can be run again. */
   private static void requireKnown(Set<String> selected, List<DefaultsPlanner> all) {
     Set<String> lacking = DefaultsAdoption.parse("");
-    Set<String> adopted = DefaultsAdoption.parse("");
+    Set<String> adopted = DefaultsAdoption.parse(Reasons.PRIVATE_LOGS);
     for (DefaultsPlanner planner : all) {
       lacking.addAll(planner.adoptable());
       planner

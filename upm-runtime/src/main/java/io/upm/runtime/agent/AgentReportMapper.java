@@ -47,7 +47,7 @@ final class AgentReportMapper {
                 new AgentView.EngineRun(message.getEnginePid(), message.getEngineStartedMillis())),
         message.getFullVolumesList().stream().map(AgentReportMapper::fullVolume).toList(),
         failureCause(message),
-        container(message.getContainer()),
+        container(message),
         probation(message));
   }
 
@@ -62,7 +62,8 @@ final class AgentReportMapper {
         failure.substring(0, Math.min(failure.length(), MAX_FAILURE_LENGTH)));
   }
 
-  private static ContainerFindings container(ContainerReport message) {
+  private static ContainerFindings container(InstanceReport report) {
+    ContainerReport message = report.getContainer();
     return new ContainerFindings(
         message.getMissingProgramsList().stream()
             .map(one ->
@@ -81,7 +82,8 @@ final class AgentReportMapper {
                 Collectors.toMap(
                     one -> one.getName(),
                     one -> new ContainerFindings.DiskSpace(one.getSizeBytes(), one.getFreeBytes()),
-                    (first, _) -> first)));
+                    (first, _) -> first)),
+        report.getEnginePid() != 0 && !message.getOutputAsConfigured());
   }
 
   private static Optional<FailureCause> failureCause(InstanceReport message) {

@@ -6,18 +6,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an agent observes about the engine's container. An older agent reports nothing.
+ * What an agent observes about the engine's container. An older agent omits some of it.
  *
  * @param missing the programs and files that the plugin needs and the image lacks
  * @param lastOomKill when the kernel last killed one of its processes for lack of memory
+ * @param hasUnmaskedOutput whether a process runs that an agent of 0.4.0 has started
  */
 public record ContainerFindings(
-    List<Missing> missing, Optional<Instant> lastOomKill, Map<String, DiskSpace> volumes) {
+    List<Missing> missing,
+    Optional<Instant> lastOomKill,
+    Map<String, DiskSpace> volumes,
+    boolean hasUnmaskedOutput) {
   public static final ContainerFindings NONE = new ContainerFindings(List.of(), Optional.empty());
 
   /** Creates the findings of an agent that doesn't report its volumes. */
   public ContainerFindings(List<Missing> missing, Optional<Instant> lastOomKill) {
-    this(missing, lastOomKill, Map.of());
+    this(missing, lastOomKill, Map.of(), /* hasUnmaskedOutput= */ false);
   }
 
   /** The state of a volume's file system, accurate to 2 % of its size. */

@@ -58,6 +58,7 @@ final class UnitReport {
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
     MinimumMemory.condition(view).ifPresent(desired::add);
+    UnmaskedOutput.condition(view).ifPresent(desired::add);
     Optional<DesiredCondition> archive =
         view.currentReport()
             .flatMap(report -> ArchiveConditions.toCondition(report.health().facts()));

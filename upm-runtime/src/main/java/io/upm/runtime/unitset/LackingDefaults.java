@@ -2,10 +2,12 @@ package io.upm.runtime.unitset;
 
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.backup.BackupDefaults;
+import io.upm.runtime.unit.UnmaskedOutput;
 import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.RevisedDefault.Kind;
 import io.upm.spi.engine.SetDefaults;
@@ -72,6 +74,12 @@ final class LackingDefaults {
             rows.put(row.name(), row.risk() + " It is adopted, and takes effect after a restart.");
           }
         });
+    if (units.stream().anyMatch(UnmaskedOutput::isReported)) {
+      rows.put(
+          Reasons.PRIVATE_LOGS,
+          "A server that an older version of UPM started can write passwords and values to the Pod's log. To end that, run: upm restart %s -n %s"
+              .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace()));
+    }
     if (lacksCertificate()) {
       rows.put(
           DefaultsTable.CERTIFICATE,

@@ -3,9 +3,11 @@ package io.upm.runtime.testing;
 import io.upm.host.document.InstanceDocuments;
 import io.upm.records.standby.PasswordQuery;
 import io.upm.records.standby.PasswordQueryCodec;
+import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
+import io.upm.runtime.agent.ContainerFindings;
 import io.upm.runtime.agent.DesiredAgent;
 import io.upm.runtime.agent.OperationRequest;
 import io.upm.runtime.agent.OperationWatch;
@@ -36,6 +38,7 @@ public final class SimulatedAgents implements Agents {
   private final Map<UnitKey, DesiredAgent> desired = new ConcurrentHashMap<>();
   private final Map<UnitKey, String> digests = new ConcurrentHashMap<>();
   private final Map<String, SimulatedOperation> operations = new ConcurrentHashMap<>();
+  private final Set<UnitKey> unmasked = ConcurrentHashMap.newKeySet();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
   private volatile Optional<Function<PasswordQuery, PasswordQuery.Answer>> passwords =
       Optional.empty();
@@ -84,6 +87,7 @@ public final class SimulatedAgents implements Agents {
     }
     AgentView.Report report =
         report(
+            unit,
             digests.getOrDefault(unit, ""),
             wanted,
             empty ? AgentView.Process.AWAITING_RESTORE : AgentView.Process.RUNNING,
@@ -95,6 +99,12 @@ public final class SimulatedAgents implements Agents {
   /** The unit's volume holds data from now on. */
   public void fill(UnitKey unit) {
     FILLED.add(unit);
+    desired(unit).ifPresent(wanted -> report(unit, wanted));
+  }
+
+  /** The unit's engine writes directly to the Pod's log, until its Pod is replaced. */
+  public void reportUnmaskedOutput(UnitKey unit) {
+    unmasked.add(unit);
     desired(unit).ifPresent(wanted -> report(unit, wanted));
   }
 
@@ -116,6 +126,7 @@ public final class SimulatedAgents implements Agents {
   public void detach(UnitKey unit) {
     desired.remove(unit);
     views.remove(unit);
+    unmasked.remove(unit);
   }
 
   @Override
@@ -177,7 +188,7 @@ public final class SimulatedAgents implements Agents {
   }
 
   private AgentView.Report report(
-      String digest, DesiredAgent wanted, AgentView.Process process, boolean serves) {
+      UnitKey unit, String digest, DesiredAgent wanted, AgentView.Process process, boolean serves) {
     var health = new Health(serves, serves, "source", "", Map.of(), Map.of());
     return new AgentView.Report(
         "0.1.0",
@@ -189,6 +200,12 @@ public final class SimulatedAgents implements Agents {
         1,
         passwords.isPresent() ? PasswordQueryCodec.announceIn(health) : health,
         AgentView.Config.applied("cd".repeat(32), wanted.revision()),
-        AgentView.Accounts.APPLIED);
+        AgentView.Accounts.APPLIED,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        new ContainerFindings(List.of(), Optional.empty(), Map.of(), unmasked.contains(unit)),
+        AgentProbation.NONE);
   }
 }

@@ -151,7 +151,9 @@ class VolumePolicyTest {
 
   private static void reportSpace(UnitViews views, long sizeGiB, long freeGiB) {
     var space = new ContainerFindings.DiskSpace(sizeGiB << 30, freeGiB << 30);
-    views.agentReports(new ContainerFindings(List.of(), Optional.empty(), Map.of("data", space)));
+    views.agentReports(
+        new ContainerFindings(
+            List.of(), Optional.empty(), Map.of("data", space), /* hasUnmaskedOutput= */ false));
   }
 
   /** The Unit's template asks for 100Gi of the class "standard". */

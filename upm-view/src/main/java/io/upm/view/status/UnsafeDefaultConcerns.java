@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.DefaultsAdoption;
+import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
@@ -11,6 +12,7 @@ import io.upm.view.StatusView.Concern;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder.Subject;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +31,13 @@ final class UnsafeDefaultConcerns {
   }
 
   private static Stream<Concern> lackingDefaults(UnitSet set) {
+    Set<String> adoptable = DefaultsAdoption.unsafe(set);
+    adoptable.remove(Reasons.PRIVATE_LOGS);
     String advice =
-        Hint.ADOPT_SAFE_DEFAULTS.render(
-            Subject.of(set), Map.of("NAME", String.join(" ", DefaultsAdoption.unsafe(set))));
+        adoptable.isEmpty()
+            ? Hint.PRIVATE_LOGS.render(Subject.of(set))
+            : Hint.ADOPT_SAFE_DEFAULTS.render(
+                Subject.of(set), Map.of("NAME", String.join(" ", adoptable)));
     return DefaultsAdoption.condition(set, ConditionTypes.UNSAFE_DEFAULTS).stream()
         .map(condition -> concern(set, condition, advice));
   }

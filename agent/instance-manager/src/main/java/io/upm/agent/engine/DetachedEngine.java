@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Files in the run directory: {@code engine.start} is written before a start. {@code engine.pid}
  * is written by the new process before it executes the engine, so no engine exists without it.
  * {@code engine.answered} names the last process that answered a probe. {@code exits/<pid>} is
- * written by the launcher before it releases the process id.
+ * written by the launcher before it releases the process id. {@code engine.redirected} has the
+ * number of the last start whose output did not go to the container's log.
  */
 public final class DetachedEngine {
   /** The launcher only waits until the program has been executed. */
@@ -39,6 +40,7 @@ public final class DetachedEngine {
   private final Path pidFile;
   private final Path startFile;
   private final Path answeredFile;
+  private final Path redirectedFile;
   private final Path exits;
   private final ProcessBuilder.Redirect output;
   private final InstantSource clock;
@@ -58,6 +60,7 @@ public final class DetachedEngine {
     this.pidFile = run.resolve(name + ".pid");
     this.startFile = run.resolve(name + ".start");
     this.answeredFile = run.resolve(name + ".answered");
+    this.redirectedFile = run.resolve(name + ".redirected");
     this.exits = run.resolve("exits");
     this.output = output;
     this.clock = clock;
@@ -95,6 +98,9 @@ public final class DetachedEngine {
 
   private EngineRun startLocked(ProcessSpec spec, String configDigest) throws IOException {
     var start = new EngineRun.Start(starts() + 1, clock.millis(), configDigest);
+    if (redirectsOutput()) {
+      DurableFile.write(redirectedFile, Integer.toString(start.number()));
+    }
     DurableFile.write(startFile, start.write());
     Files.deleteIfExists(pidFile);
     var command = command("detach", spec.command());
@@ -104,6 +110,31 @@ public final class DetachedEngine {
     return readPidFile()
         .map(process -> new EngineRun(process, start))
         .orElseThrow(() -> new IOException("the launcher wrote no pid file for the engine"));
+  }
+
+  /**
+   * Whether the running process writes directly to the container's log although it should not,
+   * because an agent of 0.4.0 has started it. May be called from any thread.
+   */
+  public boolean bypassesRedirect() {
+    try {
+      return redirectsOutput()
+          && find().filter(run -> run.start().number() > lastRedirectedStart()).isPresent();
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  private boolean redirectsOutput() {
+    return !output.equals(ProcessBuilder.Redirect.INHERIT);
+  }
+
+  private int lastRedirectedStart() {
+    try {
+      return Integer.parseInt(Files.readString(redirectedFile));
+    } catch (IOException | NumberFormatException e) {
+      return 0;
+    }
   }
 
   /** Records for a later agent that a run has answered a probe. */
