@@ -48,7 +48,7 @@ start_legacy_clients() {
     start_client pooled orders app "$psql -h orders-proxy-svc -p 6432 -c 'SELECT 1'" "$psql -h orders-proxy-svc -p 6432 -c 'SELECT pg_sleep(9999)'" &&
     start_client mysql shop app "$mysql -e 'SELECT 1'" "$mysql -e 'SELECT SLEEP(9999)'" &&
     start_client redis cache cache-admin-connection "$redis INCR logins" "$redis BLPOP nothing 0" &&
-    start_client zookeeper locks app "{ sleep 9; $zookeeper ls /; }" "sleep infinity | $zookeeper | grep --max-count=1 Disconnected" &&
+    start_client zookeeper locks app "{ sleep 9; $zookeeper ls /; }" "grep --max-count=1 state:Disconnected < <(sleep infinity | $zookeeper | tee /dev/stderr)" &&
     legacy wait pods --selector app=client --for=condition=Ready --timeout=3m
 }
 
@@ -57,15 +57,13 @@ legacy_pods() {
   legacy get pods --no-headers --output custom-columns=:.metadata.name,:.metadata.uid,:.status.phase,:.status.containerStatuses[0].restartCount
 }
 
-no_client_was_refused() {
-  local client
-  for client in psql pooled mysql redis zookeeper; do
-    legacy logs "$client" >"$WORK/client.log"
-    if ! grep -qx accepted "$WORK/client.log" || grep -E -B1 '^refused$|Disconnected' "$WORK/client.log"; then
-      echo "the client $client was not always accepted"
-      return 1
-    fi
-  done
+# was_never_refused CLIENT
+was_never_refused() {
+  legacy logs "$1" --timestamps >"$WORK/client.log"
+  if grep -q ' accepted$' "$WORK/client.log" && ! grep -q ' refused$' "$WORK/client.log"; then return; fi
+  grep -v ' accepted$' "$WORK/client.log" | tail -n 30
+  legacy get events --sort-by=.lastTimestamp --field-selector type=Warning --output custom-columns=:.lastTimestamp,:.involvedObject.name,:.message
+  return 1
 }
 
 # reports_unsafe SET NAME
@@ -83,7 +81,7 @@ review_names_the_clients() {
   review=$("$REPO/upm" adopt-defaults --all-namespaces --dry-run) || return 1
   for client in orders-0/psql orders-proxy-0/pooled shop-0/mysql locks-0/zookeeper; do
     grep -E "Affected client of ${client%/*}: (app from )?$(legacy get pod "${client#*/}" --output 'jsonpath={.status.podIP}')" <<<"$review" ||
-      { echo "$review"; return 1; }
+      { echo "$review"; legacy logs "${client#*/}" --tail=20; return 1; }
   done
 }
 
@@ -116,14 +114,14 @@ before_upgrade_of_defaults() {
 }
 
 after_upgrade_of_defaults() {
-  local unsafe
+  local unsafe client
   for unsafe in orders/RequireTls orders/PrivateLogs orders-proxy/SessionPooling shop/RequireTls locks/RequireLogin; do
     check "${unsafe%/*} reports that it lacks ${unsafe#*/}" reports_unsafe "${unsafe%/*}" "${unsafe#*/}"
   done
   check "the runtime has the alert's metric" alert_metric_exists
   check "adopt-defaults names the affected clients" review_names_the_clients
   check "no Pod with the old defaults was replaced, and no session has ended" diff "$WORK/legacy-pods" <(legacy_pods)
-  check "no client was refused" no_client_was_refused
+  for client in psql pooled mysql redis zookeeper; do check "the client $client was never refused" was_never_refused "$client"; done
   check "a restored copy admits the original's clients" copy_locks_nobody_out
   check "the adoption refuses logins without TLS, also at the proxy" adoption_refuses_plain_logins
   check "a restart ends the database's unmasked log" restart_ends_unmasked_logs orders

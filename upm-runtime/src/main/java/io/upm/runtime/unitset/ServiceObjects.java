@@ -43,7 +43,7 @@ final class ServiceObjects {
               Names.service(plan.name()),
               Map.of(Names.LABEL_SET, plan.name()),
               external,
-              false));
+              isOnlyProxy(plan)));
     }
     ServiceSpec unitService = plan.spec().unitService();
     if (unitService != null) {
@@ -59,6 +59,16 @@ final class ServiceObjects {
       }
     }
     return services;
+  }
+
+  /**
+   * A Pod is briefly unready while its agent is upgraded, although its engine serves. The clients of
+   * a single proxy have no other to go to.
+   */
+  private static boolean isOnlyProxy(SetPlan plan) {
+    return plan.spec().units() == 1
+        && plan.spec().topology() != null
+        && plan.spec().topology().backend() != null;
   }
 
   /**

@@ -105,7 +105,7 @@ public enum Hint {
   ADOPT_DEFAULTS(
       "The set lacks these newer defaults: NAME. To review and adopt them, run: upm adopt-defaults SELF -n NAMESPACE"),
   ADOPT_SAFE_DEFAULTS(
-      "To see the affected clients and adopt the safe values, run: upm adopt-defaults SELF NAME -n NAMESPACE. To keep an old value, write its parameter into the spec."),
+      "To keep an old value, write its parameter into the spec. To see the affected clients and adopt the safe values, run: upm adopt-defaults SELF NAME -n NAMESPACE"),
   PRIVATE_LOGS(
       "Restart the set when convenient, and change the passwords that your collected logs contain. To keep values in the log, set UPM_LOG_VALUES=show in spec.env."),
   KEEP_INDEPENDENT(
