@@ -3024,6 +3024,11 @@ spec:
               defaults:
                 description: The values that UPM chose for fields that the spec omits.
                 properties:
+                  accessParameters:
+                    additionalProperties:
+                      type: string
+                    description: "The parameters that limit the logins to the set that this one is a copy of, while spec.parameters omits them."
+                    type: object
                   certificateSecret:
                     description: Secret with the certificate that UPM issues.
                     type: string

@@ -40,7 +40,8 @@ start_client() {
 
 start_legacy_clients() {
   local psql="psql -X 'user=app dbname=postgres sslmode=disable'" mysql="mysql -h shop-readwrite -u app --ssl-mode=DISABLED --get-server-public-key"
-  local redis="redis-cli -e -h cache-readwrite" zookeeper="java -Xmx64m -cp '/apache-zookeeper-$(stand_in_version zookeeper-3.9)-bin/lib/*'"
+  local redis="redis-cli -e -h cache-readwrite" zookeeper
+  zookeeper="java -Xmx64m -cp '/apache-zookeeper-$(stand_in_version zookeeper-3.9)-bin/lib/*'"
   redis+=" --user $(legacy get secret cache-admin-connection --output 'jsonpath={.data.username}' | base64 --decode)"
   zookeeper+=" org.apache.zookeeper.ZooKeeperMain -server locks-readwrite:2181"
   legacy create secret generic app --from-file=password=<(printf %s "$PASSWORD") &&

@@ -57,41 +57,48 @@ public record DefaultsStatus(
         @Nullable NetworkPolicySpec networkPolicy,
     @JsonPropertyDescription(
             "The defaults that a set has only on request, by name, and whether this one has them.")
-        Map<String, Boolean> optIn) {
+        Map<String, Boolean> optIn,
+    @JsonPropertyDescription(
+            "The parameters that limit the logins to the set that this one is a copy of, while spec.parameters omits them.")
+        Map<String, String> accessParameters) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
       new DefaultsStatus(
           null, null, null, null, null, null, null, null, null, null, null, Map.of(), null, null,
-          null, List.of(), null, Map.of());
+          null, List.of(), null, Map.of(), Map.of());
 
   public DefaultsStatus {
     safety = Lists.copy(safety);
     optIn = Lists.copy(optIn);
+    accessParameters = Lists.copy(accessParameters);
     volumeSizes = Lists.copy(volumeSizes);
   }
 
   public DefaultsStatus withServiceAccountName(@Nullable String name) {
-    return with(name, safety, networkPolicy, optIn);
+    return with(name, safety, networkPolicy, optIn, accessParameters);
   }
 
   public DefaultsStatus withSafety(List<String> names) {
-    return with(serviceAccountName, names, networkPolicy, optIn);
+    return with(serviceAccountName, names, networkPolicy, optIn, accessParameters);
   }
 
-  public DefaultsStatus withNetworkPolicy(@Nullable NetworkPolicySpec policy) {
-    return with(serviceAccountName, safety, policy, optIn);
+  /** Returns these defaults with the limits of the set that this one is a copy of. */
+  public DefaultsStatus withAccess(
+      @Nullable NetworkPolicySpec policy, Map<String, String> parameters) {
+    return with(serviceAccountName, safety, policy, optIn, parameters);
   }
 
   public DefaultsStatus withOptIn(Map<String, Boolean> states) {
-    return with(serviceAccountName, safety, networkPolicy, states);
+    return with(serviceAccountName, safety, networkPolicy, states, accessParameters);
   }
 
   private DefaultsStatus with(
       @Nullable String account,
       List<String> names,
       @Nullable NetworkPolicySpec policy,
-      Map<String, Boolean> states) {
+      Map<String, Boolean> states,
+      Map<String, String> parameters) {
     return new DefaultsStatus(
         version,
         mode,
@@ -110,7 +117,8 @@ public record DefaultsStatus(
         requireTls,
         names,
         policy,
-        states);
+        states,
+        parameters);
   }
 
   /** Whether the set was created for an engine without accounts, topology or data. */

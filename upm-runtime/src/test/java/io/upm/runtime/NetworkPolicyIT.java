@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.upm.api.Backup;
 import io.upm.api.Names;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.testing.TestCluster;
 import java.util.List;
@@ -94,6 +95,7 @@ class NetworkPolicyIT extends WithControllers {
         "db",
         ONE_UNIT,
         "metadata/annotations={upm.io/inherited-defaults: None}",
+        "spec/parameters={checks: STRICT}",
         "spec/networkPolicy={clients: [{podSelector: {matchLabels: {app: shop}}}]}");
     scene.awaitReady("db", 1);
     create(
@@ -115,6 +117,7 @@ class NetworkPolicyIT extends WithControllers {
         .untilAsserted(() ->
             assertThat(cluster.get(UnitSet.class, "copy").recordedDefaults())
                 .hasValueSatisfying(defaults -> assertThat(defaults.safety()).isEmpty()));
+    assertThat(cluster.get(Unit.class, "copy-0").getSpec().parameters()).containsKey("checks");
   }
 
   private void awaitPolicies(String... names) {

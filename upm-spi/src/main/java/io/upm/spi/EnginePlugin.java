@@ -101,6 +101,14 @@ public interface EnginePlugin {
   }
 
   /**
+   * Returns the names of the parameters that limit who may log in, or from where. A copy of a set
+   * gets the original's values of those that its own spec omits.
+   */
+  default Set<String> accessParameters() {
+    return Set.of();
+  }
+
+  /**
    * Returns the names of the ports that applications connect to in this mode, although the
    * descriptor doesn't mark them as client ports. A set's NetworkPolicy admits its clients to them.
    *

@@ -163,6 +163,11 @@ public interface Engine {
    */
   boolean announcesOnePort(String mode);
 
+  /** Returns the names of the parameters that limit who may log in. */
+  default Set<String> accessParameters() {
+    return Set.of();
+  }
+
   /** Returns the names of the other ports that applications connect to in this mode. */
   default Set<String> additionalClientPorts(String mode) {
     return Set.of();

@@ -140,6 +140,11 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public Set<String> accessParameters() {
+    return callPlugin("accessParameters", plugin -> Set.copyOf(plugin.accessParameters()));
+  }
+
+  @Override
   public Set<String> additionalClientPorts(String mode) {
     return callPlugin(
         "additionalClientPorts", plugin -> Set.copyOf(plugin.additionalClientPorts(mode)));

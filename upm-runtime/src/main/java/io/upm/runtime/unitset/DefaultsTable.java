@@ -131,7 +131,9 @@ public record DefaultsTable(
                 !scope.includes(row) || (row.kind() == RevisedDefault.Kind.OPT_IN && !gets(row)))
             .map(RevisedDefault::name)
             .toList();
-    return withParameters(result, scope.omittedOf(parameters().valuesWithout(suspended)));
+    var values = new TreeMap<>(parameters().valuesWithout(suspended));
+    values.putAll(defaults.accessParameters());
+    return withParameters(result, scope.omittedOf(values));
   }
 
   private static UnitSet withParameters(UnitSet set, SortedMap<String, JsonNode> added) {

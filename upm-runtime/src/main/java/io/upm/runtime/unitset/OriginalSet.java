@@ -13,18 +13,26 @@ import java.util.Optional;
  *
  * @param safety the names in its {@code status.defaults.safety}
  * @param parameters those of its spec
- * @param networkPolicy the policy that the new set gets if its spec has none
+ * @param networkPolicy that of its spec
+ * @param isCopied whether the new set exists beside it, and so must not be easier to reach
  */
 public record OriginalSet(
     List<String> safety,
     Map<String, JsonNode> parameters,
-    Optional<NetworkPolicySpec> networkPolicy) {
+    Optional<NetworkPolicySpec> networkPolicy,
+    boolean isCopied) {
   /** An original about which nothing is recorded. */
-  public static final OriginalSet UNKNOWN = new OriginalSet(List.of(), Map.of(), Optional.empty());
+  public static final OriginalSet UNKNOWN =
+      new OriginalSet(List.of(), Map.of(), Optional.empty(), /* isCopied= */ false);
 
   /** Returns what a restore or a move has written into the set's annotation. */
   public static Optional<OriginalSet> namedBy(UnitSet set) {
     return DefaultsAdoption.inherited(set)
-        .map(names -> new OriginalSet(List.copyOf(names), Map.of(), Optional.empty()));
+        .map(names ->
+            new OriginalSet(List.copyOf(names), Map.of(), Optional.empty(), /* isCopied= */ false));
+  }
+
+  OriginalSet withSafetyOf(OriginalSet other) {
+    return new OriginalSet(other.safety, parameters, networkPolicy, isCopied);
   }
 }

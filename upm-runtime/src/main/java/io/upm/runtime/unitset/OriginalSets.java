@@ -1,6 +1,7 @@
 package io.upm.runtime.unitset;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,8 +37,11 @@ public final class OriginalSets {
   public Optional<OriginalSet> of(UnitSet set) {
     var cluster = new NamespaceReader(client, set.getMetadata().getNamespace());
     return ofRetainedVolumes(cluster, set)
-        .or(() -> OriginalSet.namedBy(set))
-        .or(() -> backupOf(cluster, set.getSpec()).flatMap(one -> describe(cluster, one, set)));
+        .or(() ->
+            backupOf(cluster, set.getSpec())
+                .flatMap(backup -> describe(cluster, backup, set))
+                .map(found -> OriginalSet.namedBy(set).map(found::withSafetyOf).orElse(found)))
+        .or(() -> OriginalSet.namedBy(set));
   }
 
   private static Optional<OriginalSet> ofRetainedVolumes(NamespaceReader cluster, UnitSet set) {
@@ -50,7 +54,13 @@ public final class OriginalSets {
         .max(Comparator.comparingInt(recorded -> recorded.safety().size()))
         .map(recorded ->
             new OriginalSet(
-                recorded.safety(), Map.of(), Optional.ofNullable(recorded.networkPolicy())));
+                recorded.safety(),
+                recorded.accessParameters().entrySet().stream()
+                    .collect(
+                        Collectors.toMap(
+                            Map.Entry::getKey, one -> TextNode.valueOf(one.getValue()))),
+                Optional.ofNullable(recorded.networkPolicy()),
+                /* isCopied= */ true));
   }
 
   private static Optional<Backup> backupOf(NamespaceReader cluster, UnitSetSpec spec) {
@@ -87,12 +97,13 @@ public final class OriginalSets {
     return Optional.ofNullable(backup.getSpec().unitSet())
         .flatMap(name -> cluster.find(UnitSet.class, name))
         .filter(live -> createdAt(live).compareTo(createdAt(backup)) <= 0)
-        .map(live -> SetDefinition.of(live, List.of()))
+        // The stored form has no password, which must not get into a status.
+        .flatMap(live -> SetDefinition.parse(SetDefinition.of(live, List.of()).storedForm()))
         .or(() -> SetDefinition.recordedOn(backup, call -> cluster.find(GrpcCall.class, call)))
         .map(definition -> describe(definition, copy.getMetadata().getName()));
   }
 
-  /** The manifest of a replacement is the user's newer statement of the policy. */
+  /** The manifest of a replacement is the user's newer statement of who may connect. */
   private OriginalSet describe(SetDefinition definition, String name) {
     JsonNode spec = definition.specFor(name);
     return new OriginalSet(
@@ -101,9 +112,9 @@ public final class OriginalSets {
             .propertyStream()
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
         Optional.ofNullable(spec.get("networkPolicy"))
-            .filter(_ -> !definition.isReplacedBy(name))
             .map(policy ->
-                client.getKubernetesSerialization().convertValue(policy, NetworkPolicySpec.class)));
+                client.getKubernetesSerialization().convertValue(policy, NetworkPolicySpec.class)),
+        !definition.isReplacedBy(name));
   }
 
   private static String createdAt(HasMetadata object) {

@@ -48,6 +48,22 @@ record RevisedDefaultScope(UnitSet set, Engine engine, List<Unit> units) {
     return omitted;
   }
 
+  /** Returns those of another spec's parameters that limit logins, and that this one omits. */
+  Map<String, String> omittedAccessParameters(Map<String, JsonNode> others) {
+    var values = new TreeMap<String, String>();
+    catalog()
+        .ifPresent(catalog ->
+            ParameterValues.text(others, catalog)
+                .forEach((name, value) ->
+                    catalog
+                        .find(name)
+                        .map(Parameter::name)
+                        .filter(engine.accessParameters()::contains)
+                        .ifPresent(listed -> values.put(listed, value))));
+    values.keySet().retainAll(omittedOf(values).keySet());
+    return values;
+  }
+
   /** Whether these parameters of a spec have all values of the default. */
   boolean areStated(RevisedDefault row, Map<String, JsonNode> parameters) {
     ParameterCatalog catalog = parameters.isEmpty() ? null : catalog().orElse(null);

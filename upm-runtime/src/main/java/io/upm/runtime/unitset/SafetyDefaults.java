@@ -80,13 +80,17 @@ public final class SafetyDefaults {
       return current.withSafety(chooser.extend(defaults.safety().stream()));
     }
     Optional<OriginalSet> found = original.get();
+    Optional<OriginalSet> copied = found.filter(OriginalSet::isCopied);
     return current
         .withSafety(chooser.extend(found.map(chooser::inherit).orElseGet(chooser::available)))
-        .withNetworkPolicy(
-            found
+        .withAccess(
+            copied
                 .flatMap(OriginalSet::networkPolicy)
                 .filter(_ -> stored.getSpec().networkPolicy() == null)
-                .orElse(null));
+                .orElse(null),
+            copied
+                .map(one -> chooser.scope.omittedAccessParameters(one.parameters()))
+                .orElse(Map.of()));
   }
 
   /** Returns the names that a database passes on to its proxy. */

@@ -62,8 +62,8 @@ final class ServiceObjects {
   }
 
   /**
-   * A Pod is briefly unready while its agent is upgraded, although its engine serves. The clients of
-   * a single proxy have no other to go to.
+   * A Pod is briefly unready while its agent is upgraded, although its engine serves. The clients
+   * of a single proxy have no other to go to.
    */
   private static boolean isOnlyProxy(SetPlan plan) {
     return plan.spec().units() == 1

@@ -168,6 +168,7 @@ public final class SetDefaulting {
           requireTls(spec.version()),
           List.of(),
           /* networkPolicy= */ null,
+          Map.of(),
           Map.of());
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
@@ -202,6 +203,7 @@ public final class SetDefaulting {
         requireTls(spec.version().isEmpty() ? version : spec.version()),
         List.of(),
         /* networkPolicy= */ null,
+        Map.of(),
         Map.of());
   }
 
@@ -246,7 +248,8 @@ public final class SetDefaulting {
         recorded.requireTls(),
         recorded.safety(),
         recorded.networkPolicy(),
-        recorded.optIn());
+        recorded.optIn(),
+        recorded.accessParameters());
   }
 
   /** A parameter that enables persistence removes the emptyDir, so validation asks for a volume. */

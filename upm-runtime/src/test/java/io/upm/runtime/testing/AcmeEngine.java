@@ -318,6 +318,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public Set<String> accessParameters() {
+    return Set.of("checks");
+  }
+
+  @Override
   public Set<String> additionalClientPorts(String mode) {
     return mode.equals("quorum") ? Set.of("peer") : Set.of();
   }

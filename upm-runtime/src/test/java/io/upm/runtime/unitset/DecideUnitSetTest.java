@@ -168,6 +168,19 @@ class DecideUnitSetTest {
   }
 
   @Test
+  void aSingleProxyStaysInItsServiceWhileItsAgentDoesNotAnswer() {
+    String proxy =
+        "spec/topology={mode: growing, backend: {name: orders, secret: db-secret, user: boss}}";
+    var world = new SetWorld("spec/units=1", "spec/externalService={}", proxy);
+    world.engine.offers("1.2.3");
+    world.step();
+    assertThat(world.service("db-svc").getSpec().getPublishNotReadyAddresses()).isTrue();
+
+    world.edit("spec/units=2", "spec/externalService={}", proxy).step();
+    assertThat(world.service("db-svc").getSpec().getPublishNotReadyAddresses()).isFalse();
+  }
+
+  @Test
   void makesUpdatesAndDeletesServices() {
     var world =
         new SetWorld(

@@ -2,7 +2,9 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Names;
@@ -79,7 +81,7 @@ class SafetyDefaultsTest {
   @Test
   void aRestoredSetLacksWhatItsOriginalLacked() {
     world.engine.revise(LIMIT);
-    world.original = Optional.of(new OriginalSet(List.of(), Map.of(), Optional.empty()));
+    world.original = Optional.of(OriginalSet.UNKNOWN);
     world.run();
 
     assertThat(world.unit(0).getSpec().parameters()).isEmpty();
@@ -93,13 +95,29 @@ class SafetyDefaultsTest {
     world.original =
         Optional.of(
             new OriginalSet(
-                List.of(), Map.of("max_links", IntNode.valueOf(7)), Optional.of(policy)));
+                List.of(),
+                Map.of("max_links", IntNode.valueOf(7)),
+                Optional.of(policy),
+                /* isCopied= */ true));
     world.run();
     world.original = Optional.empty();
     world.run();
 
     assertThat(world.unit(0).getSpec().parameters()).containsOnlyKeys("max_links");
     assertThat(world.view().set().getSpec().networkPolicy()).isEqualTo(policy);
+  }
+
+  @Test
+  void aCopyLimitsLoginsLikeItsOriginalUnlessItsSpecSaysOtherwise() {
+    Map<String, JsonNode> parameters =
+        Map.of("Checks", TextNode.valueOf("STRICT"), "buffer", TextNode.valueOf("2M"));
+    world.original =
+        Optional.of(new OriginalSet(List.of(), parameters, Optional.empty(), /* isCopied= */ true));
+    world.run();
+    assertThat(world.unit(0).getSpec().parameters()).hasToString("{checks=\"STRICT\"}");
+
+    world.edit("spec/parameters={checks: 'OFF'}").run();
+    assertThat(world.unit(0).getSpec().parameters()).hasToString("{checks=\"OFF\"}");
   }
 
   @Test

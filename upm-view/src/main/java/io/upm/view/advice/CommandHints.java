@@ -18,7 +18,7 @@ public final class CommandHints {
    */
   private static final Pattern COMMAND =
       Pattern.compile(
-          "\\b(kubectl|upm) ([a-z]+)((?:'[^']*'|(?! && )[^;,.:)\"']|[;,.:)\"](?!\\s|$))*+)");
+          "\\b(kubectl|upm) ([a-z]+)((?:'[^']*'|(?! && )[^;,.:)\"']|[;,.:)\"](?![;,.:)\"]*(?:\\s|$)))*+)");
 
   private static final Pattern NAMESPACE_OPTION =
       Pattern.compile(" (-n|-A|--namespace|--all-namespaces)\\b");

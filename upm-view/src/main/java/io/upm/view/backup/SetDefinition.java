@@ -102,6 +102,11 @@ public record SetDefinition(JsonNode tree) {
     set.recordedDefaults()
         .map(DefaultsStatus::networkPolicy)
         .ifPresent(inherited -> spec.putIfAbsent("networkPolicy", JSON.valueToTree(inherited)));
+    set.recordedDefaults()
+        .orElse(DefaultsStatus.NONE)
+        .accessParameters()
+        .forEach((name, value) ->
+            spec.withObjectProperty("parameters").putIfAbsent(name, TextNode.valueOf(value)));
 
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);

@@ -91,6 +91,8 @@ public final class RestorePlanner {
     warnOfSource(plan);
     if (request.manifest().isEmpty()) {
       warnOfInheritance(plan, spec);
+    } else {
+      warnOfOmittedParameters(plan, spec);
     }
     if (stored.isPresent() && source.bucket().isPresent()) {
       listUnauthenticated(plan);
@@ -329,6 +331,20 @@ public final class RestorePlanner {
           "Backup %s is not encrypted, although BackupStore %s encrypts. Anyone who can write to the bucket could have written it."
               .formatted(base.id(), request.store()));
     }
+  }
+
+  private void warnOfOmittedParameters(OperationPlan plan, JsonNode spec) {
+    List<String> omitted =
+        originalSpec()
+            .path("parameters")
+            .propertyStream()
+            .map(Map.Entry::getKey)
+            .filter(name -> !spec.path("parameters").has(name))
+            .toList();
+    plan.warnIf(
+        !omitted.isEmpty(),
+        "The manifest omits these parameters of the original: %s. A copy in the original's namespace still gets those that limit logins."
+            .formatted(String.join(", ", omitted)));
   }
 
   private void warnOfInheritance(OperationPlan plan, JsonNode spec) {

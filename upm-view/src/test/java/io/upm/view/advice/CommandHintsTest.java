@@ -24,6 +24,7 @@ class CommandHintsTest {
         "kubectl patch pv v --patch '{\"spec\": {\"a\": \"b\"}}'; x | kubectl patch pv v --patch '{\"spec\": {\"a\": \"b\"}}'; x",
         "\"upm plugin list\" lists them, upm logs a -n shop | \"upm plugin list\" lists them, upm logs a -n shop",
         "run: upm stop a && upm start a | run: upm stop a -n shop && upm start a -n shop",
+        "Run \"upm stop a\", or wait | Run \"upm stop a -n shop\", or wait",
         "the API server of upm can't be reached | the API server of upm can't be reached",
       })
   void sayWhereAndWhat(String sentence, String typed) {

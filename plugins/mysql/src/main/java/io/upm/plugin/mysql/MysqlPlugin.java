@@ -76,6 +76,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The plugin for MySQL 8.0, 8.4 and 9.x. */
@@ -133,6 +134,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(LogicalBackup.NAME, BinlogBackup.NAME, Map.of()));
+  }
+
+  @Override
+  public Set<String> accessParameters() {
+    return Set.of("require_secure_transport", "require_tls", "superuser_networks");
   }
 
   @Override

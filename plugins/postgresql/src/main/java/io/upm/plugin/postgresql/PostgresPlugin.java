@@ -72,6 +72,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** PostgreSQL 15 to 18. */
 public final class PostgresPlugin implements EnginePlugin {
@@ -117,6 +118,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(BaseBackups.METHOD, "", ArchiveSettings.NAMES));
+  }
+
+  @Override
+  public Set<String> accessParameters() {
+    return Set.of("client_networks", "pg_hba", "require_tls", "superuser_networks");
   }
 
   @Override

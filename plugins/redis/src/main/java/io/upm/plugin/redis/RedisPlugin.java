@@ -147,6 +147,11 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
+  public Set<String> accessParameters() {
+    return Set.of("require_tls");
+  }
+
+  @Override
   public List<RevisedDefault> revisedDefaults() {
     return RedisRevisedDefaults.all();
   }

@@ -36,6 +36,7 @@ import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The plugin for ZooKeeper 3.8 and 3.9. */
 public final class ZookeeperPlugin implements EnginePlugin {
@@ -52,6 +53,11 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return ZookeeperConfig.insteadOf(name);
+  }
+
+  @Override
+  public Set<String> accessParameters() {
+    return Set.of("require_sasl", "require_tls", "ssl.clientAuth");
   }
 
   @Override
