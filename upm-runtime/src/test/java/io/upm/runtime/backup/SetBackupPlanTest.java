@@ -216,7 +216,9 @@ class SetBackupPlanTest {
     UnitSet set = set("backup: {store: s3}");
     List<Unit> units = List.of(new Unit());
     new DefaultsTable(set, Optional.of(engine), units, DefaultsStatus.NONE).recordOn(units);
-    assertThat(DefaultsTable.effectiveSet(set, Optional.of(engine), units, DefaultsStatus.NONE).getSpec())
+    assertThat(
+            DefaultsTable.effectiveSet(set, Optional.of(engine), units, DefaultsStatus.NONE)
+                .getSpec())
         .isEqualTo(set.getSpec());
 
     new DefaultsTable(set, Optional.of(engine), List.of(), DefaultsStatus.NONE).recordOn(units);

@@ -28,6 +28,7 @@ import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.Port;
+import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
@@ -57,6 +58,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile Optional<BackupProfile> backupProfile = Optional.empty();
   private volatile Optional<BackupProfile> profileOfNewSets = Optional.empty();
   private volatile boolean findsClients;
+  private volatile Optional<ProxyDescriptor> proxy = Optional.empty();
   private volatile boolean votes;
   private volatile boolean hasStandbys;
   private volatile boolean cache;
@@ -472,6 +474,16 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public void onChange(Consumer<String> listener) {
     listeners.add(listener);
+  }
+
+  /** Makes the mode "growing" that of a proxy. */
+  public void actAsProxy() {
+    proxy = Optional.of(new ProxyDescriptor("other", "1.2.3", "growing", /* persistent= */ true));
+  }
+
+  @Override
+  public Optional<ProxyDescriptor> proxy() {
+    return proxy;
   }
 
   public void reportsAffectedClients() {

@@ -172,7 +172,7 @@ class DecideUnitSetTest {
     String proxy =
         "spec/topology={mode: growing, backend: {name: orders, secret: db-secret, user: boss}}";
     var world = new SetWorld("spec/units=1", "spec/externalService={}", proxy);
-    world.engine.offers("1.2.3");
+    world.engine.offers("1.2.3").actAsProxy();
     world.step();
     assertThat(world.service("db-svc").getSpec().getPublishNotReadyAddresses()).isTrue();
 
