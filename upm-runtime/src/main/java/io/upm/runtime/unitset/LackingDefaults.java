@@ -1,5 +1,7 @@
 package io.upm.runtime.unitset;
 
+import io.upm.api.DefaultsAdoption;
+import io.upm.api.Conditions;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Reasons;
@@ -69,9 +71,11 @@ final class LackingDefaults {
         .filter(row -> row.kind() == Kind.SAFETY)
         .forEach(row -> {
           if (isLacking(row)) {
-            rows.put(row.name(), row.risk() + " " + describe(row));
+            rows.put(row.name(), row.risk() + " After the adoption: " + describe(row));
           } else if (table.gets(row) && awaitsRestart(row)) {
-            rows.put(row.name(), row.risk() + " It is adopted, and takes effect after a restart.");
+            rows.put(row.name(), row.risk() + " It is adopted, and waits for a restart: " + row.description());
+          } else if (isRefused(row)) {
+            rows.put(row.name(), row.risk() + " It is adopted, but a unit refuses its configuration.");
           }
         });
     if (units.stream().anyMatch(UnmaskedOutput::isReported)) {
@@ -129,6 +133,16 @@ final class LackingDefaults {
             .flatMap(config -> config.pendingRestart().stream())
             .anyMatch(row.parameters()::containsKey)
         && scope.areStated(row, set.getSpec().parameters());
+  }
+
+  /** A unit doesn't say which parameter it refuses, so this holds for each adopted default. */
+  private boolean isRefused(RevisedDefault row) {
+    return DefaultsAdoption.requested(set).contains(row.name())
+        && scope.areStated(row, set.getSpec().parameters())
+        && units.stream()
+            .flatMap(unit -> Stream.ofNullable(unit.getStatus()))
+            .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.CONFIG_APPLIED).stream())
+            .anyMatch(condition -> "Refused".equals(condition.getReason()));
   }
 
   private boolean lacksCertificate() {
