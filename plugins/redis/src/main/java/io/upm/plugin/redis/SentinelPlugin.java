@@ -39,7 +39,7 @@ public final class SentinelPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return switch (name.strip().toLowerCase(Locale.ROOT).replace('_', '-')) {
-      case "require-tls", "peer-tls" ->
+      case "require-tls" ->
           Optional.of(
               "leave it out: only the Sentinels of a Redis UnitSet in the mode sentinel can use TLS");
       case "quorum" -> Optional.of("leave it out: the quorum is a majority of spec.sentinel");

@@ -12,7 +12,7 @@ public final class RequiredTls {
     return isOn(parameters, PARAMETER);
   }
 
-  static boolean isOn(Map<String, String> parameters, String name) {
+  public static boolean isOn(Map<String, String> parameters, String name) {
     return parameters.getOrDefault(name, "").strip().matches("(?i)on|yes|true|1");
   }
 

@@ -13,6 +13,7 @@ import io.upm.plugin.redis.client.RedisKeptSession;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.metric.SentinelMetrics;
 import io.upm.plugin.redis.sentinel.LiveSentinelOptions;
+import io.upm.plugin.redis.sentinel.MissingTls;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.EngineLifecycle;
@@ -90,7 +91,7 @@ public final class SentinelLifecycle implements EngineLifecycle {
       RedisInfo info = session.info(instance, TIMEOUT);
       return SentinelMetrics.monitoredMasters(info)
           .findFirst()
-          .map(master -> healthOf(instance, master))
+          .map(master -> MissingTls.advise(instance, healthOf(instance, master)))
           .orElseGet(() ->
               Health.notReady(
                   "it monitors no source: spec.sentinel of RedisReplication %s must list %s"

@@ -39,10 +39,15 @@ public final class LiveSentinelOptions implements LiveParameters {
 
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
+    List<ParameterChange> options =
+        changes.stream().filter(change -> SentinelParameters.isOption(change.name())).toList();
+    if (options.isEmpty()) {
+      return;
+    }
     try (RedisSession session = open(instance)) {
       for (Map<String, String> master : session.records("SENTINEL", "MASTERS")) {
         var command = new ArrayList<>(List.of("SENTINEL", "SET", master.getOrDefault("name", "")));
-        changes.forEach(change -> command.addAll(List.of(change.name(), change.after())));
+        options.forEach(change -> command.addAll(List.of(change.name(), change.after())));
         session.call(command.toArray(String[]::new));
       }
     } catch (RedisFailure e) {

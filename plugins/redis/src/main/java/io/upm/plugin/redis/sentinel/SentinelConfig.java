@@ -3,6 +3,8 @@ package io.upm.plugin.redis.sentinel;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.config.PeerTls;
+import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -38,6 +40,11 @@ public final class SentinelConfig implements ConfigRenderer {
             "",
             "the name of the RedisReplication whose spec.sentinel lists these units")
         .require(name.matches(NAME), "spec.env." + SentinelEngine.MASTER, name, NAME_REQUIREMENT)
+        .require(
+            !RequiredTls.isOn(input.parameters(), PeerTls.PARAMETER),
+            "spec.parameters." + PeerTls.PARAMETER,
+            input.parameters().getOrDefault(PeerTls.PARAMETER, ""),
+            "off, because only the Sentinels of a Redis UnitSet in the mode sentinel can use TLS")
         .problems();
   }
 
@@ -46,6 +53,9 @@ public final class SentinelConfig implements ConfigRenderer {
     var values = new TreeMap<>(SentinelParameters.options(input.parameters()));
     String level = "loglevel";
     values.put(level, input.parameters().getOrDefault(level, "notice"));
+    if (input.parameters().containsKey(PeerTls.PARAMETER)) {
+      values.put(PeerTls.PARAMETER, "no");
+    }
     var text = new StringBuilder();
     values.forEach((name, value) -> text.append(name).append(' ').append(value).append('\n'));
     return List.of(

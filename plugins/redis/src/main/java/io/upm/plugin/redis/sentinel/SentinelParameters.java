@@ -2,13 +2,14 @@ package io.upm.plugin.redis.sentinel;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.NormalValues;
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The parameters that users may set. The dynamic ones are per-source options. */
+/** The parameters that users may set. Most are per-source options. */
 public final class SentinelParameters {
   public static final String DOWN_AFTER = "down-after-milliseconds";
 
@@ -17,11 +18,17 @@ public final class SentinelParameters {
 
   private SentinelParameters() {}
 
+  /** Whether a parameter is for {@code SENTINEL SET}. Only the agent reads {@code peer_tls}. */
+  static boolean isOption(String name) {
+    return !name.equals(PeerTls.PARAMETER)
+        && ALL.find(name).filter(parameter -> parameter.impact() == Impact.DYNAMIC).isPresent();
+  }
+
   /** All options for {@code SENTINEL SET}, in the form that a Sentinel reports them. */
   public static Map<String, String> options(Map<String, String> given) {
     Map<String, String> values = NormalValues.normalize(ALL, given);
     return ALL.all().stream()
-        .filter(parameter -> parameter.impact() == Impact.DYNAMIC)
+        .filter(parameter -> isOption(parameter.name()))
         .collect(
             Collectors.toMap(
                 Parameter::name,
