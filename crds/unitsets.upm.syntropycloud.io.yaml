@@ -3021,6 +3021,11 @@ spec:
                       description: What the condition is about.
                   type: object
                 type: array
+              dataClaims:
+                additionalProperties:
+                  type: string
+                description: "The status.dataClaim of each Unit. A Unit that is deleted and recreated gets it back, so that it doesn't start on an empty volume."
+                type: object
               defaults:
                 description: The values that UPM chose for fields that the spec omits.
                 properties:

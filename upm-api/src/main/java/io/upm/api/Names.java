@@ -231,6 +231,9 @@ public final class Names {
    */
   public static final String ANNOTATION_GIVEN_UP = "upm.io/data-given-up";
 
+  /** On a recreated Unit of a set, until it has a status: its previous {@code status.dataClaim}. */
+  public static final String ANNOTATION_PREVIOUS_DATA = "upm.io/previous-data";
+
   /** Why Kubernetes rejected an in-place resize. The Pod is replaced instead. */
   public static final String ANNOTATION_RESIZE_REFUSED = "unit-operator/unit.resize-refused";
 

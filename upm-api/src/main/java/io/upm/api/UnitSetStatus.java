@@ -50,6 +50,9 @@ public record UnitSetStatus(
     @JsonPropertyDescription("The administrator's connection Secret.")
         @Nullable BindingStatus binding,
     @JsonPropertyDescription(
+            "The status.dataClaim of each Unit. A Unit that is deleted and recreated gets it back, so that it doesn't start on an empty volume.")
+        Map<String, String> dataClaims,
+    @JsonPropertyDescription(
             "Ready: all units and their topology are ready. Progressing: changes are"
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"
@@ -73,6 +76,7 @@ public record UnitSetStatus(
   }
 
   public UnitSetStatus {
+    dataClaims = Lists.copy(dataClaims);
     conditions = Lists.copy(conditions);
   }
 
@@ -110,6 +114,7 @@ public record UnitSetStatus(
         primary,
         defaults,
         otherBinding,
+        dataClaims,
         otherConditions);
   }
 }

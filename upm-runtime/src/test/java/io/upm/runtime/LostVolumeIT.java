@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.upm.api.Names;
 import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.runtime.agent.UnitKey;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,38 @@ class LostVolumeIT extends WithControllers {
     giveUp("db-0", had);
     scene.awaitReady("db", 1);
     await().atMost(SOON).until(() -> dataPvc("db-0").equals(had + "/2"));
+  }
+
+  @Test
+  void asksAfterAUnitWasDeletedButNotAfterAScaleIn() {
+    scene.cluster().apply("db", "spec/units=2");
+    scene.awaitReady("db", 2);
+    await().atMost(SOON).until(() -> remembered().size() == 2);
+    String had = dataPvc("db-0");
+
+    scene.cluster().apply("db", "spec/units=1");
+    scene.awaitReady("db", 1);
+    assertThat(remembered()).containsOnlyKeys("db-0");
+    pvc("db-1").delete();
+    empty("db-1");
+    scene.cluster().apply("db", "spec/units=2");
+    scene.awaitReady("db", 2);
+
+    empty("db-0");
+    pvc("db-0").delete();
+    scene.cluster().client().resource(scene.cluster().get(Unit.class, "db-0")).delete();
+
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .until(() ->
+            scene.condition(Unit.class, "db-0", "Ready").startsWith("the unit's data is missing"));
+    giveUp("db-0", had);
+    scene.awaitReady("db", 2);
+  }
+
+  private Map<String, String> remembered() {
+    return scene.cluster().get(UnitSet.class, "db").getStatus().dataClaims();
   }
 
   private void empty(String unit) {

@@ -44,7 +44,7 @@ final class LostData {
    */
   static @Nullable String dataId(UnitView view) {
     Unit unit = view.unit();
-    String last = unit.getStatus() == null ? null : unit.getStatus().dataClaim();
+    String last = lastDataId(unit);
     Optional<EngineContainer> container = EngineContainer.of(unit);
     if (view.engine().isEmpty() || container.isEmpty()) {
       return last;
@@ -63,6 +63,12 @@ final class LostData {
         .flatMap(ready -> liveDataClaim(view, engine).filter(claim -> isMountedBy(ready, claim)))
         .map(claim -> name(claim, last, acceptedLoss(unit)))
         .orElse(last);
+  }
+
+  /** A recreated Unit has no status yet, so its set passes on the id that it had. */
+  private static @Nullable String lastDataId(Unit unit) {
+    String reported = unit.getStatus() == null ? null : unit.getStatus().dataClaim();
+    return reported != null ? reported : annotation(unit, Names.ANNOTATION_PREVIOUS_DATA);
   }
 
   /** A loss is accepted only once, so the data that is created afterwards gets a new id. */
@@ -164,8 +170,12 @@ final class LostData {
   }
 
   private static @Nullable String acceptedLoss(Unit unit) {
+    return annotation(unit, Names.ANNOTATION_GIVEN_UP);
+  }
+
+  private static @Nullable String annotation(Unit unit, String key) {
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
-    return annotations == null ? null : annotations.get(Names.ANNOTATION_GIVEN_UP);
+    return annotations == null ? null : annotations.get(key);
   }
 
   static boolean hasTopology(EngineDescriptor engine, String mode) {

@@ -126,6 +126,7 @@ public final class DecideUnitSet {
     RollingOrder.Rollout rollout = replacement.rollout();
     List<Unit> units = desiredUnits(plan, scaleIn, rollout);
     DefaultsTable.of(view).recordOn(units);
+    RememberedData.passOn(view, units);
     List<String> names =
         IntStream.range(0, count).mapToObj(at -> Names.unit(plan.name(), at)).toList();
     var outside = new ExternalAddresses(view.services(), view.units(), plan.needsRelays());

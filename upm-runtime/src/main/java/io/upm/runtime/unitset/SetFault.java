@@ -9,6 +9,7 @@ import io.upm.host.plugin.PluginFault;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,7 +36,7 @@ final class SetFault {
             ? set.getStatus()
             : new UnitSetStatus(
                 null, 0, 0, null, null, null, null, null, null, null, null, null, null, null, null,
-                null, List.of());
+                null, Map.of(), List.of());
     var conditions = new ArrayList<Condition>(last.conditions());
     conditions.removeIf(one -> SetConditions.DEGRADED.equals(one.getType()));
     conditions.addAll(
@@ -61,6 +62,7 @@ final class SetFault {
         last.primary(),
         last.defaults(),
         last.binding(),
+        last.dataClaims(),
         conditions);
   }
 }

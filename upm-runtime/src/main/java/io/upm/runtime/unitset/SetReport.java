@@ -93,6 +93,7 @@ final class SetReport {
         primary.isEmpty() ? null : primary,
         defaults(),
         last == null ? null : last.binding(),
+        RememberedData.next(view, decision),
         conditions);
   }
 

@@ -88,6 +88,18 @@ class LostDataTest {
   }
 
   @Test
+  void aRecreatedUnitWaitsForTheDataThatItsSetRemembers() {
+    views.unit.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_PREVIOUS_DATA, "first"));
+    assertThat(awaitsData()).as("before its first Pod").isTrue();
+    comeBackEmpty("second");
+
+    views.unit.getMetadata().setAnnotations(Map.of());
+
+    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.AskUser.class);
+    assertThat(views.status().dataClaim()).isEqualTo("first");
+  }
+
+  @Test
   void goesOnWithAVolumeThatCameWithData() {
     serveOn("first");
     loseVolume();

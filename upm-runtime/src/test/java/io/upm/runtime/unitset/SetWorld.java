@@ -61,6 +61,9 @@ final class SetWorld {
    */
   final Map<String, String> volumes = new TreeMap<>();
 
+  /** The {@code status.dataClaim} of each unit, by unit name. */
+  final Map<String, String> data = new TreeMap<>();
+
   /** The version that each unit has been prepared for, by unit name. */
   final Map<String, String> prepared = new TreeMap<>();
 
@@ -267,7 +270,7 @@ final class SetWorld {
         List.of(),
         null,
         pvcs(name),
-        null,
+        data.get(name),
         prepared.get(name),
         null,
         null,

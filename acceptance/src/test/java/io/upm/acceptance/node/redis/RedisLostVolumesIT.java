@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A persistent set that has lost every copy of some data waits for a restore or for consent. */
 @Tag("side-by-side")
@@ -55,6 +57,37 @@ class RedisLostVolumesIT {
       awaitValue(cluster, units, "(nil)");
       upm.connect("SET %s again\n".formatted(KEY), SET).expect(0);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"standalone", "replication"})
+  void waitsAlsoIfTheUnitsAreDeletedWithTheirPvcs(String mode) {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-deleted-" + mode)) {
+      var upm = new Tool(cluster.namespace);
+      int units = mode.equals("standalone") ? 1 : 2;
+      String[] names =
+          IntStream.range(0, units).mapToObj(at -> SET + "-" + at).toArray(String[]::new);
+      create(cluster, units, "topology: {mode: %s}".formatted(mode));
+      upm.connect("SET %s kept\n".formatted(KEY), SET).expect(0);
+
+      deleteUnitsAndPvcs(cluster, names);
+
+      awaitDataLost(cluster, names);
+      upm.runInProcess("start", SET, "--accept-data-loss").expect(0);
+      awaitValue(cluster, units, "(nil)");
+    }
+  }
+
+  private static void deleteUnitsAndPvcs(Cluster cluster, String... units) {
+    for (String unit : units) {
+      cluster.await(
+          "the set remembers the data of " + unit,
+          () ->
+              Cluster.at(cluster.find("UnitSet", SET).orElseThrow(), "status", "dataClaims", unit)
+                  != null);
+    }
+    cluster.client.persistentVolumeClaims().inNamespace(cluster.namespace).delete();
+    cluster.list("Unit").forEach(unit -> cluster.client.resource(unit).delete());
   }
 
   @Test
@@ -115,14 +148,20 @@ class RedisLostVolumesIT {
   }
 
   private static void loseAllCopies(Cluster cluster, String... units) {
-    var upm = new Tool(cluster.namespace);
     loseVolumes(cluster, units);
+    awaitDataLost(cluster, units);
+  }
+
+  private static void awaitDataLost(Cluster cluster, String... units) {
+    var upm = new Tool(cluster.namespace);
     for (String unit : units) {
       cluster.await(
           unit + " reports its lost data",
           () ->
-              Cluster.condition(cluster.find("Unit", unit).orElseThrow(), "Ready", "reason")
-                  .equals("DataLost"));
+              cluster
+                  .find("Unit", unit)
+                  .filter(found -> Cluster.condition(found, "Ready", "reason").equals("DataLost"))
+                  .isPresent());
       assertThat(cluster.pidOf(unit, "redis", "redis-server")).isEmpty();
     }
     assertThat(upm.runInProcess("status", SET).expect(1).out()).contains("--accept-data-loss");

@@ -30,6 +30,7 @@ public final class InheritedMetadata {
           Names.ANNOTATION_RESTART,
           Names.ANNOTATION_ROTATE_PASSWORD,
           Names.ANNOTATION_GIVEN_UP,
+          Names.ANNOTATION_PREVIOUS_DATA,
           Names.ANNOTATION_LAST_RUN,
           Names.ANNOTATION_MOVED_FROM,
           Names.ANNOTATION_MOVED_GENERATION,
