@@ -35,6 +35,9 @@ class FollowedAdviceTest {
   private static final Set<String> FOLLOWED_WITHOUT_NODE =
       Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS", "KEEP_INDEPENDENT");
 
+  /** hack/upm/check-upgrade follows this one, because it needs a server that 0.4.0 has started. */
+  private static final String FOLLOWED_AFTER_UPGRADE = "PRIVATE_LOGS";
+
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
           // These hints only say where to look when the cause is unknown. They fix nothing.
@@ -50,6 +53,7 @@ class FollowedAdviceTest {
   void eachHintIsFollowedOrListedHere() throws IOException {
     var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
     followed.addAll(FOLLOWED_WITHOUT_NODE);
+    followed.add(FOLLOWED_AFTER_UPGRADE);
     for (JavaClass test : new ClassFileImporter().importPackages("io.upm.acceptance.node")) {
       List<String> hints = declaredHints(test.reflect());
       if (!hints.isEmpty()) {
