@@ -29,8 +29,8 @@ final class LabelledEntries {
           restored log file "|archiving write-ahead log file|invalid (?:record length|magic number|resource manager|page in block|checkpoint record|primary checkpoint|memory alloc)
           unexpected (?:pageaddr|timeline ID|EOF on)|record with incorrect prev-link|incorrect resource manager|page verification failed|requested (?:WAL segment|starting point)
           [\\w "]{1,60} [(]PID \\d+[)] (?:was terminated|exited)|terminating (?:any other active|connection|walsender|walreceiver|background worker|logical replication|process \\d)
-          all server processes terminated|abnormal database system shutdown|shutting down due to|issuing SIGKILL|syncing data directory|configuration file "|parameter "|"\\w+" enabled, yet
-          specified neither "?primary_conninfo|base backup |starting standby mode|recovery (?:required|complete)|WAL (?:file|ends before|was generated)|hot standby is not|out of logical replication|all replication slots are
+          all server processes terminated|abnormal database system shutdown|shutting down due to|issuing SIGKILL|syncing data directory|configuration file "|parameter "
+          base backup |starting standby mode|recovery (?:required|complete)|WAL (?:file|ends before|was generated)|hot standby is not|out of logical replication|all replication slots are
           oldest xmin is far|cutoff for (?:removing|freezing)|database is not accepting|autovacuum worker took|using stale statistics|number of requested standby|too many connections for|no pg_hba|setting an MD5
           standby "|invalidating obsolete replication slot|(?:starting|exported) logical decoding|logical (?:decoding found|replication \\w+)|conflict detected on relation|recovered replication state
           connection (?:received|authorized|authenticated|ready|to client lost)|replication connection authorized|disconnection: session time|(?:incomplete|invalid length of) startup packet|SSL error
@@ -48,6 +48,25 @@ final class LabelledEntries {
           cannot (?:drop \\w+ [\\w."]+ because other|cast type|truncate a table|insert multiple commands|change return type)|more than one row returned|query (?:returned (?:no rows|more than one row)|has no destination)|cached plan must not
           INSERT has more |ON CONFLICT DO UPDATE |bind message supplies|argument of [A-Z]+ must be type|[A-Z]+ types [\\w ]+ cannot be matched|aggregate functions are not allowed
           """);
+
+  /** Whole messages without a value. They are shown as they are, including their quotes. */
+  private static final Pattern CONSTANT_MESSAGE =
+      anyOf(
+          """
+          "?archive_mode"? enabled, yet archiving is not configured|"?archive_command"? is not set[.]|specified neither "?primary_conninfo"? nor "?restore_command"?
+          (?:LIMIT|OFFSET) must not be negative|negative substring length not allowed|cannot take (?:square root of a negative number|logarithm of (?:zero|a negative number))|value out of range: (?:over|under)flow
+          multiple (?:ORDER BY|LIMIT|OFFSET|WITH) clauses not allowed|each (?:UNION|INTERSECT|EXCEPT) query must have the same number of columns|VALUES lists must all be the same length
+          subquery (?:must return only one column|has too (?:many|few) columns|in FROM must have an alias)|SELECT [*] with no tables specified is not valid|for SELECT DISTINCT, ORDER BY expressions must appear in select list
+          SELECT DISTINCT ON expressions must match initial ORDER BY expressions|(?:aggregate|window) function calls cannot be nested|(?:window|set-returning) functions are not allowed in (?:WHERE|HAVING|GROUP BY|CASE)
+          FOR (?:UPDATE|SHARE) (?:is not allowed with (?:aggregate functions|window functions|DISTINCT clause|GROUP BY clause)|cannot be applied to the nullable side of an outer join)|MERGE command cannot affect row a second time
+          no schema has been selected to create in|no (?:function body|language) specified|cannot (?:drop the currently open database|alter type of a column used by a view or rule|determine type of empty array)
+          cannot extract elements from (?:a scalar|an object)|cannot get array length of a (?:scalar|non-array)|unsupported Unicode escape sequence|argument list must have even number of elements
+          invalid transaction termination|control reached end of (?:function|trigger procedure) without RETURN|structure of query does not match function result type|case not found
+          SET TRANSACTION ISOLATION LEVEL must be called before any query|cannot set transaction read-write mode during recovery|cannot use serializable mode in a hot standby|prepared transactions are disabled
+          recovery is (?:not )?in progress|cannot access temporary or unlogged relations during recovery|tuple concurrently (?:updated|deleted)|lastval is not yet defined in this session|SSL configuration was not reloaded
+          """);
+
+  private static final Pattern POSITION = Pattern.compile(" at character \\d{1,9}$");
 
   /** Messages that continue with a value, which may lack quotes. */
   private static final Pattern BEFORE_VALUE =
@@ -92,7 +111,9 @@ final class LabelledEntries {
       case "CONTEXT" -> maskContext(line, start);
       case "LOCATION" -> new MaskedText(line, MessageSyntax.LABELLED);
       case "DETAIL", "HINT" ->
-          (isServerMessage ? MessageSyntax.LABELLED : TextSyntax.HIDDEN).mask(line, start);
+          isConstant(line, start)
+              ? cutUnlessAtEnd(line, line.length())
+              : (isServerMessage ? MessageSyntax.LABELLED : TextSyntax.HIDDEN).mask(line, start);
       // Functions can't raise these levels.
       case "FATAL", "PANIC" -> {
         isServerMessage = true;
@@ -112,6 +133,9 @@ final class LabelledEntries {
   private MaskedText maskMessage(String line, int afterLabel) {
     int start = Math.max(afterLabel, endOf(SQL_STATE, line, afterLabel));
     isServerMessage = true;
+    if (isConstant(line, start)) {
+      return cutUnlessAtEnd(line, line.length());
+    }
     int end = endOf(BEFORE_STATEMENT, line, start);
     if (end >= 0) {
       return StatementSyntax.STANDARD.mask(line, end);
@@ -124,6 +148,11 @@ final class LabelledEntries {
     return isServerMessage
         ? MessageSyntax.LABELLED.mask(line, start)
         : MaskedText.cutAt(line, afterLabel);
+  }
+
+  private static boolean isConstant(String line, int start) {
+    int end = endOf(CONSTANT_MESSAGE, line, start);
+    return end == line.length() || (end >= 0 && endOf(POSITION, line, end) >= 0);
   }
 
   private static MaskedText maskContext(String line, int start) {

@@ -52,7 +52,8 @@ public final class LogLiterals {
   /** What an engine appends to a message, after all of its values. */
   private static final Pattern AFTER_VALUES =
       Pattern.compile(
-          "(?: at character \\d{1,9}|, Error_code: (?:MY-)?\\d{1,6}|, status: \\d{3})$| \\w++\\.slowlog\\.took=\"[\\d.]{1,9}[a-z]{1,6}\"");
+          "(?: is out of range for type (?:smallint|integer|bigint|oid|real|double precision)(?: at character \\d{1,9})?"
+              + "| at character \\d{1,9}|, Error_code: (?:MY-)?\\d{1,6}|, status: \\d{3})$| \\w++\\.slowlog\\.took=\"[\\d.]{1,9}[a-z]{1,6}\"");
 
   private static final int MAX_SUFFIX_LENGTH = 300;
 

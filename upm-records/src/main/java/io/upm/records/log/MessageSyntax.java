@@ -54,8 +54,9 @@ enum MessageSyntax implements TextSyntax {
   /** Elasticsearch and OpenSearch, whose brackets mostly enclose names. */
   BRACKETS(
       """
-        (?<safe>\\b(?:\\w*(?:IO|Connect|Connected|Socket|Timeout|SSL|Handshake|Certificate|Transport|Host|File|FileSystem|Block
-          |Breaking|Discovered|Closed|Validation|Settings|Startup|Corrupt\\w{0,9})Exception|OutOfMemoryError):\\s)
+        (?<safe>\\b(?:\\w*(?:IO|Connect|Connected|Socket|Timeout|SSL|SSLProtocol|Handshake|Validator|Certificate|Transport|Host|File|FileSystem|Block
+          |Breaking|Discovered|Closed|Validation|Settings|Startup|Corrupt\\w{0,9})Exception|OutOfMemoryError):\\s
+        | \\bDecoderException:\\s(?=javax\\.net\\.ssl\\.) )
       | (?<exception>(?:Exception|Error)(?::\\s|(?=\\[)))
       | \\b(?:id|routing|source|document\\s|value\\s|query\\s)(?=\\[) | \\bpath:\\s/[^/,\\s]*+(?:/_\\w++)?+ | \\bparams:\\s | Request(?=\\{)
       | \\bwith\\sid\\s | \\bfield's\\svalue:\\s | \\.slowlog\\.(?:id|routing|source)=

@@ -24,16 +24,26 @@ public final class QuotedErrors {
       Pattern.compile(
           "'(?= for (?:key|column) | at line \\d)|\\)(?= already exists| is [a-z]|\\.(?:\\s|$))|\"(?=[\\s.,;)]|$)");
 
+  /** UPM's own refusal of a value for a server variable, which may be a misplaced password. */
+  private static final Pattern REFUSED_VARIABLE =
+      Pattern.compile(
+          "(spec\\.parameters\\.variables\\.[^\\s:]++: )\".*?(?:\"(?= is not allowed: )|$)",
+          Pattern.DOTALL);
+
   private QuotedErrors() {}
 
   /** Returns the message without the text from its first value to the end of its last one. */
   public static String mask(String message) {
+    return maskEngineError(REFUSED_VARIABLE.matcher(message).replaceAll("$1" + LogLiterals.MASK));
+  }
+
+  private static String maskEngineError(String message) {
     Matcher before = BEFORE_VALUE.matcher(message);
     if (!before.find()) {
       return message;
     }
     if (message.startsWith(LogLiterals.MASK, before.end())) {
-      return message.substring(0, before.end()) + mask(message.substring(before.end()));
+      return message.substring(0, before.end()) + maskEngineError(message.substring(before.end()));
     }
     int end = message.length();
     Matcher closing = VALUE_END.matcher(message).region(before.end(), message.length());

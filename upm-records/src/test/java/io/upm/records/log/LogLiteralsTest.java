@@ -26,7 +26,7 @@ class LogLiteralsTest {
         @ERROR:  syntax error at or near «"Brien"» at character 27
         @STATEMENT:  SELECT * FROM t WHERE a = «'O'Brien secret
         \tsecond line'»
-        @ERROR:  value «"99999999999" is out of range for type integer»
+        @ERROR:  value «"99999999999"» is out of range for type integer at character 32
         @ERROR:  null value in column "b" of relation "t" violates not-null constraint
         @DETAIL:  Failing row contains «(4711, null).»
         @CONTEXT:  COPY t, line 1, column a: «"4711"»
@@ -41,6 +41,36 @@ class LogLiteralsTest {
         @LOG:  server process (PID 77) was terminated by signal 9: Killed
         @DETAIL:  Failed process was running: SELECT «4711»
         postgres: could not access the directory: No such file or directory
+        """);
+  }
+
+  @Test
+  void postgresMessagesWithoutAValueAreShown() {
+    assertMasked(
+        SESSION,
+        """
+        @WARNING:  "archive_mode" enabled, yet archiving is not configured
+        @DETAIL:  "archive_command" is not set.
+        @WARNING:  archive_mode enabled, yet archiving is not configured
+        @WARNING:  specified neither "primary_conninfo" nor "restore_command"
+        @ERROR:  LIMIT must not be negative
+        @ERROR:  2201X: OFFSET must not be negative
+        @ERROR:  subquery must return only one column at character 8
+        @ERROR:  «LIMIT must not be negative for card 4711»
+        """);
+    assertThat(mask(SESSION + "ERROR:  case not found\n\tcard 4711")).doesNotContain("4711");
+  }
+
+  @Test
+  void elasticsearchKeepsWhyAHandshakeFailed() {
+    assertMasked(
+        "[2026-11-22T20:15:04,120]",
+        """
+        @[WARN][TcpTransport] [a-0] exception caught on transport layer, closing connection
+        io.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException: (certificate_required) Empty client certificate chain
+        Caused by: javax.net.ssl.SSLHandshakeException: Received fatal alert: bad_certificate
+        Caused by: sun.security.validator.ValidatorException: PKIX path validation failed: no trust anchor
+        io.netty.handler.codec.DecoderException: io.netty.handler.ssl.NotSslRecordException: not an SSL/TLS record: «474554202f»
         """);
   }
 

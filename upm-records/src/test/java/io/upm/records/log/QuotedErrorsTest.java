@@ -18,6 +18,8 @@ class QuotedErrorsTest {
         "syntax error at or near «\"a\" and the rest of a truncated val…»",
         "LINE 1: «ALTER ROLE \"app\" PASWORD 'secret'»",
         "ERR unknown command 'x', with args beginning with: «'secret'»",
+        "spec.parameters.variables.a: «\"4711\"» is not allowed: use \"on\"; spec.parameters.variables.b.c: «\"x\" y\"» is not allowed: use bytes",
+        "spec.parameters.variables: \"wrok_mem\" is not allowed: use a listed setting",
         "The role \"app\" can't be dropped. Run: upm status 'orders'"
       })
   void hidesValuesAndKeepsTheAdvice(String template) {

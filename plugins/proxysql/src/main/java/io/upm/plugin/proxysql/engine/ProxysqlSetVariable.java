@@ -65,7 +65,7 @@ public final class ProxysqlSetVariable implements AgentAction<ProxysqlSetVariabl
         values);
   }
 
-  private static Map<String, String> validate(Parameters parameters, ParameterCatalog catalog) {
+  static Map<String, String> validate(Parameters parameters, ParameterCatalog catalog) {
     String section =
         Objects.requireNonNullElse(parameters.section(), "mysql").strip().toLowerCase(Locale.ROOT);
     if (!section.matches("mysql|admin")) {
@@ -97,7 +97,9 @@ public final class ProxysqlSetVariable implements AgentAction<ProxysqlSetVariabl
                 needRestart)
             .findFirst();
     if (problem.isPresent()) {
-      throw PluginException.user(problem.get().sentence());
+      Problem first = problem.get();
+      String field = first.field().replace("spec.parameters", "spec.parameters.variables");
+      throw PluginException.user(new Problem(field, first.value(), first.allowed()).sentence());
     }
     return ProxysqlConfig.spell(catalog, given);
   }
