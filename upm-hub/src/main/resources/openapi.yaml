@@ -3868,6 +3868,10 @@ components:
         storageSize: {type: string}
         continueBackups: {type: boolean, description: 'Schedules backups of the new database. By default, only the replacement of a lost database of the same name gets them.'}
         copyDeclared: {type: boolean, description: Declares the original's databases and users in the new set. The users of a copy get new passwords.}
+        omit:
+          type: array
+          description: The kinds of data that a copy may lack. Without its kind, a copy that would lack the rows of unlogged or MEMORY tables is refused.
+          items: {type: string, enum: [unlogged-rows, memory-rows]}
         memory: {type: string, description: Defaults to that of the original.}
         parameters:
           type: object

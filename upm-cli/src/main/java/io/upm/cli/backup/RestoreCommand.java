@@ -17,6 +17,7 @@ import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.records.recovery.Accident;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
@@ -36,6 +37,7 @@ import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,6 +160,14 @@ public final class RestoreCommand implements Callable<Integer> {
           "Also creates the original's Databases and DatabaseUsers for the new set. That is the default if it replaces a lost set of the same name, without --filename.")
   private boolean copyDeclared;
 
+  @Option(
+      names = "--omit",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "Restores a copy although it lacks this kind of data: unlogged-rows or memory-rows.")
+  private List<String> omit = List.of();
+
   @Option(names = "--dry-run", description = "Prints the manifest instead of creating the set.")
   private boolean dryRun;
 
@@ -234,13 +244,14 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<Accident> accident =
         before.isEmpty() ? Optional.empty() : Optional.of(findAccident(client, original));
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
+    var flushed = new HashMap<String, String>();
     if (!dryRun
         && original.isPresent()
         && store.getSpec().asOf() == null
         && source.namespace().equals(namespace)
         && RestoreChoice.needsNewestLogs(source, backup, until, Instant.now())
         && new LogFlush(client, original.get(), err, warning -> err.println("Warning: " + warning))
-            .flushTo(store.getMetadata().getName(), source)) {
+            .flushTo(store.getMetadata().getName(), source, flushed::putAll)) {
       source = source(stores.read(client, store, selector, err), store, selector);
     }
     RestoreChoice choice =
@@ -263,10 +274,11 @@ public final class RestoreCommand implements Callable<Integer> {
             Optional.ofNullable(storageSize),
             CreatePlanner.Tuning.NONE,
             Optional.ofNullable(continueBackups),
-            copyDeclared ? Optional.of(true) : Optional.empty());
+            copyDeclared ? Optional.of(true) : Optional.empty(),
+            omit);
     return new RestorePlanner(
         target,
-        new RestoreSource(source, choice, Optional.of(store), original),
+        new RestoreSource(source, choice, Optional.of(store), original, OmittedRows.from(flushed)),
         request,
         given.isPresent()
             ? Optional.empty()

@@ -22,7 +22,6 @@ import io.upm.view.catalog.StoredSet;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,14 +41,10 @@ public record LogFlush(
   /**
    * Flushes the logs if the set runs and archives them in this store.
    *
+   * @param onValues gets the values of the agent's result, such as how far it has archived
    * @return whether the bucket may have changed
    */
-  public boolean flushTo(String store, StoredSet stored) throws InterruptedException {
-    return flushTo(store, stored, _ -> {});
-  }
-
-  /** Also reports the time up to which the agent has archived, if it names one. */
-  public boolean flushTo(String store, StoredSet stored, Consumer<Instant> onArchived)
+  public boolean flushTo(String store, StoredSet stored, Consumer<Map<String, String>> onValues)
       throws InterruptedException {
 
     Optional<String> obstacle = obstacle(set, store);
@@ -60,7 +55,7 @@ public record LogFlush(
     String primary = primaryOf(set);
     try {
       if (stored.logArchive()) {
-        await(startFlush(onArchived));
+        await(startFlush(onValues));
         return true;
       }
       BackupSchedule schedule =
@@ -79,7 +74,7 @@ public record LogFlush(
               || stored.backups().stream()
                   .anyMatch(backup -> CatalogCodec.isContinuedByArchive(backup.position()));
       if (isContinuous) {
-        await(startFlush(onArchived));
+        await(startFlush(onValues));
       }
       return isContinuous;
     } catch (KubernetesClientException e) {
@@ -134,14 +129,13 @@ public record LogFlush(
   }
 
   /** Returns the check of the call. Its value is the failure; empty after a success. */
-  private Supplier<Poller.Result<Optional<String>>> startFlush(Consumer<Instant> onArchived) {
+  private Supplier<Poller.Result<Optional<String>>> startFlush(
+      Consumer<Map<String, String>> onValues) {
     GrpcCall created = client.resource(flushCall(set)).create();
     return () -> {
       GrpcCallStatus status =
           Optional.ofNullable(client.resource(created).get()).map(GrpcCall::getStatus).orElse(null);
-      Optional.ofNullable(status)
-          .flatMap(one -> CatalogCodec.logsUntil(one.values()))
-          .ifPresent(onArchived);
+      Optional.ofNullable(status).map(GrpcCallStatus::values).ifPresent(onValues);
       return status == null || !status.ended()
           ? running()
           : ended(

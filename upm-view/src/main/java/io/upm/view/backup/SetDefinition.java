@@ -20,6 +20,7 @@ import io.upm.api.Names;
 import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.operation.DeclaredName;
 import java.net.HttpURLConnection;
@@ -53,6 +54,9 @@ public record SetDefinition(JsonNode tree) {
   private static final String SAFETY = "safety";
 
   private static final String ADOPTED = "adopted";
+
+  /** The kinds in the set's {@link Names#ANNOTATION_OMIT}. */
+  private static final String OMITTED_KINDS = "omittedKinds";
 
   private static final Pattern SECRET_NAME =
       Pattern.compile(
@@ -116,6 +120,9 @@ public record SetDefinition(JsonNode tree) {
         .flatMap(defaults -> defaults.safety().stream())
         .forEach(name -> tree.withArrayProperty(SAFETY).add(name));
     DefaultsAdoption.requested(set).forEach(name -> tree.withArrayProperty(ADOPTED).add(name));
+    OmittedRows.parseKinds(
+            set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_OMIT, ""))
+        .forEach(kind -> tree.withArrayProperty(OMITTED_KINDS).add(kind));
     for (HasMetadata object : declared) {
       JsonNode declaration = JSON.valueToTree(object).path("spec");
       // A database's owner is created by its Database.
@@ -266,6 +273,11 @@ public record SetDefinition(JsonNode tree) {
     }
   }
 
+  /** Returns the kinds of data that the set's owner has allowed a copy to lack. */
+  public List<String> omittedKinds() {
+    return names(OMITTED_KINDS);
+  }
+
   private List<String> names(String field) {
     return tree.path(field).valueStream().map(JsonNode::asText).toList();
   }
@@ -290,6 +302,7 @@ public record SetDefinition(JsonNode tree) {
         .setAll(policies.retain(SpecFields.POLICIES));
     later.safetyDefaults().forEach(merged.putArray(SAFETY)::add);
     later.names(ADOPTED).forEach(merged.putArray(ADOPTED)::add);
+    later.omittedKinds().forEach(merged.putArray(OMITTED_KINDS)::add);
     return new SetDefinition(merged.set(NOT_KEPT, later.tree.get(NOT_KEPT)));
   }
 

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
+import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
@@ -36,6 +38,7 @@ public final class RestorePlanner {
    * @param continueBackups by default, only the replacement of a set that had backups gets them
    * @param copyDeclared by default, only a replacement without a manifest gets the databases and
    *     users
+   * @param omit the kinds of data that a copy may lack
    */
   public record Request(
       String store,
@@ -45,7 +48,20 @@ public final class RestorePlanner {
       Optional<String> storageSize,
       CreatePlanner.Tuning tuning,
       Optional<Boolean> continueBackups,
-      Optional<Boolean> copyDeclared) {}
+      Optional<Boolean> copyDeclared,
+      List<String> omit) {
+    public Request {
+      List<String> kinds =
+          Stream.of(OmittedRows.Kind.values()).map(OmittedRows.Kind::word).toList();
+      for (String kind : omit) {
+        if (!kinds.contains(kind)) {
+          throw new ViewException(
+              ViewException.Kind.INVALID,
+              "A restore can't omit \"%s\". Use %s.".formatted(kind, String.join(" or ", kinds)));
+        }
+      }
+    }
+  }
 
   private final RestoreTarget target;
   private final RestoreSource source;
@@ -87,6 +103,7 @@ public final class RestorePlanner {
     failed.ifPresentOrElse(
         set -> target.addRetry(plan, set, spec.deepCopy().retain(requestedFields(set))),
         () -> plan.write(ObjectWrite.create(UnitSet.class, manifest)));
+    source.omittedRows(target.cluster()).ifPresent(rows -> checkOmittedRows(plan, rows));
     addDeclared(plan);
     warnOfSource(plan);
     if (request.manifest().isEmpty()) {
@@ -144,6 +161,13 @@ public final class RestorePlanner {
             .put("name", target.name())
             .put("namespace", target.cluster().namespace());
     definition.ifPresent(original -> original.addDefaultsTo(metadata));
+    if (isReplacement()
+        && !omittedByOriginal().isEmpty()
+        && !metadata.path("annotations").has(Names.ANNOTATION_OMIT)) {
+      metadata
+          .withObjectProperty("annotations")
+          .put(Names.ANNOTATION_OMIT, String.join(",", omittedByOriginal()));
+    }
     if (!isReplacement() && originalSpec().has("networkPolicy")) {
       fields.putIfAbsent("networkPolicy", originalSpec().get("networkPolicy"));
     }
@@ -293,6 +317,27 @@ public final class RestorePlanner {
       fields.addAll(List.of("backup", "finalBackup"));
     }
     return fields;
+  }
+
+  /**
+   * A lost set's rows are gone anyway, so only a copy is refused. This throws, because a plan's
+   * refusal gives way to a confirmation that doesn't name what is left out.
+   */
+  private void checkOmittedRows(OperationPlan plan, OmittedRows rows) {
+    String kind = rows.kind().word();
+    if (isReplacement() || request.omit().contains(kind) || omittedByOriginal().contains(kind)) {
+      plan.warn("The new set lacks %s.".formatted(rows.describe()));
+      return;
+    }
+    throw new ViewException(
+        ViewException.Kind.REFUSED,
+        ("The copy would lack %s. To keep them, run %s for each table and take a new backup."
+                + " To restore without them, add --omit %s, or annotate the original with %s=%s.")
+            .formatted(rows.describe(), rows.kind().remedy(), kind, Names.ANNOTATION_OMIT, kind));
+  }
+
+  private List<String> omittedByOriginal() {
+    return definition.map(SetDefinition::omittedKinds).orElse(List.of());
   }
 
   private void addDeclared(OperationPlan plan) {

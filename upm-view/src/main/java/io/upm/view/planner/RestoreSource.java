@@ -5,6 +5,7 @@ import io.upm.api.BackupStore;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.Retention;
@@ -25,9 +26,14 @@ import java.util.stream.Stream;
  *
  * @param bucket the store whose bucket the backups were read from; empty for Backup objects
  * @param original the set of that name in the namespace, if the restore may take its spec
+ * @param omittedByLogs what the original reported when it archived its newest logs
  */
 public record RestoreSource(
-    StoredSet set, RestoreChoice choice, Optional<BackupStore> bucket, Optional<UnitSet> original) {
+    StoredSet set,
+    RestoreChoice choice,
+    Optional<BackupStore> bucket,
+    Optional<UnitSet> original,
+    Optional<OmittedRows> omittedByLogs) {
   private static final int DEFAULT_DAYS = 14;
 
   /**
@@ -39,6 +45,25 @@ public record RestoreSource(
         definitionOf(cluster, policySource(cluster)).filter(SetDefinition::recordsPolicies);
     return definitionOf(cluster, choice.base())
         .map(stored -> newest.map(stored::withPoliciesOf).orElse(stored));
+  }
+
+  /**
+   * Returns the rows that the restored set will lack. A manifest has no names, but its Backup has.
+   */
+  Optional<OmittedRows> omittedRows(NamespaceReader cluster) {
+    StoredBackup base = choice.base();
+    return omittedByLogs
+        .or(() -> OmittedRows.from(base.position()))
+        .map(rows -> rows.names().isEmpty() ? omittedByObject(cluster, base).orElse(rows) : rows);
+  }
+
+  private static Optional<OmittedRows> omittedByObject(NamespaceReader cluster, StoredBackup base) {
+    return NamespaceReader.ifReadable(() -> cluster.list(Backup.class, Map.of())).stream()
+        .flatMap(List::stream)
+        .flatMap(backup -> Stream.ofNullable(backup.getStatus()))
+        .filter(status -> base.location().equals(status.location()))
+        .flatMap(status -> OmittedRows.from(status.values()).stream())
+        .findFirst();
   }
 
   /** Returns the backup whose policies a replacement gets. */

@@ -77,7 +77,12 @@ public final class StatusAssembly {
         CallRows.of(snapshot.related().calls()),
         BackupRows.of(snapshot.related().backups()),
         stoppedState().isEmpty()
-            ? Stream.concat(concerns().stream(), UnsafeDefaultConcerns.of(snapshot)).toList()
+            ? Stream.of(
+                    concerns().stream(),
+                    UnsafeDefaultConcerns.of(snapshot),
+                    OmittedRowsConcern.of(snapshot).stream())
+                .flatMap(each -> each)
+                .toList()
             : concernsWhileStopped(),
         Stream.of(warnings().stream(), oomKills(), unknownValues()).flatMap(each -> each).toList(),
         connectionSecrets(),

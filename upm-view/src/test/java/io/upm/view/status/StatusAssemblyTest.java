@@ -375,6 +375,36 @@ class StatusAssemblyTest {
   }
 
   @Test
+  void aBackupWithoutSomeRowsIsAProblemUntilTheSetNamesTheirKind() {
+    Backup backup =
+        Serialization.unmarshal(
+            """
+            metadata: {name: night, namespace: shop, creationTimestamp: "2026-11-22T02:00:00Z"}
+            spec: {unitSet: orders, type: mysql, action: physical-backup}
+            status:
+              phase: Succeeded
+              completionTime: "2026-11-22T02:01:00Z"
+              values: {emptyMemoryTables: "1", emptyTableNames: shop.carts}
+            """,
+            Backup.class);
+    Snapshot snapshot = Snapshots.withBackup(Snapshots.healthy(), backup);
+    var metadata = snapshot.set().orElseThrow().getMetadata();
+    metadata.setAnnotations(Map.of("upm.io/omit", "other"));
+
+    StatusView view = StatusAssembly.assemble(snapshot);
+
+    assertThat(view.concerns())
+        .extracting(Concern::message)
+        .containsExactly(
+            "A restore of the newest backup, night, would lack the rows of 1 MEMORY table (shop.carts).");
+    assertThat(view.concerns().getFirst().advice()).endsWith(" upm.io/omit=other,memory-rows");
+    assertThat(view.readyDespiteWarnings()).isTrue();
+
+    metadata.setAnnotations(Map.of("upm.io/omit", "other, memory-rows"));
+    assertThat(StatusAssembly.assemble(snapshot).concerns()).isEmpty();
+  }
+
+  @Test
   void warnsOfABucketsHarmfulRulesOnly() {
     BackupStore store =
         Serialization.unmarshal(

@@ -18,11 +18,13 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.records.recovery.Accident;
 import io.upm.records.standby.SetHistory;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
+import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.RestorePlanner;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,6 +55,7 @@ public final class RestoreRequest {
   private final Optional<Accident> accident;
   private String until;
   private Optional<UnitSet> failed = Optional.empty();
+  private Optional<OmittedRows> omittedByLogs = Optional.empty();
 
   public RestoreRequest(
       UserCluster cluster, EngineCatalog engines, BucketReads buckets, ApiCall call) {
@@ -71,6 +75,7 @@ public final class RestoreRequest {
             "storageSize",
             "continueBackups",
             "copyDeclared",
+            "omit",
             "memory",
             "parameters");
     this.name = ResourcePath.newName(fields, "name", ResourcePath.MAX_NAME_LENGTH);
@@ -154,7 +159,7 @@ public final class RestoreRequest {
               before.live().orElseThrow(),
               new PrintWriter(Writer.nullWriter()),
               warnings::add)
-          .flushTo(store, stored, this::fixLatest);
+          .flushTo(store, stored, this::onFlushResult);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ApiProblem.conflict("The hub is shutting down, so the restore was not started.");
@@ -168,6 +173,11 @@ public final class RestoreRequest {
     PlannedChange change = plan(backups, backups.storedSet());
     warnings.forEach(change::warn);
     return change;
+  }
+
+  private void onFlushResult(Map<String, String> values) {
+    CatalogCodec.logsUntil(values).ifPresent(this::fixLatest);
+    omittedByLogs = OmittedRows.from(values);
   }
 
   /** The archive keeps growing, and all units of the new set must restore the same. */
@@ -199,7 +209,7 @@ public final class RestoreRequest {
 
   private PlannedChange planFromBucket(StoredSet stored, String store, Optional<UnitSet> original) {
     Optional<BackupStore> bucket = Optional.of(cluster.require(BackupStore.class, project, store));
-    var source = new RestoreSource(stored, choose(stored), bucket, original);
+    var source = new RestoreSource(stored, choose(stored), bucket, original, omittedByLogs);
     PlannedChange change = describe(source, store, fields.flag("copyDeclared"));
     bucket.flatMap(one -> one.getSpec().asOfWarning(Instant.now())).ifPresent(change::warn);
     stored
@@ -216,7 +226,9 @@ public final class RestoreRequest {
             .findFirst()
             .map(one -> one.getSpec().store())
             .orElse("");
-    var source = new RestoreSource(stored, choice, /* bucket= */ Optional.empty(), backups.live());
+    var source =
+        new RestoreSource(
+            stored, choice, /* bucket= */ Optional.empty(), backups.live(), omittedByLogs);
     return describe(source, store, Optional.of(copiesDeclared()));
   }
 
@@ -234,7 +246,8 @@ public final class RestoreRequest {
                 /* cpu= */ Optional.empty(),
                 fields.textMap("parameters")),
             fields.flag("continueBackups"),
-            copyDeclared);
+            copyDeclared,
+            fields.texts("omit"));
     var planner =
         new RestorePlanner(
             target,
@@ -294,6 +307,7 @@ public final class RestoreRequest {
         .option("--before", accident.map(Accident::transaction))
         .option("--units", fields.text("units"))
         .option("--storage-size", NewSetRequest.size(fields, "storageSize"))
+        .option("--omit", fields.texts("omit").stream().reduce((first, next) -> first + "," + next))
         .flag("--copy-declared", copiesDeclared())
         .flag("--continue-backups", fields.flag("continueBackups").orElse(false))
         .flag("--continue-backups=false", !fields.flag("continueBackups").orElse(true))

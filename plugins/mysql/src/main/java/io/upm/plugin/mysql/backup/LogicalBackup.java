@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.DisabledEvents;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.FormField;
@@ -110,7 +111,14 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
               BinlogArchiver.markIfContinued(facts.known(), backup, context.instance()));
       position.putAll(
           FileWork.get("the dump's files can't be written", () -> dump.storeIn(backup)));
+      // The dump of one database is loaded into a running server, which keeps the rows.
+      Optional<OmittedRows> omitted =
+          part.isPresent()
+              ? Optional.empty()
+              : Optional.of(LocalMysql.query(context, MemoryTables::find));
+      omitted.ifPresent(rows -> position.putAll(rows.manifestValues()));
       backup.publish(idle.addTo(position));
+      omitted.ifPresent(rows -> position.putAll(rows.resultValues()));
       return backup.result(
           "backup %s is complete%s%s%s"
               .formatted(
@@ -120,7 +128,8 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
                       ? "; it lacks the prepared transactions that XA RECOVER lists, so take another one when they have ended"
                       : "",
                   limits.stream().map("; "::concat).collect(Collectors.joining())
-                      + StoredDump.describeOmitted(position)),
+                      + StoredDump.describeOmitted(position)
+                      + omitted.map(MemoryTables::describeLoss).orElse("")),
           position);
     }
   }

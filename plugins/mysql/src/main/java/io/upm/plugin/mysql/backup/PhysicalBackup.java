@@ -14,6 +14,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.clone.CloneRules;
 import io.upm.plugin.mysql.clone.LocalClone;
 import io.upm.plugin.mysql.event.DisabledEvents;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -81,7 +83,7 @@ public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> 
         copied -> context.progress(new Progress(Math.min(copied, bytes), 2 * bytes, "copying")));
     // Check again, because a table that can't be cloned may have been created meanwhile.
     LocalMysql.query(context, LocalClone::bytes);
-    String loss = LocalMysql.query(context, MemoryTables::describeLoss);
+    OmittedRows omitted = LocalMysql.query(context, MemoryTables::find);
     Map<String, String> position =
         Map.of(
             LogicalBackup.GTID_SET,
@@ -96,8 +98,13 @@ public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> 
         packed ->
             context.progress(
                 new Progress(bytes + packed, bytes + Math.max(bytes, packed), "uploading")));
-    position = BinlogArchiver.markIfContinued(position, backup, context.instance());
-    backup.publish(disabledEvents.addTo(position), ended);
-    return backup.result("backup %s is complete%s".formatted(backup.place(), loss), position);
+    var values =
+        new HashMap<>(BinlogArchiver.markIfContinued(position, backup, context.instance()));
+    values.putAll(omitted.manifestValues());
+    backup.publish(disabledEvents.addTo(values), ended);
+    values.putAll(omitted.resultValues());
+    return backup.result(
+        "backup %s is complete%s".formatted(backup.place(), MemoryTables.describeLoss(omitted)),
+        values);
   }
 }

@@ -140,7 +140,8 @@ class DatabaseBackupIT {
       Thread.startVirtualThread(writer);
       await().until(() -> !unit.value("SELECT COUNT(*) FROM shop.of_MEMORY").equals("0"));
       String part = place(backUp(null, "shop", null));
-      String full = place(backUp(null, null, null));
+      var whole = backUp(null, null, null);
+      String full = place(whole);
       stop.set(true);
       writer.get();
 
@@ -151,6 +152,8 @@ class DatabaseBackupIT {
           .run(new MysqlRestore.Parameters(full, null, null, "true", null), context());
       unit.start();
       assertOneMoment("shop", List.of("InnoDB", "MyISAM", "CSV", "ARCHIVE"));
+      assertThat(unit.value("SELECT COUNT(*) FROM shop.of_MEMORY")).isEqualTo("0");
+      assertThat(whole.values()).containsEntry("emptyTableNames", "shop.of_MEMORY");
     }
   }
 

@@ -133,6 +133,21 @@ class PhysicalBackupIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("oldest")
+  void recordsTheMemoryTablesWhoseRowsItLacks(String image) {
+    try (MysqlUnit unit = MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0))) {
+      assertThat(backUp(unit, null).values()).doesNotContainKey("emptyMemoryTables");
+
+      unit.run("CREATE DATABASE shop");
+      unit.run("CREATE TABLE shop.carts (n INT PRIMARY KEY) ENGINE = MEMORY");
+
+      assertThat(backUp(unit, null).values())
+          .containsEntry("emptyMemoryTables", "1")
+          .containsEntry("emptyTableNames", "shop.carts");
+    }
+  }
+
   private void nothingIsTouchedByWhatCantBeRead(MysqlUnit unit, String place) throws IOException {
     List<Path> there = content(unit);
     Path object = server.file(place, "data.tar");

@@ -249,7 +249,7 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
       if (!generation.equals(ArchiveGeneration.of(PostgresLayout.of(context.instance()).data()))) {
         throw PluginException.retryable("a new WAL archive was started during the backup", null);
       }
-      position.putAll(unlogged.values());
+      position.putAll(unlogged.rows().manifestValues());
       backup.publish(position);
       position.put("backupType", base.isPresent() ? "incremental" : "full");
       position.put("archive", archiveLocation(generation));

@@ -13,6 +13,7 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -57,7 +58,10 @@ public final class FlushWal implements AgentAction<FlushWal.Parameters> {
       }
       PrivateRecovery.pause();
     }
-    return new ActionResult("the WAL is archived up to the file " + file, Map.of("walFile", file));
+    var values = new HashMap<>(Map.of("walFile", file));
+    // A restore follows, and the base backup doesn't know of tables that were created after it.
+    values.putAll(UnloggedTables.find(_ -> true, context).rows().resultValues());
+    return new ActionResult("the WAL is archived up to the file " + file, values);
   }
 
   /** Returns the name of the file. */

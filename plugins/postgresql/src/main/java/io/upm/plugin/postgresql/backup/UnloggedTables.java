@@ -6,6 +6,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import java.nio.file.Files;
@@ -27,9 +28,6 @@ import java.util.stream.Stream;
  * @param names qualified with the database
  */
 record UnloggedTables(List<String> names) {
-  /** The key of their number, in a result and in a manifest. */
-  static final String COUNT = "emptyUnloggedTables";
-
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String DATABASES =
       "SELECT oid, datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY 2";
@@ -73,9 +71,8 @@ record UnloggedTables(List<String> names) {
         });
   }
 
-  /** Returns the values for a manifest, which isn't encrypted and so gets no names. */
-  Map<String, String> values() {
-    return names.isEmpty() ? Map.of() : Map.of(COUNT, Integer.toString(names.size()));
+  OmittedRows rows() {
+    return new OmittedRows(OmittedRows.Kind.UNLOGGED, names.size(), ImportFindings.list(names));
   }
 
   ActionResult addTo(ActionResult backup) {
@@ -83,7 +80,7 @@ record UnloggedTables(List<String> names) {
       return backup;
     }
     var values = new HashMap<>(backup.values());
-    values.putAll(values());
+    values.putAll(rows().resultValues());
     return new ActionResult(
         "%s; it lacks the rows of these unlogged tables, which only a logical-backup of the primary has: %s"
             .formatted(backup.message(), ImportFindings.list(names)),
@@ -92,8 +89,8 @@ record UnloggedTables(List<String> names) {
 
   /** Returns a clause for the result of a restore, or nothing. */
   static String describeLoss(Map<String, String> manifestValues) {
-    return manifestValues.containsKey(COUNT)
-        ? "; its unlogged tables (%s) are empty".formatted(manifestValues.get(COUNT))
-        : "";
+    return OmittedRows.from(manifestValues)
+        .map(rows -> "; its unlogged tables (%d) are empty".formatted(rows.tables()))
+        .orElse("");
   }
 }

@@ -51,6 +51,24 @@ class PostgresPointInTimeIT {
 
   @ParameterizedTest
   @MethodSource("images")
+  void flushNamesUnloggedTablesThatNoBackupKnows(String image) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
+      PostgresUnit source = bench.archiving(bench.unit()).start();
+      assertThat(source.run(FlushWal.NAME, new FlushWal.Parameters()).values())
+          .containsOnlyKeys("walFile");
+
+      source.sql("CREATE UNLOGGED TABLE t AS SELECT 1 AS n");
+
+      Map<String, String> omitted =
+          Map.of("emptyUnloggedTables", "1", "emptyTableNames", "postgres.public.t");
+      assertThat(source.run(FlushWal.NAME, new FlushWal.Parameters()).values())
+          .containsAllEntriesOf(omitted);
+      assertThat(bench.backUp(source, "full")).containsAllEntriesOf(omitted);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
   void restoreEndsAtItsTargetOrLeavesTheDataAlone(String image) throws Exception {
     try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();

@@ -1,11 +1,14 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.mysql.backup.MemoryTables;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -32,7 +35,9 @@ public record FlushBinlogs(Supplier<BinlogArchiver> archiver)
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     Instant until = archiver.get().flush(context.instance());
-    return new ActionResult(
-        "the binary logs are archived up to " + until, Map.of(CatalogKeys.UNTIL, until.toString()));
+    var values = new HashMap<>(Map.of(CatalogKeys.UNTIL, until.toString()));
+    // A restore follows, and the base backup doesn't know of tables that were created after it.
+    values.putAll(LocalMysql.query(context, MemoryTables::find).resultValues());
+    return new ActionResult("the binary logs are archived up to " + until, values);
   }
 }

@@ -1,0 +1,60 @@
+package io.upm.view.status;
+
+import io.upm.api.BackupStoreStatus;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.records.catalog.OmittedRows;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView.Concern;
+import io.upm.view.advice.ProblemFinder.Subject;
+import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.StoredBackup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The problem of a set whose newest backup lacks the rows of non-durable tables. Backups go on,
+ * because they protect everything else, so it stays until the user accepts the loss.
+ */
+final class OmittedRowsConcern {
+  private OmittedRowsConcern() {}
+
+  static Optional<Concern> of(Snapshot snapshot) {
+    return snapshot.related().backups().stream()
+        .flatMap(backup -> CatalogCodec.fromObject(backup).stream())
+        .filter(StoredBackup::startsSet)
+        .max(Comparator.comparing(StoredBackup::time))
+        .flatMap(newest -> snapshot.set().flatMap(set -> of(set, newest)));
+  }
+
+  private static Optional<Concern> of(UnitSet set, StoredBackup newest) {
+    Optional<OmittedRows> omitted = OmittedRows.from(newest.position());
+    var kinds =
+        new ArrayList<>(
+            OmittedRows.parseKinds(
+                set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_OMIT, "")));
+    if (omitted.isEmpty() || kinds.contains(omitted.get().kind().word())) {
+      return Optional.empty();
+    }
+    OmittedRows rows = omitted.get();
+    kinds.add(rows.kind().word());
+    return Optional.of(
+        new Concern(
+            Subject.of(set).displayName(),
+            /* condition= */ "",
+            BackupStoreStatus.NOT_CHOSEN,
+            "A restore of the newest backup, %s, would lack %s."
+                .formatted(newest.id(), rows.describe()),
+            /* since= */ null,
+            /* deadline= */ null,
+            ("To keep these rows, run %s for each table and take a new backup. To accept that copies and"
+                    + " moves lack them, run: kubectl annotate --overwrite unitset %s -n %s %s=%s")
+                .formatted(
+                    rows.kind().remedy(),
+                    set.getMetadata().getName(),
+                    set.getMetadata().getNamespace(),
+                    Names.ANNOTATION_OMIT,
+                    String.join(",", kinds))));
+  }
+}
