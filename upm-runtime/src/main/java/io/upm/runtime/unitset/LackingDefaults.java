@@ -1,9 +1,9 @@
 package io.upm.runtime.unitset;
 
-import io.upm.api.DefaultsAdoption;
-import io.upm.api.Conditions;
 import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.DefaultsAdoption;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -73,9 +73,12 @@ final class LackingDefaults {
           if (isLacking(row)) {
             rows.put(row.name(), row.risk() + " After the adoption: " + describe(row));
           } else if (table.gets(row) && awaitsRestart(row)) {
-            rows.put(row.name(), row.risk() + " It is adopted, and waits for a restart: " + row.description());
+            rows.put(
+                row.name(),
+                row.risk() + " It is adopted, and waits for a restart: " + row.description());
           } else if (isRefused(row)) {
-            rows.put(row.name(), row.risk() + " It is adopted, but a unit refuses its configuration.");
+            rows.put(
+                row.name(), row.risk() + " It is adopted, but a unit refuses its configuration.");
           }
         });
     if (units.stream().anyMatch(UnmaskedOutput::isReported)) {
@@ -141,7 +144,8 @@ final class LackingDefaults {
         && scope.areStated(row, set.getSpec().parameters())
         && units.stream()
             .flatMap(unit -> Stream.ofNullable(unit.getStatus()))
-            .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.CONFIG_APPLIED).stream())
+            .flatMap(status ->
+                Conditions.find(status.conditions(), ConditionTypes.CONFIG_APPLIED).stream())
             .anyMatch(condition -> "Refused".equals(condition.getReason()));
   }
 

@@ -45,7 +45,8 @@ class SafetyDefaultsTest {
 
     assertThat(CanonicalJson.hash(world.units)).isEqualTo(before);
     assertThat(unsafe().orElseThrow().message())
-        .isEqualTo("Limit: Anyone can link. After the adoption: It refuses further links. It sets max_links=7.");
+        .isEqualTo(
+            "Limit: Anyone can link. After the adoption: It refuses further links. It sets max_links=7.");
 
     annotate(Names.ANNOTATION_ADOPT_DEFAULTS, "limit");
     annotate(Names.ANNOTATION_ADOPT_DEFAULTS, "");
@@ -57,7 +58,9 @@ class SafetyDefaultsTest {
   @Test
   void anAdoptionThatAUnitRefusesLeavesTheSetUnsafe() {
     world.run();
-    world.engine.revise(new RevisedDefault("Buffer", "It is safer.", Map.of("buffer", "2M")).preventing("It leaks."));
+    world.engine.revise(
+        new RevisedDefault("Buffer", "It is safer.", Map.of("buffer", "2M"))
+            .preventing("It leaks."));
     world.refusing.add("db-1");
 
     annotate(Names.ANNOTATION_ADOPT_DEFAULTS, "Buffer");
