@@ -40,7 +40,8 @@ spec:
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
-metadata: {name: stock}
+# Several units need a mode, also if a topology object follows.
+metadata: {name: stock, labels: {upm.api/service.arch.mode: rpl_sync}}
 spec:
   type: postgresql
   version: "15.12"
