@@ -67,7 +67,8 @@ class RedisLostVolumesIT {
       int units = mode.equals("standalone") ? 1 : 2;
       String[] names =
           IntStream.range(0, units).mapToObj(at -> SET + "-" + at).toArray(String[]::new);
-      create(cluster, units, "topology: {mode: %s}".formatted(mode));
+      String field = units == 1 ? "env: [{name: ARCH_MODE, value: %s}]" : "topology: {mode: %s}";
+      create(cluster, units, field.formatted(mode));
       upm.connect("SET %s kept\n".formatted(KEY), SET).expect(0);
 
       deleteUnitsAndPvcs(cluster, names);
