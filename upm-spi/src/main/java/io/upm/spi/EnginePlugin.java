@@ -151,6 +151,28 @@ public interface EnginePlugin {
   }
 
   /**
+   * Whether a change of the version converts the data, so that the previous version can't open them
+   * afterwards. The host then backs up the set first, or needs the user's consent if it has no
+   * backups. By default that is so if the way back has a {@linkplain #versionObstacle obstacle}.
+   *
+   * @param from a version that {@link EngineDescriptor#serves(EngineVersion)}, as is {@code to}
+   */
+  default boolean isIrreversibleUpgrade(EngineVersion from, EngineVersion to) {
+    return versionObstacle(to, from).isPresent();
+  }
+
+  /**
+   * Whether a replica in this mode is re-cloned from its primary if its {@linkplain
+   * EngineLifecycle#dataVersion data} are too new for its version. The host then accepts the revert
+   * of an upgrade for as long as the primary's data are not converted.
+   *
+   * @param mode {@code spec.topology.mode}
+   */
+  default boolean reclonesConvertedUnits(String mode) {
+    return false;
+  }
+
+  /**
    * Returns the {@code spec.edition} that a version belongs to, for an edition with its own
    * versions and images. The host then requires that edition, and doesn't add it to the image's
    * tag.

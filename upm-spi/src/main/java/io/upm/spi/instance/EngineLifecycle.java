@@ -2,6 +2,7 @@ package io.upm.spi.instance;
 
 import io.upm.spi.PluginException;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.metric.EngineMetrics;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,35 @@ public interface EngineLifecycle extends AutoCloseable {
    * argument, or it isn't checked.
    */
   default Optional<ProcessSpec> checkConfig(Instance instance, java.nio.file.Path candidate) {
+    return Optional.empty();
+  }
+
+  /**
+   * Checks with the programs of another image that an instance could start with it. The host calls
+   * this in a Pod of its own, while the instance's server still runs with the previous image.
+   *
+   * <p>That Pod has the target image and the instance's Secrets, and its volumes are empty scratch
+   * space. The rendered configuration is active there, and has passed {@link #checkConfig}. The
+   * running server is reachable at {@link Instance.Identity#host}, unless it is down, and must not
+   * be changed. Checks that don't need the target's programs belong in {@link
+   * io.upm.spi.action.UpgradeActions#CHECK}.
+   *
+   * @param instance the instance as it will be after the upgrade
+   * @param from the version that it has now; the same if only the image changes
+   * @throws PluginException of kind USER with the obstacle and its remedy
+   */
+  default void checkUpgrade(Instance instance, EngineVersion from) {}
+
+  /**
+   * Returns the oldest version that can open the data as they are on the volume; empty without
+   * data. It must count a conversion that has begun. The host refuses an older {@code
+   * spec.version}, and returns a unit that can't start to its previous version only if that is not
+   * older.
+   *
+   * <p>It is called every few seconds, concurrently with all other calls, and also while the engine
+   * is down. So it must read only a few small files.
+   */
+  default Optional<EngineVersion> dataVersion(Instance instance) {
     return Optional.empty();
   }
 
