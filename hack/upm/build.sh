@@ -189,9 +189,6 @@ build_images() {
   local name arguments
   for name in "$@"; do
     arguments=("$name")
-    # A major upgrade runs the old version's programs from another folder. Debian's programs can do that, as the official image's can;
-    # conda-forge's can't.
-    if [[ $name == postgresql-debian ]]; then arguments=(--packages "postgresql-15,libnss-wrapper" --name postgres); fi
     if [[ $name =~ ^(runtime|hub)$ && -n ${SKIP_TRAINING:-} ]]; then arguments+=(--untrained); fi
     "$REPO/images/build" "${arguments[@]}" | tail -n 1 >"$LOGS/$name.archive"
     [[ -s $LOGS/$name.archive ]] || die "images/build $name printed no path"

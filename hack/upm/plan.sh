@@ -116,7 +116,7 @@ servers_changed_since() {
   local image files=() newest
   # An earlier pass may have skipped these tests, or used another ProxySQL.
   if [[ $2 == */Proxysql* && -n ${PROXYSQL:-}${PROXYSQL_IMAGE:-} ]]; then return; fi
-  for image in $(images_of "$2"); do files+=("$UPM_CACHE/images/${image/postgresql-debian/postgres}"-????????????????.tar); done
+  for image in $(images_of "$2"); do files+=("$UPM_CACHE/images/$image"-????????????????.tar); done
   ((${#files[@]})) || return 1
   if runs_in_containers "$2"; then files+=(/var/lib/dpkg/info/{podman,runc}.list); else files+=(/var/lib/dpkg/info/{containerd,runc}.list); fi
   newest=$(stat -c %W "${files[@]}" 2>/dev/null | sort -n | tail -n 1) || true

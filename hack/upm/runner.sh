@@ -256,7 +256,6 @@ test_maven() {
   if [[ $SUITE == hub ]] || ((HUB)); then use_hub_test_tools; fi
   if [[ $SUITE == cli ]]; then PATH=$KUBERNETES_DIR:$PATH; fi
   export_image_version UPM_MYSQL_NEWEST mysql-9.7
-  export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
     UPM_CLIENT_TOOLS=$CLIENT_TOOLS_DIR/run UPM_AZURITE=$AZURITE_DIR/azurite UPM_MINIO_SERVER=$MINIO_DIR/bin/minio maven "-Dupm.test.flags=$(huge_pages_flag)" "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \

@@ -3,11 +3,15 @@
 #
 # 17 has the official image's base and packaging, which are Debian 13's, and also pgvector. A Debian release has only one major version, so
 # the others are conda-forge's programs on the same base. A major upgrade runs the old programs in the new image, whose glibc can't be older.
+#
+# 17.12 stores a column option that 18.6 doesn't know, so conda-forge's 17.10 is there for an upgrade from 17.
 
 POSTGRESQL_DEBIAN_SUITE=trixie
-declare -A POSTGRESQL_CONDA_VERSIONS=([15]=15.18 [16]=16.14 [18]=18.6)
+declare -A POSTGRESQL_CONDA_VERSIONS=([15]=15.18 [16]=16.14 [17.10]=17.10 [18]=18.6)
+# The length of the prefix that conda-forge's packages are compiled for.
+CONDA_PREFIX_LENGTH=255
 
-# build_postgresql MAJOR
+# build_postgresql MAJOR|VERSION
 build_postgresql() {
   local digest
   digest=$(fingerprint "$IMAGES"/postgresql/{build.sh,Containerfile} "$IMAGES"/lib/{rootfs,image}.sh)
@@ -32,14 +36,18 @@ make_debian_postgresql() {
   write_postgresql_image "$work" "$(upstream_version "$version")"
 }
 
-# make_conda_postgresql WORK SYSTEM_ARCHIVE MAJOR
+# make_conda_postgresql WORK SYSTEM_ARCHIVE MAJOR|VERSION
 make_conda_postgresql() {
-  local work=$1 system=$2 home=usr/lib/postgresql/$3 version=${POSTGRESQL_CONDA_VERSIONS[$3]}
+  local work=$1 system=$2 home=usr/lib/postgresql/${3%.*} version=${POSTGRESQL_CONDA_VERSIONS[$3]} prefix
   need micromamba
   once "$system" make_conda_postgresql_system
   mkdir "$work/context"
   ln "$system" "$work/context/root.tar"
-  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$work/programs/$home" --relocate-prefix "/$home" -c conda-forge --override-channels \
+  # A major upgrade runs a copy of the programs, which find their files relative to themselves. The compiler has built the prefix's length
+  # into that search, so slashes pad this prefix to the same length.
+  prefix=/$home
+  while ((${#prefix} < CONDA_PREFIX_LENGTH)); do prefix+=/; done
+  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$work/programs/$home" --relocate-prefix "$prefix" -c conda-forge --override-channels \
     "postgresql=$version" >&2
   (cd "$work/programs/$home" && rm -rf conda-meta include sbin lib/{*.a,pgxs,pkgconfig,cmake} share/{doc,gtk-doc,info,locale,man,terminfo})
   write_postgresql_image "$work" "$version"

@@ -28,7 +28,8 @@ stand_in_series_values() {
   stand_ins | awk '
     { sub(/:.*/, ":{version}", $2)
       for (e = split($3, engines, ","); e; e--)
-        for (s = split($4, series, ","); s; s--) lines[engines[e]] = lines[engines[e]] sprintf("    \"%s\": \"upm.local/%s\"\n", series[s], $2) }
+        for (s = split($4, series, ","); s; s--)
+          if (!seen[engines[e], series[s]]++) lines[engines[e]] = lines[engines[e]] sprintf("    \"%s\": \"upm.local/%s\"\n", series[s], $2) }
     END { print "imageOverrides:"; for (engine in lines) printf "  %s:\n%s", engine, lines[engine] }'
 }
 

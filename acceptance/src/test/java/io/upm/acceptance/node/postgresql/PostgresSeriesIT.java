@@ -18,16 +18,15 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("side-by-side")
 @Tag("postgresql")
-@Tag("postgresql-debian")
+@Tag("postgresql-15")
 class PostgresSeriesIT {
   private static final String SET = "books";
-  private static final String FORMER =
-      System.getenv().getOrDefault("UPM_POSTGRESQL_DEBIAN", "15.18");
+  private static final String FORMER = "15.18";
   private static final String LATER = "17.12";
   private static final String OTHER_IMAGE = "upm.local/postgres-renamed:" + LATER;
   private static final String DATA = "/DATA_MOUNT/data";
   private static final String NAMES =
-      "CREATE TABLE names (name text PRIMARY KEY, english text COLLATE \"en-x-icu\" UNIQUE)";
+      "CREATE TABLE names (name text PRIMARY KEY, english text COLLATE \"en_US\" UNIQUE)";
   private static final String MANIFESTS =
       """
       apiVersion: v1
@@ -37,7 +36,9 @@ class PostgresSeriesIT {
       ---
       apiVersion: upm.syntropycloud.io/v1alpha2
       kind: UnitSet
-      metadata: {name: books}
+      metadata:
+        name: books
+        annotations: {upm.io/allow-irreversible-upgrade: "17.12"}
       spec:
         type: postgresql
         version: "%s"

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.upgrade;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
@@ -89,7 +87,6 @@ class PostgresUpgradeIT {
     former.sql("CREATE TABLE hooks (run regproc)");
     former.kill();
     move(former, later);
-    leadToCopy(former, later);
     assertThatThrownBy(later::launch)
         .hasMessageContainingAll("public.hooks.run", "Revert spec.version");
     move(later, former);
@@ -111,16 +108,6 @@ class PostgresUpgradeIT {
     move(later, former);
     assertThatThrownBy(former::launch)
         .hasMessageContaining("can't read. Set spec.version to a release of");
-  }
-
-  /**
-   * conda-forge's programs find their files only where they were installed, because their compiler
-   * fixed the length of its own prefix in make_relative_path. Debian's programs are relocatable.
-   */
-  private static void leadToCopy(PostgresUnit former, PostgresUnit later) {
-    Path home = requireNonNull(PostgresPrograms.of(former.instance()).folder().getParent());
-    Path copy = requireNonNull(new UpgradePreparation(later.instance()).programs().getParent());
-    later.box().exec("0:0", List.of("ln", "-s", copy.toString(), home.toString()));
   }
 
   private static void isUpgraded(PostgresUnit later) throws SQLException {
@@ -152,7 +139,6 @@ class PostgresUpgradeIT {
     prepare(old, to);
     old.stop();
     move(old, upgraded);
-    leadToCopy(old, upgraded);
 
     assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start()))
         .containsExactlyElementsOf(original);
@@ -168,7 +154,6 @@ class PostgresUpgradeIT {
     PostgresAwkwardDatabase.run("constants", old);
     old.stop();
     move(old, upgraded);
-    leadToCopy(old, upgraded);
 
     assertThatThrownBy(upgraded::launch)
         .hasMessageContainingAll("column computed", "trustOwners", "Revert spec.version");
@@ -274,7 +259,6 @@ class PostgresUpgradeIT {
     move(left, stale);
     move(former, primary);
     move(set.getLast(), standby);
-    leadToCopy(former, primary);
     set.clear();
     assertThatThrownBy(primary::launch).hasMessageContaining("still the primary");
     set.addAll(List.of(primary, standby));
