@@ -4415,7 +4415,7 @@ spec:
                     type: string
                 type: object
               conditions:
-                description: "Ready: the engine serves clients. EngineRunning: its process is running. AgentConnected: its agent is connected. PluginAvailable: the runtime has a plugin for it. ConfigApplied: its configuration is in effect. CredentialsApplied: the engine accepts the passwords of a changed Secret. Updated: the Pod matches the template."
+                description: "Ready: the engine serves clients. EngineRunning: its process is running. AgentConnected: its agent is connected. PluginAvailable: the runtime has a plugin for it. ConfigApplied: its configuration is in effect. CredentialsApplied: the engine accepts the passwords of a changed Secret. Updated: the Pod matches the template. StartFailed: only present while a new template fails to start."
                 items:
                   properties:
                     lastTransitionTime:
@@ -4466,11 +4466,14 @@ spec:
               dataClaim:
                 description: "Identifies the unit's data: the UID of its PVC, plus a counter if data loss was accepted on that PVC before. Absent if the unit's topology handles lost volumes. While it is set, the unit starts on an empty volume only if another unit has its data, or if you accept the data loss."
                 type: string
+              dataVersion:
+                description: "The oldest version that can open the unit's data, if its plugin reports that. An older spec.version is refused, unless the unit can be re-cloned."
+                type: string
               engineStarts:
                 description: Number of engine starts since its container started.
                 type: integer
               failureCause:
-                description: "Machine-readable cause why the engine isn't running. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't write to the data volume. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. Absent for other causes."
+                description: "Machine-readable cause why the engine isn't running. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't write to the data volume. StartRefused: its configuration or its data were refused. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. Absent for other causes."
                 type: string
               hostIP:
                 description: Address of that node.

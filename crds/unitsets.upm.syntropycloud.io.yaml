@@ -3287,6 +3287,80 @@ spec:
               units:
                 description: Number of existing units.
                 type: integer
+              upgrade:
+                description: The check and the backup that come before the units get the spec's version or image.
+                properties:
+                  backup:
+                    description: The Backup that was taken before the upgrade.
+                    type: string
+                  checkedAt:
+                    description: When the last check or backup ended.
+                    type: string
+                  image:
+                    description: The target image.
+                    type: string
+                  inputs:
+                    description: Hash of the Pod template and the parameters that are checked.
+                    type: string
+                  irreversible:
+                    description: Whether the previous version can't open the data afterwards.
+                    type: boolean
+                  message:
+                    description: "What is awaited, why it has failed, or what the check has noticed."
+                    type: string
+                  phase:
+                    description: "Checking: the check runs. Failed: the check or the backup has failed. NeedsConsent: the upgrade is irreversible, and the set has no spec.backup. BackingUp: the backup before an irreversible upgrade runs. Passed: the rollout may go on."
+                    enum:
+                    - BackingUp
+                    - Checking
+                    - Failed
+                    - NeedsConsent
+                    - Passed
+                    type: string
+                  request:
+                    description: The id in the annotation upm.io/check-upgrade that this answers.
+                    type: string
+                  version:
+                    description: The target version.
+                    type: string
+                type: object
+              upgradeCheck:
+                description: The last check that the annotation upm.io/check-upgrade has requested.
+                properties:
+                  backup:
+                    description: The Backup that was taken before the upgrade.
+                    type: string
+                  checkedAt:
+                    description: When the last check or backup ended.
+                    type: string
+                  image:
+                    description: The target image.
+                    type: string
+                  inputs:
+                    description: Hash of the Pod template and the parameters that are checked.
+                    type: string
+                  irreversible:
+                    description: Whether the previous version can't open the data afterwards.
+                    type: boolean
+                  message:
+                    description: "What is awaited, why it has failed, or what the check has noticed."
+                    type: string
+                  phase:
+                    description: "Checking: the check runs. Failed: the check or the backup has failed. NeedsConsent: the upgrade is irreversible, and the set has no spec.backup. BackingUp: the backup before an irreversible upgrade runs. Passed: the rollout may go on."
+                    enum:
+                    - BackingUp
+                    - Checking
+                    - Failed
+                    - NeedsConsent
+                    - Passed
+                    type: string
+                  request:
+                    description: The id in the annotation upm.io/check-upgrade that this answers.
+                    type: string
+                  version:
+                    description: The target version.
+                    type: string
+                type: object
               version:
                 description: "Version that the servers report, or several during an upgrade. While none reports one, the desired version of the units."
                 type: string

@@ -15,6 +15,10 @@ rules:
   - apiGroups: [""]
     resources: [pods, services, configmaps, persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, update, delete]
+  # Keeps the error of a Pod that is rolled back.
+  - apiGroups: [""]
+    resources: [pods/log]
+    verbs: [get]
   # Resizes the CPU and memory of running Pods.
   - apiGroups: [""]
     resources: [pods/resize]

@@ -50,6 +50,9 @@ public final class ConditionTypes {
   /** A Unit's volumes have the requested size, and are not full. */
   public static final String VOLUMES_SIZED = "VolumesSized";
 
+  /** Present only while a Unit fails to start with a new template. It is Unknown at first. */
+  public static final String START_FAILED = "StartFailed";
+
   /** Present only when false: one of a Unit's PVCs is being deleted. */
   public static final String VOLUMES_KEPT = "VolumesKept";
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public enum FailureCause {
   ENGINE_KILLED("EngineKilled"),
   VOLUME_ACCESS_DENIED("VolumeAccessDenied"),
+  START_REFUSED("StartRefused"),
   LIMIT_RANGE_TOO_LOW("LimitRangeTooLow");
 
   private final String value;

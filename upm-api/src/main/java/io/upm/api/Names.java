@@ -141,6 +141,27 @@ public final class Names {
   /** On a Unit: its set's {@code spec.backup.allowStandbys}. */
   public static final String ANNOTATION_ALLOW_STANDBYS = "upm.io/allow-standbys";
 
+  /** On a UnitSet: an {@link UpgradeRequest} as JSON, which {@code status.upgradeCheck} answers. */
+  public static final String ANNOTATION_CHECK_UPGRADE = "upm.io/check-upgrade";
+
+  /** On a UnitSet: the version that is rolled out without the upgrade check. */
+  public static final String ANNOTATION_SKIP_UPGRADE_CHECK = "upm.io/skip-upgrade-check";
+
+  /** On a UnitSet: the version that may convert the data without a backup before. */
+  public static final String ANNOTATION_ALLOW_IRREVERSIBLE = "upm.io/allow-irreversible-upgrade";
+
+  /** On the objects of an upgrade check: the UnitSet that is checked. */
+  public static final String LABEL_CHECK_OF = "upm.io/upgrade-check-of";
+
+  /** On a check Unit: the unit whose upgrade it checks, as JSON. */
+  public static final String ANNOTATION_CHECKED_UNIT = "upm.io/checked-unit";
+
+  /** On a Unit, until it is ready with a new template: what it last served with, as JSON. */
+  public static final String ANNOTATION_PREVIOUS_TEMPLATE = "upm.io/previous-template";
+
+  /** On a Unit that was rolled back, until the spec changes: why its start failed, as JSON. */
+  public static final String ANNOTATION_FAILED_TEMPLATE = "upm.io/failed-template";
+
   /** On a UnitSet: the kinds of data that a move or a switchover to a standby may leave out. */
   public static final String ANNOTATION_OMIT = "upm.io/omit";
 

@@ -17,6 +17,21 @@ public final class Reasons {
   /** {@link ConditionTypes#CONFIG_APPLIED}: the agent has not received or applied it yet. */
   public static final String HANDING_OVER = "HandingOver";
 
+  /** {@link ConditionTypes#DEGRADED}: the check or the backup before an upgrade has failed. */
+  public static final String UPGRADE_CHECK_FAILED = "UpgradeCheckFailed";
+
+  /** {@link ConditionTypes#DEGRADED}: an irreversible upgrade waits for a backup or for consent. */
+  public static final String IRREVERSIBLE_UPGRADE = "IrreversibleUpgrade";
+
+  /** {@link ConditionTypes#DEGRADED}: a unit could not start, and has its previous template. */
+  public static final String ROLLED_BACK = "RolledBack";
+
+  /** {@link ConditionTypes#DEGRADED}: a unit can't start, and can't be rolled back either. */
+  public static final String START_FAILED = "StartFailed";
+
+  /** {@link ConditionTypes#START_FAILED}: the engine has exited repeatedly. */
+  public static final String CRASHED = "Crashed";
+
   /** {@link ConditionTypes#READY}: the data volume is gone, and its replacement is empty. */
   public static final String DATA_LOST = "DataLost";
 

@@ -53,6 +53,12 @@ public record UnitSetStatus(
             "The status.dataClaim of each Unit. A Unit that is deleted and recreated gets it back, so that it doesn't start on an empty volume.")
         Map<String, String> dataClaims,
     @JsonPropertyDescription(
+            "The check and the backup that come before the units get the spec's version or image.")
+        @Nullable UpgradeStatus upgrade,
+    @JsonPropertyDescription(
+            "The last check that the annotation upm.io/check-upgrade has requested.")
+        @Nullable UpgradeStatus upgradeCheck,
+    @JsonPropertyDescription(
             "Ready: all units and their topology are ready. Progressing: changes are"
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"
@@ -82,21 +88,32 @@ public record UnitSetStatus(
 
   /** Returns a copy with another connection Secret. */
   public UnitSetStatus withBinding(@Nullable BindingStatus other) {
-    return with(other, conditions);
+    return with(other, upgrade, upgradeCheck, conditions);
   }
 
   /** Returns a copy in which this condition replaces the one of its type. */
   public UnitSetStatus withCondition(Condition next) {
     return with(
         binding,
+        upgrade,
+        upgradeCheck,
         Stream.concat(
                 conditions.stream().filter(one -> !one.getType().equals(next.getType())),
                 Stream.of(next))
             .toList());
   }
 
+  /** Returns a copy with other states of the spec's upgrade and of the requested check. */
+  public UnitSetStatus withUpgrade(
+      @Nullable UpgradeStatus ofSpec, @Nullable UpgradeStatus requested) {
+    return with(binding, ofSpec, requested, conditions);
+  }
+
   private UnitSetStatus with(
-      @Nullable BindingStatus otherBinding, List<Condition> otherConditions) {
+      @Nullable BindingStatus otherBinding,
+      @Nullable UpgradeStatus otherUpgrade,
+      @Nullable UpgradeStatus otherCheck,
+      List<Condition> otherConditions) {
     return new UnitSetStatus(
         observedGeneration,
         units,
@@ -115,6 +132,8 @@ public record UnitSetStatus(
         defaults,
         otherBinding,
         dataClaims,
+        otherUpgrade,
+        otherCheck,
         otherConditions);
   }
 }

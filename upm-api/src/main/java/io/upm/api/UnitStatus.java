@@ -27,7 +27,8 @@ public record UnitStatus(
     @JsonPropertyDescription(
             "Machine-readable cause why the engine isn't running. EngineKilled: it got"
                 + " SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't"
-                + " write to the data volume. LimitRangeTooLow: the namespace's default"
+                + " write to the data volume. StartRefused: its configuration or its data"
+                + " were refused. LimitRangeTooLow: the namespace's default"
                 + " limits are below the engine's minimum. Absent for other causes.")
         @Nullable String failureCause,
     @JsonPropertyDescription("Role as reported by the engine.") @Nullable String role,
@@ -54,6 +55,10 @@ public record UnitStatus(
             "Version that the unit's data was prepared for, for engines that need this"
                 + " step before an upgrade.")
         @Nullable String preparedFor,
+    @JsonPropertyDescription(
+            "The oldest version that can open the unit's data, if its plugin reports that."
+                + " An older spec.version is refused, unless the unit can be re-cloned.")
+        @Nullable String dataVersion,
     @JsonPropertyDescription("The agent in the Pod.") @Nullable AgentStatus agent,
     @JsonPropertyDescription("What the unit is waiting for. Absent if it is not waiting.")
         @Nullable WaitingFor waitingFor,
@@ -62,7 +67,8 @@ public record UnitStatus(
                 + " AgentConnected: its agent is connected. PluginAvailable: the runtime has"
                 + " a plugin for it. ConfigApplied: its configuration is in effect."
                 + " CredentialsApplied: the engine accepts the passwords of a changed Secret."
-                + " Updated: the Pod matches the template.")
+                + " Updated: the Pod matches the template. StartFailed: only present while a"
+                + " new template fails to start.")
         List<Condition> conditions) {
 
   /** The lifecycle phases of a Unit. */

@@ -13,6 +13,8 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UpgradeStatus;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.unitset.ExistingUnitState;
@@ -68,6 +70,16 @@ class ControllersChangesIT extends WithControllers {
     Map<String, String> before = scene.uids();
 
     scene.cluster().apply("db", "spec/version='1.9.9'");
+    await().atMost(SOON).until(() -> scene.images().contains("acme:1.9.9"));
+    assertThat(scene.condition("db", "Progressing")).contains("the check of version 1.9.9");
+    assertThat(scene.uids()).containsAllEntriesOf(before);
+
+    scene
+        .cluster()
+        .apply(
+            "db",
+            "spec/version='1.9.9'",
+            "metadata/annotations={upm.io/skip-upgrade-check: '1.9.9'}");
 
     await()
         .atMost(SOON)
@@ -82,6 +94,35 @@ class ControllersChangesIT extends WithControllers {
     scene.awaitReady("db", 3);
     assertThat(scene.images()).containsOnly("acme:1.2.3");
     assertThat(scene.uids()).containsEntry("db-0", before.get("db-0"));
+  }
+
+  @Test
+  void answersARequestedCheckAndLeavesNothingBehind() {
+    scene.cluster().apply("db");
+    scene.awaitReady("db", 3);
+    Map<String, String> before = scene.uids();
+
+    assertThat(check("1", "2.0.0"))
+        .extracting(UpgradeStatus::phase, UpgradeStatus::irreversible)
+        .containsExactly(UpgradeStatus.Phase.PASSED, true);
+    assertThat(check("2", "9.9").message()).contains("use a supported version");
+
+    await().atMost(SOON).until(() -> scene.uids().equals(before));
+    assertThat(scene.names(Unit.class)).hasSize(3);
+  }
+
+  private UpgradeStatus check(String id, String version) {
+    scene
+        .cluster()
+        .apply(
+            "db",
+            "metadata/annotations={upm.io/check-upgrade: '{\"id\": \"%s\", \"version\": \"%s\"}'}"
+                .formatted(id, version));
+    return await()
+        .atMost(SOON)
+        .until(
+            () -> scene.cluster().all(UnitSet.class).getFirst().getStatus().upgradeCheck(),
+            one -> one != null && id.equals(one.request()) && one.checkedAt() != null);
   }
 
   @Test

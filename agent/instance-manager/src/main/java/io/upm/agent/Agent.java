@@ -138,7 +138,8 @@ public final class Agent implements AutoCloseable {
     var engine = new DetachedEngine(launcher, run, "engine", output, Clock.systemUTC());
     var companion = new DetachedEngine(launcher, run, "companion", output, Clock.systemUTC());
     this.detachedProcesses = List.of(engine, companion);
-    var configs = new ConfigApplier(state.configs(), state.activeConfig(), processes);
+    var configs =
+        new ConfigApplier(state.configs(), state.activeConfig(), state.configVersion(), processes);
     var live = new LiveConfig(state.configs(), run.resolve("engine.config"));
     var served = new VerifiedConfig(state.configs(), state.verifiedConfig());
     var first = new InitialSecret(state.initialSecret());

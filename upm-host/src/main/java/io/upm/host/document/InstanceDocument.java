@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.upm.host.archive.PluginKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,8 @@ public record InstanceDocument(
     String secretPath,
     String cipherPath,
     @Nullable PluginKey plugin) {
+  /** The setting behind {@link #checksUpgradeFrom}. No environment variable can have this name. */
+  public static final String CHECKS_UPGRADE_FROM = "upm=checks-upgrade-from";
 
   /** The serialized form of {@link io.upm.spi.instance.Instance.Identity}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -68,6 +71,14 @@ public record InstanceDocument(
     ports = Map.copyOf(ports);
     peers = List.copyOf(peers);
     parameters = Map.copyOf(parameters);
+  }
+
+  /**
+   * Returns the version from which an upgrade to this document is to be checked; empty for a
+   * document that is to be run.
+   */
+  public Optional<String> checksUpgradeFrom() {
+    return Optional.ofNullable(settings.get(CHECKS_UPGRADE_FROM));
   }
 
   /** Returns a copy with another revision. */

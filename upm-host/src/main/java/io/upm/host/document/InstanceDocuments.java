@@ -11,6 +11,7 @@ import io.upm.spi.instance.Layout;
 import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Converts instance documents to and from JSON, and to the SPI's {@link Instance}. */
@@ -66,6 +67,8 @@ public final class InstanceDocuments {
           "the instance has no volume named \"%s\"".formatted(dataVolume));
     }
     var identity = document.identity();
+    var settings = new TreeMap<>(document.settings());
+    settings.remove(InstanceDocument.CHECKS_UPGRADE_FROM);
     return new Instance(
         new Instance.Identity(
             identity.namespace(),
@@ -77,7 +80,7 @@ public final class InstanceDocuments {
         document.mode(),
         new Limits(document.limits().memoryBytes(), document.limits().cpuMillis()),
         new Layout(data, data.resolve(CONFIG_DIRECTORY), run, volumes),
-        document.settings(),
+        settings,
         document.ports(),
         document.peers().stream()
             .map(peer -> new Peer(peer.unit(), peer.ordinal(), peer.host()))

@@ -10,6 +10,7 @@ import io.upm.agent.protocol.v1.ProbationReport;
 import io.upm.agent.protocol.v1.ProcessState;
 import io.upm.api.FailureCause;
 import io.upm.spi.Password;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
@@ -83,13 +84,15 @@ final class AgentReportMapper {
                     one -> one.getName(),
                     one -> new ContainerFindings.DiskSpace(one.getSizeBytes(), one.getFreeBytes()),
                     (first, _) -> first)),
-        report.getEnginePid() != 0 && !message.getOutputAsConfigured());
+        report.getEnginePid() != 0 && !message.getOutputAsConfigured(),
+        EngineVersion.tryParse(message.getDataVersion()));
   }
 
   private static Optional<FailureCause> failureCause(InstanceReport message) {
     return switch (message.getFailureCause()) {
       case ENGINE_KILLED -> Optional.of(FailureCause.ENGINE_KILLED);
       case VOLUME_ACCESS_DENIED -> Optional.of(FailureCause.VOLUME_ACCESS_DENIED);
+      case START_REFUSED -> Optional.of(FailureCause.START_REFUSED);
       case FAILURE_CAUSE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
   }

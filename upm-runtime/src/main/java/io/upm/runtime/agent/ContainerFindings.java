@@ -1,5 +1,6 @@
 package io.upm.runtime.agent;
 
+import io.upm.spi.engine.EngineVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,17 +12,19 @@ import java.util.Optional;
  * @param missing the programs and files that the plugin needs and the image lacks
  * @param lastOomKill when the kernel last killed one of its processes for lack of memory
  * @param hasUnmaskedOutput whether a process runs that an agent of 0.4.0 has started
+ * @param dataVersion the oldest version that can open the data
  */
 public record ContainerFindings(
     List<Missing> missing,
     Optional<Instant> lastOomKill,
     Map<String, DiskSpace> volumes,
-    boolean hasUnmaskedOutput) {
+    boolean hasUnmaskedOutput,
+    Optional<EngineVersion> dataVersion) {
   public static final ContainerFindings NONE = new ContainerFindings(List.of(), Optional.empty());
 
   /** Creates the findings of an agent that doesn't report its volumes. */
   public ContainerFindings(List<Missing> missing, Optional<Instant> lastOomKill) {
-    this(missing, lastOomKill, Map.of(), /* hasUnmaskedOutput= */ false);
+    this(missing, lastOomKill, Map.of(), /* hasUnmaskedOutput= */ false, Optional.empty());
   }
 
   /** The state of a volume's file system, accurate to 2 % of its size. */

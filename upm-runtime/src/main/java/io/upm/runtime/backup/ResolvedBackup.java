@@ -89,12 +89,17 @@ public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> prob
    * Builds the full Backup that precedes a set's deletion. No schedule has it, so it never expires.
    */
   public static Optional<Backup> finalBackup(UnitSet set, Engine engine) {
+    return fullBackup(set, engine, finalBackupName(set));
+  }
+
+  /** Builds a full backup that no retention deletes; empty for a set without backups. */
+  public static Optional<Backup> fullBackup(UnitSet set, Engine engine, String name) {
     ObjectMeta metadata = set.getMetadata();
     return SetBackupPlan.of(set.getSpec(), engine)
         .map(plan -> {
           var backup = new Backup();
           backup.getMetadata().setNamespace(metadata.getNamespace());
-          backup.getMetadata().setName(finalBackupName(set));
+          backup.getMetadata().setName(name);
           backup.setSpec(
               plan.backupSpec(
                   metadata.getName(),

@@ -7,6 +7,7 @@ import io.upm.api.Names;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.LegacyOperator;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.activity.EngineActivity;
 import java.util.Comparator;
 import java.util.List;
@@ -121,6 +122,7 @@ final class CallQueue {
   private static boolean skipsQueue(GrpcCall call) {
     return call.getSpec() != null
         && (EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action())
+            || UpgradeActions.CHECK.equals(call.getSpec().action())
             || RecoveryActions.onlyReads(call.getSpec().action()));
   }
 }

@@ -274,6 +274,16 @@ public interface Engine {
     return Optional.empty();
   }
 
+  /** See {@link io.upm.spi.EnginePlugin#isIrreversibleUpgrade}. */
+  default boolean isIrreversibleUpgrade(EngineVersion from, EngineVersion to) {
+    return versionObstacle(to, from).isPresent();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#reclonesConvertedUnits}. */
+  default boolean reclonesConvertedUnits(String mode) {
+    return false;
+  }
+
   /** See {@link io.upm.spi.EnginePlugin#refillsEmptyUnits}. */
   default boolean refillsEmptyUnits(String mode) {
     return false;

@@ -219,6 +219,16 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public boolean isIrreversibleUpgrade(EngineVersion from, EngineVersion to) {
+    return callPlugin("isIrreversibleUpgrade", plugin -> plugin.isIrreversibleUpgrade(from, to));
+  }
+
+  @Override
+  public boolean reclonesConvertedUnits(String mode) {
+    return callPlugin("reclonesConvertedUnits", plugin -> plugin.reclonesConvertedUnits(mode));
+  }
+
+  @Override
   public boolean refillsEmptyUnits(String mode) {
     return callPlugin("refillsEmptyUnits", plugin -> plugin.refillsEmptyUnits(mode));
   }

@@ -94,7 +94,7 @@ final class PodStartupProblem {
         .findFirst();
   }
 
-  private static Optional<String> waitingProblem(ContainerStatus container) {
+  static Optional<String> waitingProblem(ContainerStatus container) {
     if (container.getState() == null || container.getState().getWaiting() == null) {
       return Optional.empty();
     }

@@ -254,10 +254,12 @@ public final class UnitConditions {
   /**
    * Whether the agent's configuration status is about an earlier document. The agent accepts a
    * document at once, and has the engine validate the resulting configuration afterwards. Nothing
-   * is validated for an engine that is to be stopped.
+   * is validated for an engine that is to be stopped, except in a check Unit.
    */
   private boolean isConfigReportStale(AgentView.Report report) {
-    return view.unit().getSpec().running() && report.config().revision() < report.revision();
+    boolean isValidated =
+        view.unit().getSpec().running() || CheckedUnit.of(view.unit()).isPresent();
+    return isValidated && report.config().revision() < report.revision();
   }
 
   private DesiredCondition credentialsApplied() {

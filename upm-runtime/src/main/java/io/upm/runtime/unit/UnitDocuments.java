@@ -44,6 +44,11 @@ public final class UnitDocuments {
 
   /** Builds a Unit's instance document, with revision 0. */
   public static InstanceDocument of(UnitSubject subject) {
+    InstanceDocument own = ofOwnIdentity(subject);
+    return CheckedUnit.of(subject.unit()).map(checked -> checked.applyTo(own)).orElse(own);
+  }
+
+  private static InstanceDocument ofOwnIdentity(UnitSubject subject) {
     Unit unit = subject.unit();
     EngineContainer container = subject.container();
     Limits limits = limits(container.container());
@@ -197,7 +202,7 @@ public final class UnitDocuments {
     }
   }
 
-  private static InstanceDocument.Identity identity(Unit unit) {
+  static InstanceDocument.Identity identity(Unit unit) {
     String name = unit.getMetadata().getName();
     return new InstanceDocument.Identity(
         unit.getMetadata().getNamespace(),
@@ -214,7 +219,7 @@ public final class UnitDocuments {
         : Names.host(name, subdomain, unit.getMetadata().getNamespace());
   }
 
-  private static List<InstanceDocument.Peer> peers(Unit unit) {
+  static List<InstanceDocument.Peer> peers(Unit unit) {
     Optional<String> set = UnitLabels.set(unit);
     if (set.isEmpty()) {
       String name = unit.getMetadata().getName();

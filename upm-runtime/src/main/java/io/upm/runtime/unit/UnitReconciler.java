@@ -245,7 +245,11 @@ public final class UnitReconciler implements Reconciler<Unit> {
     if (isEngineRunning(status) != isEngineRunning(unit.getStatus())) {
       index.notifyEngineChange(unit);
     }
-    Optional<Duration> recheck = effective.recheck().or(() -> OomCondition.remainingTime(view));
+    Optional<Duration> recheck =
+        effective
+            .recheck()
+            .or(() -> StartFailure.recheck(unit))
+            .or(() -> OomCondition.remainingTime(view));
     return statusWriter.write(unit, status, failures.isEmpty() ? recheck : Optional.of(RETRY));
   }
 

@@ -14,6 +14,7 @@ import io.upm.api.UnitStatus;
 import io.upm.api.UnitStatus.Phase;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.PodStep;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
 import io.upm.view.Fields;
 import io.upm.view.catalog.ArchiveConditions;
@@ -54,6 +55,7 @@ final class UnitReport {
   private UnitStatus status(List<String> failures) {
     Long generation = unit.getMetadata().getGeneration();
     var desired = new ArrayList<>(new UnitConditions(view, decision, agentState).desired(failures));
+    StartFailure.condition(view, decision, desired).ifPresent(desired::add);
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
@@ -96,6 +98,7 @@ final class UnitReport {
         claims(),
         LostData.dataId(view),
         reported.preparedFor(),
+        dataVersion(),
         reported.agent(),
         waitingFor(conditions),
         conditions);
@@ -149,6 +152,22 @@ final class UnitReport {
         .flatMap(AgentView.Report::failureCause)
         .map(FailureCause::value)
         .orElse(null);
+  }
+
+  /** The data outlive the Pod, so the last value stays until a running plugin reports another. */
+  private @Nullable String dataVersion() {
+    Optional<AgentView.Report> report = view.currentReport();
+    boolean hasNone =
+        report
+            .map(AgentView.Report::process)
+            .filter(process ->
+                process == AgentView.Process.INITIALIZING
+                    || process == AgentView.Process.AWAITING_RESTORE)
+            .isPresent();
+    return report
+        .flatMap(one -> one.container().dataVersion())
+        .map(EngineVersion::toString)
+        .orElse(last == null || hasNone ? null : last.dataVersion());
   }
 
   private record AgentFields(

@@ -9,11 +9,8 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.engine.ImageName;
-import io.upm.runtime.unit.MinimumMemory;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
-import io.upm.runtime.validation.SetSubject;
-import io.upm.spi.Problem;
 import io.upm.spi.topology.Backend;
 import io.upm.spi.topology.CredentialRef;
 import io.upm.spi.topology.CredentialRef.SecretKeyRef;
@@ -43,16 +40,20 @@ import org.jspecify.annotations.Nullable;
  *       unknown, and no ready unit is removed while the topology of the remaining ones isn't ready.
  *   <li>A changed template is rolled out in {@link RollingOrder}. All other changes reach every
  *       unit at once.
+ *   <li>A unit that can't start with its new template goes back: see {@link Rollback}.
  *   <li>An outdated status of the topology permits no removal, and no restart of a healthy unit.
  * </ol>
  */
 public final class DecideUnitSet {
   private final ObservedSet view;
   private final Map<String, String> holds;
+  private final Optional<RolloutHold> upgradeHold;
 
-  private DecideUnitSet(ObservedSet view, Map<String, String> holds) {
+  private DecideUnitSet(
+      ObservedSet view, Map<String, String> holds, Optional<RolloutHold> upgradeHold) {
     this.holds = holds;
     this.view = view;
+    this.upgradeHold = upgradeHold;
   }
 
   public static SetDecision decide(ObservedSet view) {
@@ -61,7 +62,13 @@ public final class DecideUnitSet {
 
   /** Decides for a set whose units are held back by {@link GroupRollouts}. */
   static SetDecision decide(ObservedSet view, Map<String, String> holds) {
-    return new DecideUnitSet(view, holds).decide();
+    return decide(view, holds, Optional.empty());
+  }
+
+  /** Decides for a set whose units are also held back by the {@link UpgradeGate}. */
+  static SetDecision decide(
+      ObservedSet view, Map<String, String> holds, Optional<RolloutHold> upgradeHold) {
+    return new DecideUnitSet(view, holds, upgradeHold).decide();
   }
 
   private SetDecision decide() {
@@ -71,60 +78,30 @@ public final class DecideUnitSet {
           "no plugin is installed for \"%s\": install one; the units keep running unchanged"
               .formatted(view.set().getSpec().type()));
     }
-    SetSubject subject = subject();
-    LegacyLabels legacyLabels = LegacyLabels.of(view, subject);
-    List<Problem> implied =
-        Stream.concat(
-                legacyLabels
-                    .problem(view)
-                    .or(() -> GroupMembership.changeOfGroup(view))
-                    .or(() -> MinimumMemory.check(view.set().getSpec(), view.units()))
-                    .stream(),
-                view.references().backup().problems().stream())
-            .toList();
-    return switch (SetValidation.validate(view.set(), subject, view.references().ports())) {
-      case SetValidation.Verdict.Invalid invalid ->
-          SetDecision.nothing(
-              Stream.concat(
-                      SetDefaulting.asWritten(invalid.problems(), view.defaults()).stream(),
-                      implied.stream())
-                  .toList(),
-              "");
-      case SetValidation.Verdict.Valid _ when !implied.isEmpty() ->
-          SetDecision.nothing(implied, "");
+    return switch (SetPlanning.plan(view)) {
+      case SetValidation.Verdict.Invalid invalid -> SetDecision.nothing(invalid.problems(), "");
       case SetValidation.Verdict.Valid valid ->
           view.set().getSpec().pause()
               ? SetDecision.nothing(List.of(), "spec.pause is true: set it to false to resume")
-              : onValidSpec(
-                  valid
-                      .plan()
-                      .withHosts(view.references().hosts())
-                      .withImageNamesOf(view.units())
-                      .withLegacyLabels(legacyLabels)
-                      .withDefaults(view.defaults())
-                      .withPodOptions(
-                          new SetPlan.PodOptions(
-                              view.sharedTemplates(), DefaultsTable.of(view).spreadsOverZones())));
+              : onValidSpec(valid.plan());
     };
-  }
-
-  private SetSubject subject() {
-    Map<String, String> annotations = view.set().getMetadata().getAnnotations();
-    return new SetSubject(
-        view.set().getMetadata().getName(),
-        annotations == null ? Map.of() : annotations,
-        view.set().getSpec(),
-        view.engines().types(),
-        view.engines().engine(),
-        ExistingUnitState.of(view.units(), Optional.of(view.references().secrets())));
   }
 
   private SetDecision onValidSpec(SetPlan plan) {
     ScaleIn scaleIn = ScaleIn.decide(view, plan);
     int count = scaleIn.count();
-    VolumeReplacement replacement = VolumeReplacement.decide(view, plan, planRollout(plan, count));
+    RollingOrder.Rollout checked = withHold(planRollout(plan, count), upgradeHold);
+    var rollback = new Rollback(view, plan, checked.updateNow());
+    Optional<RolloutHold> failure = rollback.hold();
+    Optional<RolloutHold> hold = failure.or(() -> upgradeHold);
+    VolumeReplacement replacement =
+        VolumeReplacement.decide(view, plan, withHold(checked, failure));
     RollingOrder.Rollout rollout = replacement.rollout();
     List<Unit> units = desiredUnits(plan, scaleIn, rollout);
+    if (hold.isPresent()) {
+      units.removeIf(unit -> view.unit(UnitLabels.ordinal(unit)).isEmpty());
+    }
+    rollback.applyTo(units);
     DefaultsTable.of(view).recordOn(units);
     RememberedData.passOn(view, units);
     List<String> names =
@@ -143,7 +120,12 @@ public final class DecideUnitSet {
         AddOnDecision.decide(plan, names, view.addOns()),
         topologyStep(plan, names, outside, scaleIn.steppingDown().or(rollout::steppingDown)),
         rollout,
-        replacement.now());
+        replacement.now(),
+        hold);
+  }
+
+  private RollingOrder.Rollout withHold(RollingOrder.Rollout rollout, Optional<RolloutHold> hold) {
+    return hold.map(one -> one.applyTo(rollout, view)).orElse(rollout);
   }
 
   /**

@@ -6,9 +6,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
 import io.upm.api.RunningVersion;
 import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus.ClaimStatus;
 import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.validation.DataVersionRule.StoredData;
 import io.upm.runtime.validation.SetSubject.ExistingImage;
 import io.upm.runtime.validation.SetSubject.ExistingVolume;
 import io.upm.runtime.validation.SetSubject.Surroundings;
@@ -49,7 +52,16 @@ public final class ExistingUnitState {
               .withLabel(Names.LABEL_SET, set.name())
               .list()
               .getItems(),
-          Optional.empty());
+          Optional.empty(),
+          Optional.ofNullable(
+                  client
+                      .resources(UnitSet.class)
+                      .inNamespace(set.namespace())
+                      .withName(set.name())
+                      .get())
+              .map(UnitSet::getStatus)
+              .map(UnitSetStatus::primary)
+              .orElse(""));
     } catch (KubernetesClientException e) {
       LOG.warn("the units of {} can't be read: {}", set, e.getMessage());
       return Surroundings.UNKNOWN;
@@ -60,8 +72,10 @@ public final class ExistingUnitState {
    * Collects the state of the given units.
    *
    * @param secrets see {@link Surroundings}
+   * @param primary the name of the primary; empty if there is none
    */
-  static Surroundings of(List<Unit> units, Optional<Map<String, Set<String>>> secrets) {
+  static Surroundings of(
+      List<Unit> units, Optional<Map<String, Set<String>>> secrets, String primary) {
     var volumes = new TreeMap<String, ExistingVolume>();
     for (Unit unit : units) {
       for (VolumeClaimTemplate template : unit.getSpec().volumeClaimTemplates()) {
@@ -77,7 +91,18 @@ public final class ExistingUnitState {
         versions(units),
         modes(units),
         preparedFor(units),
-        images(units));
+        images(units),
+        units.stream().flatMap(unit -> storedData(unit, primary).stream()).toList());
+  }
+
+  private static Optional<StoredData> storedData(Unit unit, String primary) {
+    String name = unit.getMetadata().getName();
+    return UnitState.dataVersion(unit)
+        .flatMap(data ->
+            EngineVersion.tryParse(UnitObjects.version(unit))
+                .map(declared ->
+                    new StoredData(
+                        name, declared, data, UnitState.isReady(unit), name.equals(primary))));
   }
 
   /** A unit that fails to start is left out, because its version may be the mistake. */

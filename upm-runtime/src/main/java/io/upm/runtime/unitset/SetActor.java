@@ -15,6 +15,7 @@ import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.spi.Problem;
+import io.upm.view.status.CrashLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,8 @@ final class SetActor {
           "the Service \"%s\"".formatted(name), () -> applier.apply(service, services.get(name)));
     }
     Map<String, Unit> units = byName(view.units());
+    // The log is deleted with the failed Pod.
+    Rollback.addLogExcerpts(view, decision.units(), CrashLog.readingFrom(client)::readExcerpt);
     for (Unit unit : decision.units()) {
       String name = unit.getMetadata().getName();
       writes.run("the Unit \"%s\"".formatted(name), () -> applier.apply(unit, units.get(name)));

@@ -149,6 +149,10 @@ final class SetConditions {
     if (!decision.problems().isEmpty() || !decision.haltReason().isEmpty()) {
       return DesiredCondition.not(PROGRESSING, "Halted", "no changes are applied");
     }
+    Optional<RolloutHold> failed = decision.hold().filter(hold -> hold.failure().isPresent());
+    if (failed.isPresent()) {
+      return DesiredCondition.not(PROGRESSING, "Halted", "the rollout has stopped");
+    }
     Optional<String> hibernation = Hibernation.progress(view);
     if (hibernation.isPresent()) {
       return DesiredCondition.is(
@@ -215,6 +219,10 @@ final class SetConditions {
   }
 
   private DesiredCondition degraded(List<String> failures) {
+    Optional<DesiredCondition> stopped = stoppedRollout();
+    if (stopped.isPresent()) {
+      return stopped.get();
+    }
     if (!decision.problems().isEmpty()) {
       return DesiredCondition.is(
           DEGRADED, problemReason(), "no changes are applied: " + describeProblems());
@@ -246,6 +254,18 @@ final class SetConditions {
                             ? ""
                             : "; the rollout is halted: revert the spec to recover")))
         .orElseGet(() -> DesiredCondition.not(DEGRADED, "Healthy", "no action is needed"));
+  }
+
+  /** A rollback can undo the preparation that made the spec valid, and is the better answer. */
+  private Optional<DesiredCondition> stoppedRollout() {
+    if (decision.problems().stream().anyMatch(one -> one.field().equals("spec.version"))) {
+      return Rollback.describeFailureOfVersion(view)
+          .map(message -> DesiredCondition.is(DEGRADED, Reasons.ROLLED_BACK, message));
+    }
+    return decision
+        .hold()
+        .flatMap(hold ->
+            hold.failure().map(reason -> DesiredCondition.is(DEGRADED, reason, hold.message())));
   }
 
   private DesiredCondition valid() {

@@ -25,6 +25,7 @@ import java.util.Set;
  * @param topology what to do about the topology object
  * @param rollout the next step of the rolling update
  * @param replacedVolumes the Unit that gets new volumes now
+ * @param hold what keeps units from getting the spec's template
  */
 public record SetDecision(
     List<Problem> problems,
@@ -38,7 +39,8 @@ public record SetDecision(
     AddOnDecision addOns,
     TopologyStep topology,
     RollingOrder.Rollout rollout,
-    Optional<Unit> replacedVolumes) {
+    Optional<Unit> replacedVolumes,
+    Optional<RolloutHold> hold) {
 
   static final RollingOrder.Rollout NO_ROLLOUT = new RollingOrder.Rollout(Set.of(), List.of(), "");
 
@@ -97,6 +99,7 @@ public record SetDecision(
         AddOnDecision.NOTHING,
         new TopologyStep.NoChange(),
         NO_ROLLOUT,
+        Optional.empty(),
         Optional.empty());
   }
 

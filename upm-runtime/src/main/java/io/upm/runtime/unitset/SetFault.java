@@ -36,7 +36,7 @@ final class SetFault {
             ? set.getStatus()
             : new UnitSetStatus(
                 null, 0, 0, null, null, null, null, null, null, null, null, null, null, null, null,
-                null, Map.of(), List.of());
+                null, Map.of(), null, null, List.of());
     var conditions = new ArrayList<Condition>(last.conditions());
     conditions.removeIf(one -> SetConditions.DEGRADED.equals(one.getType()));
     conditions.addAll(
@@ -63,6 +63,8 @@ final class SetFault {
         last.defaults(),
         last.binding(),
         last.dataClaims(),
+        last.upgrade(),
+        last.upgradeCheck(),
         conditions);
   }
 }

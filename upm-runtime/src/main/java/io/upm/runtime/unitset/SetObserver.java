@@ -7,6 +7,8 @@ import io.upm.api.DefaultsStatus;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpecBuilder;
+import io.upm.api.UpgradeRequest;
 import io.upm.runtime.addon.AddOns;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
@@ -95,6 +97,14 @@ final class SetObserver {
         known == null ? List.of() : known.in(ref.namespace()),
         now,
         defaults);
+  }
+
+  /** Returns the view that the set would have with a requested version and image. */
+  ObservedSet observeUpgraded(UnitSet stored, UpgradeRequest request, Context<UnitSet> context) {
+    UnitSetSpecBuilder spec = stored.getSpec().toBuilder();
+    Optional.ofNullable(request.version()).ifPresent(spec::version);
+    Optional.ofNullable(request.image()).ifPresent(spec::image);
+    return observe(stored.copyWith(spec.build()), context);
   }
 
   /**

@@ -94,6 +94,8 @@ final class SetReport {
         defaults(),
         last == null ? null : last.binding(),
         RememberedData.next(view, decision),
+        last == null ? null : last.upgrade(),
+        last == null ? null : last.upgradeCheck(),
         conditions);
   }
 

@@ -51,12 +51,14 @@ import io.upm.spi.engine.EngineVersion;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +88,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final SetActor actor;
   private final GroupSecrets groupSecrets;
   private final SetAccess access;
+  private final UpgradeGate upgrades;
   private final SetDeletionGuard deletionGuard;
   private final ProxySets proxies;
   private final SetSchedules schedules;
@@ -115,6 +118,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       TopologyObjects topologies,
       String runtimeNamespace) {
     this.access = new SetAccess(environment.client(), environment.clock());
+    this.upgrades = new UpgradeGate(environment.client());
     this.runtimeNamespace = runtimeNamespace;
     this.addOns = new AddOns(environment.client());
     this.observer =
@@ -287,6 +291,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     if (context.isPrimaryResourceDeleted()) {
       sharedTemplates.forget(set);
       lastPrimary.forget(set);
+      upgrades.forget(set);
       trigger.retriggerIfRecreated(set, context);
       return UpdateControl.noUpdate();
     }
@@ -319,7 +324,11 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     Optional<Problem> stale = lastPrimary.findOutsideOfNewSet(view);
     if (stale.isPresent()) {
       return actAndReport(
-          view, SetDecision.nothing(List.of(stale.get()), ""), List.of(), SECRET_RETRY);
+          view,
+          SetDecision.nothing(List.of(stale.get()), ""),
+          UpgradeGate.Outcome.NONE,
+          List.of(),
+          SECRET_RETRY);
     }
     view = view.withSharedTemplates(sharedTemplates.choose(view));
     if (stopping) {
@@ -330,13 +339,19 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       view = observer.withSuccessor(view);
       decision = DecideUnitSet.decide(view);
     }
+    UpgradeGate.Outcome upgrade =
+        upgrades.reconcile(
+            view, decision, request -> observer.observeUpgraded(set, request, context));
+    if (upgrade.hold().isPresent()) {
+      decision = DecideUnitSet.decide(view, Map.of(), upgrade.hold());
+    }
     UnitSet effective = view.set();
     Optional<GroupMembership> member =
         view.engines().engine().flatMap(engine -> GroupMembership.of(effective, engine));
     if (member.isPresent()) {
-      return actInGroup(member.get(), view, decision);
+      return actInGroup(member.get(), view, decision, upgrade);
     }
-    return actAndReport(view, decision, List.of(), SetAccess.CHECK_INTERVAL);
+    return actAndReport(view, decision, upgrade, List.of(), SetAccess.CHECK_INTERVAL);
   }
 
   /** The Units and the topology keep running meanwhile, with their own controllers. */
@@ -368,7 +383,10 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
    * Certificates are renewed even while a set is paused or invalid, because its units keep running.
    */
   private UpdateControl<UnitSet> actInGroup(
-      GroupMembership member, ObservedSet view, SetDecision ungrouped) {
+      GroupMembership member,
+      ObservedSet view,
+      SetDecision ungrouped,
+      UpgradeGate.Outcome upgrade) {
     boolean valid = ungrouped.problems().isEmpty();
     Map<String, String> holds =
         groupRollouts.heldBackUnits(
@@ -376,20 +394,25 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
             valid ? setsOfGroup(member) : List.of(),
             view.units(),
             ungrouped.rollout().updateNow());
-    SetDecision decision = holds.isEmpty() ? ungrouped : DecideUnitSet.decide(view, holds);
+    SetDecision decision =
+        holds.isEmpty() ? ungrouped : DecideUnitSet.decide(view, holds, upgrade.hold());
     var failures = new ArrayList<String>();
     if ((valid || !view.units().isEmpty()) && GroupMembership.changeOfGroup(view).isEmpty()) {
       failures.addAll(groupSecrets.ensure(member, setsOfGroup(member)));
     }
     return actAndReport(
-        view, decision, failures, holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY);
+        view, decision, upgrade, failures, holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY);
   }
 
   /**
    * @param latest the longest time until the next reconciliation
    */
   private UpdateControl<UnitSet> actAndReport(
-      ObservedSet view, SetDecision decision, List<String> earlierFailures, Duration latest) {
+      ObservedSet view,
+      SetDecision decision,
+      UpgradeGate.Outcome upgrade,
+      List<String> earlierFailures,
+      Duration latest) {
     // The Secrets come first, because the Pods mount them.
     SetAccess.Outcome accessOutcome = access.reconcile(view, decision);
     var failures = new ArrayList<>(earlierFailures);
@@ -399,11 +422,14 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     failures.addAll(act(view, decision));
     lastPrimary.record(view);
     Duration next =
-        recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
+        Stream.of(recheck(view, decision, failures), upgrade.recheck())
+            .flatMap(Optional::stream)
+            .reduce(latest, BinaryOperator.minBy(Comparator.naturalOrder()));
     UnitSetStatus status = sharedTemplates.report(view, SetReport.status(view, decision, failures));
     for (DesiredCondition lacking : LackingDefaults.conditions(DefaultsTable.of(view))) {
       status = SetReport.withCondition(view, status, lacking);
     }
+    status = status.withUpgrade(upgrade.upgrade().orElse(null), upgrade.requested().orElse(null));
     return statusWriter.write(
         view.set(), status.withBinding(accessOutcome.binding().orElse(null)), Optional.of(next));
   }

@@ -5,6 +5,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
+import io.upm.spi.engine.EngineVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -44,6 +45,13 @@ final class UnitState {
   /** Returns the engine version that the Unit's data was prepared for. */
   static Optional<String> preparedFor(Unit unit) {
     return Optional.ofNullable(unit.getStatus()).map(UnitStatus::preparedFor);
+  }
+
+  /** Returns the oldest version that can open the Unit's data. */
+  static Optional<EngineVersion> dataVersion(Unit unit) {
+    return Optional.ofNullable(unit.getStatus())
+        .map(UnitStatus::dataVersion)
+        .flatMap(EngineVersion::tryParse);
   }
 
   /** Whether the Pod matches the Unit's template. */

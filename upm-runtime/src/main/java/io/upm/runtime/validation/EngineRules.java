@@ -188,15 +188,16 @@ public final class EngineRules {
     }
     subject
         .supportedVersion()
-        .flatMap(served -> checkUpgradePath(subject, served))
+        .flatMap(served ->
+            checkUpgradePath(subject, served).or(() -> DataVersionRule.check(subject, served)))
         .ifPresent(problems::add);
     FixedImageRule.check(subject).ifPresent(problems::add);
   }
 
   /**
    * Checks that the units' data can be upgraded or downgraded to the desired version. During a
-   * partial upgrade, reverting to the version of the remaining units is always allowed, even if the
-   * upgraded units can't follow.
+   * partial upgrade, reverting to the version of the remaining units is left to {@link
+   * DataVersionRule}.
    */
   private static Optional<Problem> checkUpgradePath(
       SetSubject subject, SetSubject.SupportedVersion served) {

@@ -37,6 +37,7 @@ public record SetSubject(
    * @param modes one entry for each unit that got a mode from {@code spec.topology}
    * @param preparedFor the version that its data was prepared for; empty for none
    * @param images the images of its ready or hibernated units
+   * @param stored the data of the units whose plugin reports their version
    */
   public record Surroundings(
       Optional<Map<String, Set<String>>> secrets,
@@ -45,7 +46,8 @@ public record SetSubject(
       Set<EngineVersion> versions,
       List<String> modes,
       String preparedFor,
-      List<ExistingImage> images) {
+      List<ExistingImage> images,
+      List<DataVersionRule.StoredData> stored) {
     public static final Surroundings UNKNOWN = new Surroundings(Optional.empty(), Map.of());
 
     public Surroundings {
@@ -54,6 +56,12 @@ public record SetSubject(
       versions = Set.copyOf(versions);
       modes = List.copyOf(modes);
       images = List.copyOf(images);
+      stored = List.copyOf(stored);
+    }
+
+    /** Returns a copy whose data are prepared for a version. */
+    public Surroundings withPreparedFor(String version) {
+      return new Surroundings(secrets, volumes, data, versions, modes, version, images, stored);
     }
 
     /** Whether every unit already runs a version, whichever one its template declares. */
@@ -65,7 +73,7 @@ public record SetSubject(
     /** Creates the context of a set that has no running unit. */
     public Surroundings(
         Optional<Map<String, Set<String>>> secrets, Map<String, ExistingVolume> volumes) {
-      this(secrets, volumes, List.of(), Set.of(), List.of(), "", List.of());
+      this(secrets, volumes, List.of(), Set.of(), List.of(), "", List.of(), List.of());
     }
   }
 

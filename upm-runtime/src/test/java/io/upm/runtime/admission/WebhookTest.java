@@ -75,6 +75,7 @@ class WebhookTest {
                     Set.of(EngineVersion.parse("1.1")),
                     List.of("pair", "pair"),
                     "",
+                    List.of(),
                     List.of()));
     var bound = new WebhookServer(0, certificate.context(), review);
     bound.reviewEvictions((space, pod) -> eviction.apply(space, pod));

@@ -60,6 +60,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean findsClients;
   private volatile Optional<ProxyDescriptor> proxy = Optional.empty();
   private volatile boolean votes;
+  private volatile boolean reclones;
   private volatile boolean hasStandbys;
   private volatile boolean cache;
   private volatile boolean grouped;
@@ -104,6 +105,16 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public List<Edition> editions() {
     return hasTwin ? List.of(new Edition("twin", "Twin", "3.1.0")) : List.of();
+  }
+
+  /** Lets it re-clone the replicas that a reverted upgrade has converted. */
+  public void reclonesConvertedUnits() {
+    reclones = true;
+  }
+
+  @Override
+  public boolean reclonesConvertedUnits(String mode) {
+    return reclones;
   }
 
   /** Sets the end of life of the series 1.x. */

@@ -205,7 +205,8 @@ public final class SimulatedAgents implements Agents {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        new ContainerFindings(List.of(), Optional.empty(), Map.of(), unmasked.contains(unit)),
+        new ContainerFindings(
+            List.of(), Optional.empty(), Map.of(), unmasked.contains(unit), Optional.empty()),
         AgentProbation.NONE);
   }
 }

@@ -20,7 +20,11 @@ class UnmaskedOutputTest {
     views.runPod();
     views.agentReports(
         new ContainerFindings(
-            List.of(), Optional.empty(), Map.of(), /* hasUnmaskedOutput= */ true));
+            List.of(),
+            Optional.empty(),
+            Map.of(),
+            /* hasUnmaskedOutput= */ true,
+            Optional.empty()));
     assertThat(isReported()).isTrue();
   }
 

@@ -153,7 +153,11 @@ class VolumePolicyTest {
     var space = new ContainerFindings.DiskSpace(sizeGiB << 30, freeGiB << 30);
     views.agentReports(
         new ContainerFindings(
-            List.of(), Optional.empty(), Map.of("data", space), /* hasUnmaskedOutput= */ false));
+            List.of(),
+            Optional.empty(),
+            Map.of("data", space),
+            /* hasUnmaskedOutput= */ false,
+            Optional.empty()));
   }
 
   /** The Unit's template asks for 100Gi of the class "standard". */

@@ -67,6 +67,18 @@ final class SetWorld {
   /** The version that each unit has been prepared for, by unit name. */
   final Map<String, String> prepared = new TreeMap<>();
 
+  /** The version that an image converts a unit's data to, whether or not it becomes ready. */
+  final Map<String, String> dataVersionByImage = new TreeMap<>();
+
+  /** The {@code status.dataVersion} of each unit, by unit name. */
+  final Map<String, String> dataVersions = new TreeMap<>();
+
+  /** Whether a unit with a {@link #broken} image has failed, and isn't just slow. */
+  boolean reportsFailedStarts;
+
+  /** Units that only wait for another one while they have a broken image. */
+  final Set<String> waiting = new TreeSet<>();
+
   /** The version that the engines report, if any. */
   Optional<String> runningVersion = Optional.empty();
 
@@ -256,6 +268,9 @@ final class SetWorld {
       startedWith.put(name, buffer(unit));
     }
     Instant since = podsSince.getOrDefault(name, NOW);
+    Optional.ofNullable(dataVersionByImage.get(UnitObjects.image(unit)))
+        .ifPresent(version -> dataVersions.put(name, version));
+    boolean hasFailed = reportsFailedStarts && !ready && !waiting.contains(name);
     return new UnitStatus(
         unit.getMetadata().getGeneration(),
         ready ? UnitStatus.Phase.READY : UnitStatus.Phase.RUNNING,
@@ -272,6 +287,7 @@ final class SetWorld {
         pvcs(name),
         data.get(name),
         prepared.get(name),
+        dataVersions.get(name),
         null,
         null,
         Stream.of(
@@ -296,7 +312,12 @@ final class SetWorld {
                     .edit()
                     .withReason(Reasons.NEEDS_REPLACEMENT)
                     .build(),
+                condition(ConditionTypes.START_FAILED, true, since)
+                    .edit()
+                    .withMessage("it crashed")
+                    .build(),
                 condition(ConditionTypes.VOLUMES_KEPT, false, since))
+            .filter(one -> hasFailed || !one.getType().equals(ConditionTypes.START_FAILED))
             .filter(one ->
                 outdatedVolumes.contains(name)
                     || !one.getType().equals(ConditionTypes.VOLUMES_SIZED))

@@ -21,6 +21,7 @@ final class BackgroundWriter implements AutoCloseable {
   private final Callable<EngineAdapter.IdWriter> connect;
   private final Set<Long> acknowledged;
   private final Thread thread;
+  private final AtomicLong errors = new AtomicLong();
   private volatile boolean closed;
   private volatile @Nullable Throwable lastError;
 
@@ -40,6 +41,15 @@ final class BackgroundWriter implements AutoCloseable {
                 .isGreaterThanOrEqualTo(target));
   }
 
+  /** Returns how many writes and logins have failed. */
+  long errors() {
+    return errors.get();
+  }
+
+  @Nullable Throwable lastError() {
+    return lastError;
+  }
+
   void writeNextId(EngineAdapter.IdWriter writer) throws Exception {
     long id = LAST_ID.incrementAndGet();
     writer.write(id);
@@ -55,6 +65,7 @@ final class BackgroundWriter implements AutoCloseable {
         }
       } catch (Exception | AssertionError e) {
         lastError = e;
+        errors.incrementAndGet();
         LockSupport.parkNanos(RECONNECT_INTERVAL.toNanos());
       }
     }

@@ -3,7 +3,6 @@ package io.upm.testkit.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,15 +148,8 @@ interface ConfigurationScenarios {
 
   /** Returns the API server's message if it refuses the parameter. */
   private static Optional<String> trySetting(ScenarioSet set, String name, String value) {
-    try {
-      set.setParameter(name, value);
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      if (e.getStatus() == null || e.getCode() >= 500) {
-        throw e;
-      }
-      return Optional.of(e.getStatus().getMessage());
-    }
+    set.manifest.setParameter(name, value);
+    return set.tryApplyingSpec();
   }
 
   private static boolean hasTriedToStart(ScenarioRun run, String unit) {

@@ -96,6 +96,11 @@ public interface EngineAdapter {
     return Applicability.notApplicable("The adapter has no awkward data.");
   }
 
+  /** Returns a rolling upgrade between two versions whose images the cluster has. */
+  default Applicability<Upgrade> upgrade() {
+    return Applicability.notApplicable("The adapter names no upgrade.");
+  }
+
   /** Returns the other clients that run during the walk of scenario 13c. */
   default Applicability<Bystanders> bystanders() {
     return Applicability.notApplicable("The adapter has no bystanders.");
@@ -223,6 +228,15 @@ public interface EngineAdapter {
      */
     AutoCloseable start(ScenarioSet set) throws Exception;
   }
+
+  /**
+   * Describes a rolling upgrade, and two mistakes in it.
+   *
+   * @param missing a version that the plugin would upgrade to, and that has no image
+   * @param rejectedParameter the name of a parameter whose value {@code to} doesn't accept
+   */
+  record Upgrade(
+      String from, String to, String missing, String rejectedParameter, String rejectedValue) {}
 
   /**
    * Describes damage that keeps the engine from starting.

@@ -16,6 +16,7 @@ enum Prerequisite {
   FILE_DAMAGE,
   PARAMETERS,
   AWKWARD_DATA,
+  UPGRADE,
   BYSTANDERS;
 
   /** Returns the adapter's reason for the first prerequisite that it lacks. */
@@ -37,6 +38,7 @@ enum Prerequisite {
       case LOAD -> engine.heavyLoad();
       case FILE_DAMAGE -> engine.fileDamage();
       case AWKWARD_DATA -> engine.awkwardData();
+      case UPGRADE -> engine.upgrade();
       case BYSTANDERS -> engine.bystanders();
       case PARAMETERS -> engine.parameterSamples();
     };

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,6 +176,19 @@ public final class ScenarioSet {
     Eventually.holds(
         "the runtime has seen the spec",
         () -> ScenarioNamespace.isObserved(objects.get("UnitSet", name())));
+  }
+
+  /** Applies the spec, and returns the refusal if the API server or the webhook finds a mistake. */
+  Optional<String> tryApplyingSpec() {
+    try {
+      applySpec();
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      if (e.getStatus() == null || e.getCode() >= 500) {
+        throw e;
+      }
+      return Optional.of(e.getStatus().getMessage());
+    }
   }
 
   void scaleTo(int units) {

@@ -33,6 +33,7 @@ public abstract class ScenarioSuite
         CopyScenarios,
         CaScenarios,
         RestoredNamespaceScenarios,
+        UpgradeScenarios,
         OverlapScenarios {
 
   /**

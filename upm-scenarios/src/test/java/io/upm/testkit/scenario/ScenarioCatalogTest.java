@@ -12,7 +12,7 @@ class ScenarioCatalogTest {
   void scenariosAreNumberedWithoutGaps() {
     assertThat(ScenarioCatalog.select(" ")).doesNotHaveDuplicates();
     assertThat(ScenarioCatalog.all().stream().map(ScenarioCatalog::number).distinct())
-        .containsExactlyElementsOf(IntStream.rangeClosed(1, 16).boxed().toList());
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, 17).boxed().toList());
   }
 
   @Test

@@ -62,6 +62,7 @@ final class HintSelector {
     return switch (cause) {
       case ENGINE_KILLED -> Optional.of(Hint.MEMORY).filter(_ -> aboutEngine);
       case VOLUME_ACCESS_DENIED -> Optional.of(Hint.VOLUME_OWNER).filter(_ -> aboutEngine);
+      case START_REFUSED -> Optional.empty();
       case LIMIT_RANGE_TOO_LOW -> Optional.of(Hint.SPEC).filter(_ -> aboutConfig);
     };
   }

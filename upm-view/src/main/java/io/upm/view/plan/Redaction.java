@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.upm.api.Names;
 import io.upm.records.log.LogLiterals;
 import io.upm.view.status.LogLine;
 import java.nio.charset.StandardCharsets;
@@ -183,6 +184,7 @@ public final class Redaction {
         metadata.remove("managedFields");
         if (metadata.path("annotations") instanceof ObjectNode annotations) {
           annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+          annotations.remove(Names.ANNOTATION_PREVIOUS_TEMPLATE);
         }
       }
       if ("Secret".equals(fields.path("kind").asText())) {

@@ -3,6 +3,7 @@ package io.upm.view.status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineContainer;
+import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
@@ -17,7 +18,6 @@ import java.util.stream.Collectors;
  * Adds the last log lines of a crashed engine to the status. The agent reports only the exit code.
  */
 public final class CrashLog {
-  private static final String CRASHED = "Crashed";
   private static final int TAIL_LINES = 200;
   private static final int MAX_LENGTH = 300;
 
@@ -79,7 +79,8 @@ public final class CrashLog {
   }
 
   private static boolean isCrash(Concern concern) {
-    return concern.reason().equals(CRASHED) && concern.condition().startsWith("EngineRunning=");
+    return concern.reason().equals(Reasons.CRASHED)
+        && concern.condition().startsWith("EngineRunning=");
   }
 
   private Concern withLogExcerpt(Concern concern, List<Unit> units) {
@@ -99,7 +100,7 @@ public final class CrashLog {
    * Reads one unit's excerpt. It is empty if the engine logged nothing or the user may not read
    * logs.
    */
-  private Optional<String> readExcerpt(Unit unit) {
+  public Optional<String> readExcerpt(Unit unit) {
     String container = EngineContainer.of(unit).map(EngineContainer::type).orElse("");
     return logs.read(unit, container, TAIL_LINES).flatMap(CrashLog::excerpt);
   }

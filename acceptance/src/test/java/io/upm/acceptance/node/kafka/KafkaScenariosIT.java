@@ -119,6 +119,11 @@ class KafkaScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<Upgrade> upgrade() {
+    return Applicability.of(new Upgrade("3.9.2", "4.4.0", "3.9.99", "max_connections", "1"));
+  }
+
+  @Override
   public Applicability<Map<String, String>> breakingParameters() {
     return Applicability.of(
         Map.of(

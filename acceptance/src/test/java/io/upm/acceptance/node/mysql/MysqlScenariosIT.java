@@ -85,6 +85,11 @@ class MysqlScenariosIT extends SqlScenarios {
   }
 
   @Override
+  public Applicability<Upgrade> upgrade() {
+    return Applicability.of(new Upgrade("8.4.2", "9.7.4", "8.4.99", "mysql_native_password", "ON"));
+  }
+
+  @Override
   public Applicability<Map<String, String>> breakingParameters() {
     return Applicability.of(Map.of("max_connections", "1", "default_time_zone", "Europe/Berlinn"));
   }

@@ -103,6 +103,11 @@ class RedisScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<Upgrade> upgrade() {
+    return Applicability.of(new Upgrade("7.0.15", "8.8.0", "7.0.99", "save", "every hour"));
+  }
+
+  @Override
   public Applicability<Map<String, String>> breakingParameters() {
     return Applicability.of(Map.of("maxclients", "1", "save", "every hour"));
   }

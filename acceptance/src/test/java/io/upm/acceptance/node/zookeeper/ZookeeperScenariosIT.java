@@ -83,6 +83,11 @@ class ZookeeperScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<Upgrade> upgrade() {
+    return Applicability.of(new Upgrade("3.8.6", "3.9.7", "3.8.99", "tick_time", "1"));
+  }
+
+  @Override
   public Applicability<Map<String, String>> breakingParameters() {
     return Applicability.of(
         Map.of("quorum_tls", "require", "tick_time", "1", "max_session_timeout", "1"));

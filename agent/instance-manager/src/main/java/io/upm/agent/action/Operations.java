@@ -14,6 +14,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
@@ -179,7 +180,9 @@ public final class Operations {
   }
 
   private static boolean runsAlone(String action) {
-    return !EngineActivity.SESSION_ACTIONS.contains(action) && !RecoveryActions.onlyReads(action);
+    return !EngineActivity.SESSION_ACTIONS.contains(action)
+        && !RecoveryActions.onlyReads(action)
+        && !UpgradeActions.CHECK.equals(action);
   }
 
   private void releaseEngine(String action) {

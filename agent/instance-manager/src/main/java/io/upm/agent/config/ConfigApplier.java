@@ -1,16 +1,19 @@
 package io.upm.agent.config;
 
 import io.upm.agent.plugin.ActivePlugin;
+import io.upm.agent.state.DurableFile;
 import io.upm.host.document.InstanceDocument;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +40,7 @@ public final class ConfigApplier {
   private static final Set<Integer> KILLED = Set.of(128 + 9, 128 + 15);
 
   private final ConfigFiles files;
+  private final Path versionFile;
   private final ProcessRunner processes;
 
   /** What applying a staged configuration needs from the engine and its data. */
@@ -64,8 +68,10 @@ public final class ConfigApplier {
   /**
    * @param directory where configurations are stored
    * @param link the path at which the engine reads the active configuration
+   * @param versionFile records the engine version that has accepted it
    */
-  public ConfigApplier(Path directory, Path link, ProcessRunner processes) {
+  public ConfigApplier(Path directory, Path link, Path versionFile, ProcessRunner processes) {
+    this.versionFile = versionFile;
     this.files = new ConfigFiles(directory, link);
     this.processes = processes;
   }
@@ -101,6 +107,19 @@ public final class ConfigApplier {
   public static List<ConfigFile> render(
       ActivePlugin plugin, InstanceDocument document, Instance instance) {
     return render(plugin, checkedInput(plugin, document.parameters(), instance));
+  }
+
+  /** Whether this engine version has accepted the active configuration. */
+  public boolean isAcceptedBy(EngineVersion version) throws IOException {
+    return Files.exists(versionFile)
+        && Files.readString(versionFile).strip().equals(version.toString());
+  }
+
+  /** Records that this engine version has accepted the active configuration, or runs with it. */
+  public void recordAcceptance(EngineVersion version) throws IOException {
+    if (!isAcceptedBy(version)) {
+      DurableFile.write(versionFile, version + "\n");
+    }
   }
 
   /** Activates a stored configuration. */

@@ -7,6 +7,7 @@ import io.upm.agent.supervise.EngineTarget;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ImageRequirement;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the missing programs and the last OOM kill of this container. Not thread-safe. */
+/** Reports this container's missing programs, last OOM kill and data version. Not thread-safe. */
 public final class ContainerInspector {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerInspector.class);
 
@@ -46,7 +47,22 @@ public final class ContainerInspector {
     return ContainerReport.newBuilder()
         .addAllMissingPrograms(missing)
         .setLastOomKillMillis(oomKills.poll())
+        .setDataVersion(target.flatMap(ContainerInspector::dataVersion).orElse(""))
         .build();
+  }
+
+  private static Optional<String> dataVersion(EngineTarget target) {
+    try {
+      return target
+          .plugin()
+          .lifecycle()
+          .call(
+              "dataVersion",
+              lifecycle -> lifecycle.dataVersion(target.instance()).map(EngineVersion::toString));
+    } catch (PluginException | PluginFault | PluginDrainedException e) {
+      LOG.debug("the plugin failed to read the version of the data: {}", e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private boolean isCheckDue(EngineTarget target) {

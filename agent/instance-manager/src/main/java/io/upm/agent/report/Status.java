@@ -72,6 +72,7 @@ public record Status(
   public enum Cause {
     NONE,
     ENGINE_KILLED,
+    START_REFUSED,
     VOLUME_ACCESS_DENIED
   }
 

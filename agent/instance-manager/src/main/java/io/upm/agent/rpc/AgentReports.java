@@ -67,6 +67,7 @@ final class AgentReports {
     return switch (cause) {
       case NONE -> FailureCause.FAILURE_CAUSE_UNSPECIFIED;
       case ENGINE_KILLED -> FailureCause.ENGINE_KILLED;
+      case START_REFUSED -> FailureCause.START_REFUSED;
       case VOLUME_ACCESS_DENIED -> FailureCause.VOLUME_ACCESS_DENIED;
     };
   }

@@ -115,6 +115,11 @@ public record StateDirectory(Path data) {
     return root().resolve("config.served");
   }
 
+  /** The engine version that has accepted the active configuration. */
+  public Path configVersion() {
+    return root().resolve("config.version");
+  }
+
   /** The symbolic link to the active configuration. */
   public Path activeConfig() {
     return data.resolve(InstanceDocuments.CONFIG_DIRECTORY);

@@ -8,6 +8,7 @@ import io.upm.agent.supervise.EngineSituation.Config;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
+import io.upm.spi.engine.EngineVersion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -96,6 +97,10 @@ final class ConfigState {
     if (run.isPresent() && responding) {
       verified.record(run.get().start().configDigest());
     }
+    EngineVersion version = target.instance().version();
+    if (run.isPresent()) {
+      applier.recordAcceptance(version);
+    }
     try {
       String before = digest;
       digest =
@@ -104,7 +109,10 @@ final class ConfigState {
               target.document(),
               target.instance(),
               new CurrentEngineView(target, initialized, run, responding));
-      checkedDigest = initialized ? digest : checkedDigest;
+      if (initialized) {
+        checkedDigest = digest;
+        applier.recordAcceptance(version);
+      }
       lastAccepted = target;
       refused = "";
       if (!digest.equals(before)) {
@@ -116,6 +124,10 @@ final class ConfigState {
       driftKnown = false;
     } catch (PluginException e) {
       refused = String.valueOf(e.getMessage());
+      // A new version may convert the data before it fails on a configuration of the old one.
+      if (!applier.isAcceptedBy(version)) {
+        digest = "";
+      }
       if (digest.isEmpty()) {
         throw e;
       }
@@ -131,6 +143,25 @@ final class ConfigState {
       } else if (wasAcceptedByOtherPlugin(target)) {
         probation.reject(target.plugin().key(), "its configuration is refused: " + refused);
       }
+    }
+  }
+
+  /** Checks the target in a Pod without data. An obstacle is reported like a refusal. */
+  void checkUpgrade(EngineTarget target, EngineVersion from, long nowNanos) throws IOException {
+    try {
+      // The engine's own check may read the active files, so it follows the activation.
+      apply(target, /* initialized= */ false, Optional.empty(), /* responding= */ false, nowNanos);
+      apply(target, /* initialized= */ true, Optional.empty(), /* responding= */ false, nowNanos);
+      if (refused.isEmpty()) {
+        target
+            .plugin()
+            .lifecycle()
+            .run("checkUpgrade", lifecycle -> lifecycle.checkUpgrade(target.instance(), from));
+      }
+    } catch (PluginException | PluginFault | IOException e) {
+      LOG.warn("the upgrade check has failed: {}", e.getMessage());
+      refused = String.valueOf(e.getMessage());
+      digest = "";
     }
   }
 

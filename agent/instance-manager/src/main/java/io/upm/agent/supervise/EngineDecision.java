@@ -12,8 +12,8 @@ import io.upm.agent.supervise.EngineSituation.DesiredState;
  *       engine is stopped gracefully when the container terminates.
  *   <li>A running engine is stopped only on request, and killed only after its grace period has
  *       expired. For a restart, it is stopped only if everything needed to start it is available.
- *   <li>The engine is started only on an initialized volume, with an active configuration that the
- *       engine accepted or that was good before.
+ *   <li>The engine is started only on an initialized volume, with an active configuration that this
+ *       version of the engine has accepted, now or before.
  *   <li>A volume is initialized only after a configuration has been rendered for it, and never
  *       while it awaits a restore.
  * </ol>
@@ -37,7 +37,8 @@ final class EngineDecision {
     if (situation.availability() == Availability.NO_DOCUMENT) {
       return EngineStep.WATCH;
     }
-    if (situation.desired() == DesiredState.STOPPED) {
+    if (situation.desired() == DesiredState.STOPPED
+        || situation.desired() == DesiredState.CHECKED) {
       return EngineStep.STOP;
     }
     if (situation.availability() == Availability.NO_PLUGIN) {
@@ -65,6 +66,9 @@ final class EngineDecision {
     }
     if (situation.availability() == Availability.NO_PLUGIN) {
       return EngineStep.AWAIT_PLUGIN;
+    }
+    if (situation.desired() == DesiredState.CHECKED) {
+      return situation.config() == Config.DUE ? EngineStep.CONFIGURE : EngineStep.REST;
     }
     if (situation.backingOff()) {
       return EngineStep.PAUSE;

@@ -13,6 +13,7 @@ import io.upm.host.document.InstanceDocument;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
@@ -59,8 +60,8 @@ final class EngineReconciler {
   private boolean awaitsRestore;
   private boolean heldByAction;
 
-  private record Problem(Phase phase, String reason) {
-    static final Problem NONE = new Problem(Phase.WAITING, "");
+  private record Problem(Phase phase, String reason, Status.Cause cause) {
+    static final Problem NONE = new Problem(Phase.WAITING, "", Status.Cause.NONE);
   }
 
   /** The current document and target. {@code missingReason} says why there is no target. */
@@ -228,7 +229,7 @@ final class EngineReconciler {
     }
     LOG.warn("the engine {} unexpectedly", ended.how());
     backoff = backoff.afterCrash(System.nanoTime(), ended.recoveredFor());
-    lastProblem = new Problem(Phase.CRASHED, "the engine " + ended.how());
+    lastProblem = new Problem(Phase.CRASHED, "the engine " + ended.how(), engine.crashCause());
     if (!ended.answered()) {
       onFailedStart();
     }
@@ -278,6 +279,9 @@ final class EngineReconciler {
   private DesiredState desiredState(Optional<InstanceDocument> document) {
     if (terminating) {
       return DesiredState.END;
+    }
+    if (document.flatMap(InstanceDocument::checksUpgradeFrom).isPresent()) {
+      return DesiredState.CHECKED;
     }
     if (heldByAction || document.isPresent() && !document.get().running()) {
       return DesiredState.STOPPED;
@@ -334,6 +338,12 @@ final class EngineReconciler {
   }
 
   private void configure(EngineTarget target, boolean initialized) throws IOException {
+    Optional<String> upgradeFrom = target.document().checksUpgradeFrom();
+    if (upgradeFrom.isPresent()) {
+      createDirectories(target);
+      config.checkUpgrade(target, EngineVersion.parse(upgradeFrom.get()), System.nanoTime());
+      return;
+    }
     config.apply(target, initialized, engine.run(), engine.hasAnswered(), System.nanoTime());
     backoff = RestartBackoff.none(System.nanoTime());
   }
@@ -379,6 +389,9 @@ final class EngineReconciler {
     }
   }
 
+  /**
+   * @param cause null for a refusal, which needs no stack trace
+   */
   private void onStepFailed(String reason, @Nullable Throwable cause) {
     if (terminating) {
       return;
@@ -386,7 +399,13 @@ final class EngineReconciler {
     LOG.warn("{}", reason, cause);
     backoff = backoff.afterFailure(System.nanoTime());
     paused = true;
-    lastProblem = new Problem(Phase.BLOCKED, reason);
+    lastProblem =
+        new Problem(
+            Phase.BLOCKED,
+            reason,
+            cause == null && engine.run().isEmpty()
+                ? Status.Cause.START_REFUSED
+                : Status.Cause.NONE);
     restarts.failAll(reason);
     if (engine.run().isEmpty()) {
       onFailedStart();
@@ -466,7 +485,9 @@ final class EngineReconciler {
           case CRASHED -> lastProblem.reason();
           case INITIALIZING -> "the data volume is being initialized" + retrySuffix();
           case AWAITING_RESTORE -> "the data volume is empty and awaits a restore";
-          case STARTING -> "the engine is starting" + failedStartSuffix;
+          case STARTING ->
+              "the engine is starting"
+                  + (lastProblem.phase() == Phase.BLOCKED ? retrySuffix() : failedStartSuffix);
           case STOPPING -> "the engine is stopping";
           case STOPPED ->
               terminating
@@ -483,6 +504,8 @@ final class EngineReconciler {
         engine.starts(),
         engineRun.map(EngineRun::pid).orElse(0L),
         engineRun.map(current -> current.start().atMillis()).orElse(0L),
-        phase == Phase.CRASHED ? engine.crashCause() : Status.Cause.NONE);
+        phase == lastProblem.phase() && reason.equals(lastProblem.reason())
+            ? lastProblem.cause()
+            : Status.Cause.NONE);
   }
 }

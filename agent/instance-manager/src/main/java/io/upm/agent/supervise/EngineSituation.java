@@ -25,6 +25,8 @@ record EngineSituation(
     RESTART,
     /** The engine should be stopped. */
     STOPPED,
+    /** The engine should stay stopped, and an upgrade to its configuration should be checked. */
+    CHECKED,
     /** The container is terminating. */
     END
   }

@@ -134,6 +134,11 @@ class EngineDecisionTest {
     if (situation.desired() == DesiredState.END) {
       return EnumSet.of(EngineStep.FINISH);
     }
+    if (situation.desired() == DesiredState.CHECKED
+        && situation.availability() != Availability.NO_DOCUMENT) {
+      return EnumSet.of(
+          situation.availability() == Availability.ALL ? EngineStep.REST : EngineStep.AWAIT_PLUGIN);
+    }
     return switch (situation.availability()) {
       case NO_DOCUMENT -> EnumSet.of(EngineStep.AWAIT_DOCUMENT, EngineStep.WATCH);
       case NO_PLUGIN ->
