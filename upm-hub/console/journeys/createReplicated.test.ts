@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { button, field, reviewAndApply } from '../tests/browser';
@@ -14,6 +15,8 @@ test('the wizard creates a backup store and a replicated database', async () => 
   await field(dialog, 'Endpoint').fill(given('ENDPOINT'));
   await field(dialog, 'Access key').fill(given('ACCESS_KEY'));
   await field(dialog, 'Secret key').fill(readFileSync(sharedFile('secret-key'), 'utf8'));
+  await field(dialog, 'Encryption key').fill(randomBytes(32).toString('base64'));
+  await field(dialog, 'I have saved this key outside the cluster').check();
   await reviewAndApply(page, 'Create');
 
   await finishDatabase(page, 'orders', 2);

@@ -407,6 +407,8 @@ class TicketsIT extends WithTickets {
                       "offsite",
                       "bucket",
                       "abc",
+                      "encryption",
+                      "none",
                       "accessKey",
                       "key",
                       "secretKey",
