@@ -43,6 +43,8 @@ public final class NamedMetrics {
     return named().stream()
         // These exist only for a standby, or while a set refuses a record or has a copy.
         .filter(name -> !name.startsWith("upm_standby_") && !name.endsWith("_folder_shared"))
+        // A new set or store has all safe defaults, so it never has these.
+        .filter(name -> !Set.of("upm_unsafe_default", "upm_backup_unprotected").contains(name))
         .filter(name ->
             name.startsWith(engine + "_")
                 || !name.matches(

@@ -57,9 +57,8 @@ public abstract class StandbyScenario extends StandbyFixture {
       third.cluster.apply(
           store.secret("s3-keys", Base64.getEncoder().encodeToString(new byte[32])));
       third.create(SET, 1, "standbyOf: {source: \"%s\", delay: 1h}".formatted(source.folder()));
-      third.cluster.await(
-          "the key's message",
-          () -> third.status(SET).contains("add it as one of encryptionKey.1"));
+      String advice = "Add that key to the BackupStore's Secret, as one of encryptionKey.1";
+      third.cluster.await("the key's message", () -> third.status(SET).contains(advice));
 
       keys.edit(secret -> {
         secret.getData().put("encryptionKey.1", sourceKey);
