@@ -142,18 +142,18 @@ class DeclaredDatabasesIT {
         "more",
         UNIT,
         "set-variable",
-        "variables: {max_connections: \"123\", slow_query_log: false}");
+        "variables: {max_connections: \"123\", slow_query_log: true}");
 
     GenericKubernetesResource call = calls.awaitEnd("more");
 
     assertThat(Cluster.at(call, "status", "phase")).isEqualTo("Succeeded");
     assertThat(Cluster.at(call, "status", "result")).isEqualTo("Success");
     assertThat(Cluster.at(call, "status", "values"))
-        .isEqualTo(Map.of("max_connections", "123", "slow_query_log", "0"));
+        .isEqualTo(Map.of("max_connections", "123", "slow_query_log", "1"));
     assertThat(cluster.is("GrpcCall", "more", "Complete")).isTrue();
     assertThat(
             database.read("SELECT CONCAT(@@GLOBAL.max_connections, ' ', @@GLOBAL.slow_query_log)"))
-        .containsExactly("123 0");
+        .containsExactly("123 1");
     assertThat(cluster.pidOf(UNIT, "mysql", "mysqld")).isEqualTo(server);
   }
 
@@ -179,7 +179,7 @@ class DeclaredDatabasesIT {
     assertThatThrownBy(() -> calls.make("sings", UNIT, "sing", ""))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining(
-            "spec.action: \"sing\" is not allowed: one of apply-database, apply-user, binlog-backup,");
+            "spec.action: \"sing\" is not allowed: one of affected-clients, apply-database, apply-user, binlog-backup,");
     assertThatThrownBy(() -> calls.make("odd", UNIT, "set-variable", "settings: {a: b}"))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("spec.parameters: \"settings\" is not allowed")
