@@ -43,15 +43,7 @@ class ObservedContainerIT {
 
   private static void backupsNameWhatTheImageLacks(ElasticsearchSet set, HostStore store) {
     Cluster cluster = set.cluster();
-    cluster.apply(store.secret("keys", ""));
-    cluster.apply(
-        """
-        apiVersion: upm.syntropycloud.io/v1alpha1
-        kind: BackupStore
-        metadata: {name: s3}
-        spec: {bucket: backups, endpoint: '%s', encryption: none, secretRef: {name: keys}}
-        """
-            .formatted(store.endpoint()));
+    store.declareUnencryptedIn(cluster);
 
     set.set("backup", Map.of("store", "s3"));
 

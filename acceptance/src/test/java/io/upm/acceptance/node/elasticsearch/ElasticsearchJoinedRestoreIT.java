@@ -117,7 +117,7 @@ class ElasticsearchJoinedRestoreIT {
                 "phase"))
         .isEqualTo("Succeeded");
     cluster.delete("UnitSet", "search");
-    store.declareIn(cluster);
+    store.declareUnencryptedIn(cluster);
     var upm = new Tool(cluster.namespace);
     assertThat(upm.runInProcess("backups").expect(0).out()).contains("KiB");
     cluster.await("the set is gone", () -> cluster.list("UnitSet").isEmpty());

@@ -284,6 +284,19 @@ public final class HostStore implements AutoCloseable {
             .formatted(ACCESS_KEY, secretKey, BUCKET, endpoint()));
   }
 
+  /** Creates the BackupStore {@code s3} for an engine that can't encrypt its backups. */
+  public void declareUnencryptedIn(Cluster cluster) {
+    cluster.apply(secret("s3-keys", /* encryptionKey= */ ""));
+    cluster.apply(
+        """
+        apiVersion: upm.syntropycloud.io/v1alpha1
+        kind: BackupStore
+        metadata: {name: s3}
+        spec: {bucket: %s, endpoint: "%s", encryption: none, secretRef: {name: s3-keys}}
+        """
+            .formatted(BUCKET, endpoint()));
+  }
+
   public BackupBucket bucket() {
     return new BackupBucket(endpoint(), BUCKET, ACCESS_KEY, secretKey);
   }
