@@ -131,11 +131,16 @@ class PostgresSeriesIT {
 
     cluster.edit("UnitSet", SET, spec -> spec.put("image", OTHER_IMAGE));
     cluster.await(
-        "the standby advises a preparation",
+        "the check advises a preparation",
         () ->
-            Cluster.conditions(cluster.find("Unit", "books-1").orElseThrow())
+            Cluster.conditions(cluster.find("UnitSet", SET).orElseThrow())
                 .contains("run prepare-upgrade for version " + LATER));
     calls.make("prepare-image", "books-0", "prepare-upgrade", "version: '%s'".formatted(LATER));
+    assertThat(Cluster.at(calls.awaitEnd("prepare-image"), "status", "result")).isEqualTo("Success");
+    // Otherwise the check is repeated only after some minutes.
+    new Tool(cluster.namespace)
+        .run("upgrade", SET, "--to", LATER, "--image", OTHER_IMAGE, "--yes")
+        .expect(0);
 
     cluster.awaitReady(SET, 2);
     assertThat(imageOf(cluster, "books-0")).isEqualTo(OTHER_IMAGE);

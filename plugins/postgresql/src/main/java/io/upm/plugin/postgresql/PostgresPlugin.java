@@ -9,6 +9,7 @@ import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.TakeOverFolder;
+import io.upm.plugin.kit.upgrade.CheckUpgrade;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.activity.PostgresPlainClients;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
@@ -43,6 +44,7 @@ import io.upm.plugin.postgresql.replication.RestartAsStandby;
 import io.upm.plugin.postgresql.standby.PostgresDemote;
 import io.upm.plugin.postgresql.standby.PostgresStandby;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
+import io.upm.plugin.postgresql.upgrade.PrimaryDataCheck;
 import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
@@ -96,6 +98,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return DataCompatibility.obstacle(from, to);
+  }
+
+  @Override
+  public boolean reclonesConvertedUnits(String mode) {
+    return PostgresEngine.isReplicated(mode);
   }
 
   /** A major version's last release is on the second Thursday of November, after five years. */
@@ -224,6 +231,7 @@ public final class PostgresPlugin implements EnginePlugin {
                 new DropPostgresDatabase(),
                 new ApplyPostgresUser(),
                 new DropPostgresUser(),
+                new CheckUpgrade(PostgresEngine.DESCRIPTOR, PrimaryDataCheck::run),
                 new PrepareUpgrade(),
                 new RebuildIndexes(),
                 new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX))));

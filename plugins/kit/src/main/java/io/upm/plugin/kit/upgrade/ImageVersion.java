@@ -21,6 +21,7 @@ public record ImageVersion(EngineDescriptor engine, Pattern pattern) {
   /** A JVM starts slowly on a busy node. */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  private static final String CAUSE = "Caused by: ";
   private static final int REPORTED_LINES = 3;
   private static final int MAX_REPORTED_LENGTH = 500;
 
@@ -30,7 +31,11 @@ public record ImageVersion(EngineDescriptor engine, Pattern pattern) {
    * @throws PluginException of kind USER if the command fails, or the release series is another
    */
   public EngineVersion check(Instance instance, ProcessRunner processes, ProcessSpec command) {
-    ProcessRunner.Result result = processes.run(command, new byte[0], TIMEOUT);
+    return check(instance, processes.run(command, new byte[0], TIMEOUT));
+  }
+
+  /** Like {@link #check(Instance, ProcessRunner, ProcessSpec)}, for a command that has run. */
+  public EngineVersion check(Instance instance, ProcessRunner.Result result) {
     Matcher printed = pattern.matcher(result.output());
     EngineVersion desired = instance.version();
     if (!result.succeeded() || !printed.find()) {
@@ -57,12 +62,17 @@ public record ImageVersion(EngineDescriptor engine, Pattern pattern) {
         && engine.seriesOf(desired).filter(series -> !series.serves(qualified)).isPresent();
   }
 
-  /** Returns a program's exit code and last lines, without stack traces, for a message. */
+  /** Returns a program's exit code, with its exception's root cause or else its last lines. */
   public static String describe(ProcessRunner.Result result) {
     List<String> lines =
         result.output().lines().filter(line -> !line.isBlank() && !line.startsWith("\t")).toList();
+    List<String> end = lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size());
     String last =
-        String.join(" | ", lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size()));
+        lines.reversed().stream()
+            .filter(line -> line.startsWith(CAUSE))
+            .map(line -> line.substring(CAUSE.length()))
+            .findFirst()
+            .orElseGet(() -> String.join(" | ", end));
     return "exit code %d%s"
         .formatted(
             result.exitCode(),

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.client;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessSpec;
 import java.nio.file.Path;
@@ -11,16 +12,23 @@ import java.util.HashMap;
 import java.util.List;
 
 /**
- * Builds the commands of all client programs that log in to a user's database on the local server.
- * They get the search path of a {@link PostgresSession}, whatever the database's owner has set.
+ * Builds the commands of all client programs that log in to a user's database. They get the search
+ * path of a {@link PostgresSession}, whatever the database's owner has set.
  */
 public final class PostgresClient {
   private final Instance instance;
   private final String user;
   private final Path passfile;
   private final String options;
+  private final String host;
 
   private PostgresClient(Instance instance, String user, Path passfile, String options) {
+    this(instance, PostgresLayout.of(instance).sockets().toString(), user, passfile, options);
+  }
+
+  private PostgresClient(
+      Instance instance, String host, String user, Path passfile, String options) {
+    this.host = host;
     this.instance = instance;
     this.user = user;
     this.passfile = passfile;
@@ -38,6 +46,12 @@ public final class PostgresClient {
             + (PostgresEngine.majorVersion(instance) >= 17
                 ? " -c event_triggers=off -c transaction_timeout=0"
                 : ""));
+  }
+
+  /** Logs in to the server of another Pod of the set, which may have another major version. */
+  public static PostgresClient atPeer(Instance instance, Accounts accounts, PostgresLogin login) {
+    return new PostgresClient(
+        instance, login.host(), login.user(), Passfile.write(instance, accounts), "");
   }
 
   /** Logs in as a role whose password is in that file. */
@@ -74,7 +88,7 @@ public final class PostgresClient {
   public ProcessSpec spec(String program, String database, List<String> arguments) {
     ProcessSpec spec = PostgresPrograms.of(instance).spec(program, arguments);
     var environment = new HashMap<>(spec.environment());
-    environment.put("PGHOST", PostgresLayout.of(instance).sockets().toString());
+    environment.put("PGHOST", host);
     environment.put("PGPORT", String.valueOf(PostgresEngine.port(instance)));
     environment.put("PGUSER", user);
     environment.put("PGDATABASE", database);

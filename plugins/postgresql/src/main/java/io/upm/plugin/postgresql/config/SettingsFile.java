@@ -59,7 +59,7 @@ public final class SettingsFile {
             : "");
   }
 
-  static Map<String, String> parse(String text) {
+  public static Map<String, String> parse(String text) {
     var settings = new TreeMap<String, String>();
     text.lines()
         .map(LINE::matcher)

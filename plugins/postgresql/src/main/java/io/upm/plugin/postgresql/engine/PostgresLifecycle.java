@@ -16,9 +16,11 @@ import io.upm.plugin.postgresql.live.UpmAddresses;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
+import io.upm.plugin.postgresql.upgrade.PostgresImageCheck;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -124,7 +126,11 @@ public final class PostgresLifecycle implements EngineLifecycle {
     if (hasAnswered) {
       SuccessorHeadStart.await(instance);
     }
-    new DataCompatibility(instance, context, () -> createDataDirectory(instance, Optional.empty()))
+    new DataCompatibility(
+            instance,
+            context,
+            () -> createDataDirectory(instance, Optional.empty()),
+            () -> StandbyStart.isEmptyMember(instance))
         .run();
     return new StandbyStart(instance, context.processes()).prepareStart(server, heldStart);
   }
@@ -137,6 +143,8 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public Optional<Health> awaits(Instance instance) {
     return StandbyStart.awaits(instance)
+        .or(() ->
+            DataCompatibility.awaits(instance).filter(_ -> !StandbyStart.isEmptyMember(instance)))
         .or(() -> heldStart.awaits(instance, health -> standby.onProbe(instance, health)));
   }
 
@@ -172,6 +180,16 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
     return Optional.of(new CandidateCheck(instance, context.processes()).prepare(candidate));
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    new PostgresImageCheck(instance, context).run(from);
+  }
+
+  @Override
+  public Optional<EngineVersion> dataVersion(Instance instance) {
+    return DataCompatibility.dataVersion(instance);
   }
 
   @Override

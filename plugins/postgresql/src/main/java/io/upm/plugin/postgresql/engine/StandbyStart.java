@@ -148,6 +148,13 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
         .equals(readAutoConf(PostgresLayout.of(instance).data()).get(DATA_MARKER));
   }
 
+  /** Whether the unit is part of a replicated set, and no client has written to its data. */
+  static boolean isEmptyMember(Instance instance) {
+    return PostgresEngine.isReplicated(instance.mode())
+        && isEmptyMarker(
+            readAutoConf(PostgresLayout.of(instance).data()).getOrDefault(DATA_MARKER, ""));
+  }
+
   /** Whether a marker says that no client has written to the data. */
   public static boolean isEmptyMarker(String marker) {
     return marker.equals(EMPTY) || marker.equals(SCRIPTED);

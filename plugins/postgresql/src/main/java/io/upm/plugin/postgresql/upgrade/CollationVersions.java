@@ -133,6 +133,14 @@ record CollationVersions(String libc, String icu) {
         sortsCUtf8ByCodePoint() && other.sortsCUtf8ByCodePoint() ? "C|POSIX|C[.].*" : "C|POSIX");
   }
 
+  /** Whether programs that are built for the other's glibc may not run with this C library. */
+  boolean hasOlderLibcThan(CollationVersions other) {
+    Matcher own = GLIBC.matcher(libc);
+    Matcher needed = GLIBC.matcher(other.libc);
+    return needed.matches()
+        && (!own.matches() || Integer.parseInt(own.group(1)) < Integer.parseInt(needed.group(1)));
+  }
+
   /** The only other C library in PostgreSQL's images is musl, which always sorts by code point. */
   private boolean sortsCUtf8ByCodePoint() {
     Matcher glibc = GLIBC.matcher(libc);

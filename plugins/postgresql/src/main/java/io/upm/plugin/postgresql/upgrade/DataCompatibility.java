@@ -11,6 +11,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,7 @@ public final class DataCompatibility {
   private final ImageTools tools;
   private final int major;
   private final Runnable resetData;
+  private final BooleanSupplier isEmptyMember;
 
   /**
    * Creates the check for one start.
@@ -44,8 +47,11 @@ public final class DataCompatibility {
    * @param resetData replaces the data with an empty data directory, which the topology then
    *     re-clones. A unit without any data would wait for the backup in {@code spec.restoreFrom},
    *     which is of the old major version.
+   * @param isEmptyMember whether the unit is part of a replicated set, and has no client's writes
    */
-  public DataCompatibility(Instance instance, AgentContext context, Runnable resetData) {
+  public DataCompatibility(
+      Instance instance, AgentContext context, Runnable resetData, BooleanSupplier isEmptyMember) {
+    this.isEmptyMember = isEmptyMember;
     this.resetData = resetData;
     this.instance = instance;
     this.context = context;
@@ -71,6 +77,34 @@ public final class DataCompatibility {
                     + " with version \"%s\" on the primary")
                 .formatted(from.at(0), PrepareUpgrade.NAME, to))
         .filter(_ -> to.at(0) > from.at(0));
+  }
+
+  /** Returns the major version of the data, or that of the old data while they can be restored. */
+  public static Optional<EngineVersion> dataVersion(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    return FileWork.get(
+        "the data's version can't be read",
+        () -> {
+          Path file =
+              MajorUpgrade.restorableData(layout).orElse(layout.data()).resolve("PG_VERSION");
+          return Files.exists(file)
+              ? EngineVersion.tryParse(Files.readString(file).strip())
+              : Optional.empty();
+        });
+  }
+
+  /** Returns why the server can't start, if its data are too new. */
+  public static Optional<Health> awaits(Instance instance) {
+    int major = PostgresEngine.majorVersion(instance);
+    return dataVersion(instance)
+        .filter(data -> data.at(0) > major)
+        .map(data -> Health.down(tooNew(data.at(0), major)));
+  }
+
+  private static String tooNew(int dataMajor, int major) {
+    return ("the data is from major version %d, which %d can't read. Set spec.version"
+            + " to a release of %d again")
+        .formatted(dataMajor, major, dataMajor);
   }
 
   /** Records the image's collation libraries in a data directory that was just initialized. */
@@ -135,13 +169,16 @@ public final class DataCompatibility {
   }
 
   private void rollBackUpgrade(int dataMajor) throws IOException {
-    if (!new MajorUpgrade(tools, context.clock()).undo()
-        || !layout.dataMajor().equals(Optional.of(major))) {
-      throw PluginException.user(
-          ("the data is from major version %d, which %d can't read. Set spec.version"
-                  + " to a release of %d again")
-              .formatted(dataMajor, major, dataMajor));
+    if (new MajorUpgrade(tools, context.clock()).undo()
+        && layout.dataMajor().equals(Optional.of(major))) {
+      return;
     }
+    // A unit that was added during an upgrade has the new major version, and no data. Any other
+    // standby gets that version only from a converted primary.
+    if (!isEmptyMember.getAsBoolean()) {
+      throw PluginException.user(tooNew(dataMajor, major));
+    }
+    moveAsideForResync(dataMajor);
   }
 
   /**
@@ -192,38 +229,45 @@ public final class DataCompatibility {
    * differ from the primary's.
    */
   private void checkIndexesOnPrimary(CollationVersions previous, CollationVersions current) {
-    String mismatch =
-        "this image has the collations of %s, but the data has those of %s"
-            .formatted(current, previous);
-    List<String> affected =
-        queryPeers(
-                (login, session) -> {
-                  if (session.inRecovery()) {
-                    return Optional.<List<String>>empty();
-                  }
-                  String note =
-                      session.value(
-                          "SELECT pg_read_file('%s', 0, 999, true)"
-                              .formatted(CollationVersions.FILE));
-                  return Optional.of(
-                      UpgradeChecks.queryAllDatabases(
-                          login, current.affectedIndexesQuery(CollationVersions.parse(note))));
-                })
+    String mismatch = describeMismatch(previous, current);
+    RunningServer primary =
+        queryPeers((login, session) ->
+                Optional.of(RunningServer.read(instance, login, session))
+                    .filter(RunningServer::isPrimary))
             .orElseThrow(() ->
                 PluginException.retryable(
                     mismatch + ". Waiting for the primary, to check which indexes are affected",
                     null));
-    if (!affected.isEmpty()) {
-      throw PluginException.user(
-          ("%s, which affects the indexes %s. Revert spec.image or spec.version, or run %s for"
-                  + " version %s on the primary. The database is then unavailable until they are"
-                  + " rebuilt")
-              .formatted(
-                  mismatch,
-                  UpgradeChecks.abbreviate(affected),
-                  PrepareUpgrade.NAME,
-                  instance.version()));
+    List<String> affected;
+    try {
+      affected = primary.indexesAffectedBy(current);
+    } catch (SQLException e) {
+      throw PostgresFailure.queryFailed(e);
     }
+    if (!affected.isEmpty()) {
+      throw primary.preparation().isEmpty()
+          ? unpreparedCollationChange(instance, previous, current, affected)
+          : PluginException.retryable(
+              mismatch + ". Waiting for the primary to rebuild its indexes", null);
+    }
+  }
+
+  static PluginException unpreparedCollationChange(
+      Instance instance, CollationVersions data, CollationVersions image, List<String> indexes) {
+    return PluginException.user(
+        ("%s, which affects the indexes %s. Revert spec.image or spec.version, or run %s for"
+                + " version %s on the primary. The database is then unavailable until they are"
+                + " rebuilt")
+            .formatted(
+                describeMismatch(data, image),
+                UpgradeChecks.abbreviate(indexes),
+                PrepareUpgrade.NAME,
+                instance.version()));
+  }
+
+  private static String describeMismatch(CollationVersions data, CollationVersions image) {
+    return "this image has the collations of %s, but the data has those of %s"
+        .formatted(image, data);
   }
 
   private boolean isStandby() {

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.upgrade;
 
 import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,14 @@ final class EvaluatedDefinitions {
   /** Checks a running server. */
   static void requireNone(PostgresLogin login) throws SQLException {
     refuseEvaluated(UpgradeChecks.queryAllDatabases(login, CANDIDATES));
+  }
+
+  /** Checks one database, as the session's transaction sees it. */
+  static void requireNone(PostgresSession session, String database) throws SQLException {
+    refuseEvaluated(
+        UpgradeChecks.names(session, CANDIDATES).stream()
+            .map(row -> row + " in " + database)
+            .toList());
   }
 
   /** Checks a stopped server, whose users may have added definitions since the preparation. */

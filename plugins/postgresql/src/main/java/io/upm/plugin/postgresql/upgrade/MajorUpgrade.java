@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -247,37 +248,48 @@ final class MajorUpgrade {
   }
 
   /**
-   * Restores the old data if no server has started with the upgraded data, which shows in the
-   * control file: a server writes it before it accepts connections. The old files are hard-linked,
-   * so that a crash leaves them intact.
+   * Restores the old data, if {@link #restorableData} finds them. The old files are hard-linked, so
+   * that a crash leaves them intact.
    */
   boolean undo() throws IOException {
+    Optional<Path> old = restorableData(layout);
+    if (old.isEmpty()) {
+      return false;
+    }
+    layout
+        .exchange()
+        .replace(
+            DataExchange.REPLACED,
+            0,
+            clock,
+            (newData, _) -> {
+              tools.run(List.of("cp", "-al", old.get().toString(), newData.toString()));
+              return new ActionResult("the old data was restored", Map.of());
+            });
+    Directories.delete(old.get().resolveSibling(""));
+    return true;
+  }
+
+  /**
+   * Returns the old data directory if no server has started with the upgraded data, which shows in
+   * the control file: a server writes it before it accepts connections.
+   */
+  static Optional<Path> restorableData(PostgresLayout layout) throws IOException {
     Path marker = layout.data().resolve(NEVER_STARTED_MARKER);
     List<String> digests = Files.exists(marker) ? Files.readAllLines(marker) : List.of();
     if (digests.size() != 2 || !digests.getFirst().equals(digest(layout.data()))) {
-      return false;
+      return Optional.empty();
     }
     try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(instance.layout().data(), DataExchange.REPLACED + "*")) {
+        Files.newDirectoryStream(layout.layout().data(), DataExchange.REPLACED + "*")) {
       for (Path aside : all) {
         Path old = aside.resolve(layout.data().getFileName());
         if (digest(old).equals(digests.getLast())) {
-          layout
-              .exchange()
-              .replace(
-                  DataExchange.REPLACED,
-                  0,
-                  clock,
-                  (newData, _) -> {
-                    tools.run(List.of("cp", "-al", old.toString(), newData.toString()));
-                    return new ActionResult("the old data was restored", Map.of());
-                  });
-          Directories.delete(aside);
-          return true;
+          return Optional.of(old);
         }
       }
     }
-    return false;
+    return Optional.empty();
   }
 
   private static String digest(Path data) throws IOException {

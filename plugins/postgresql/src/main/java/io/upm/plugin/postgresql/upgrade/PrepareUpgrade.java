@@ -14,11 +14,10 @@ import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.FormField;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotBlank;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,12 +30,9 @@ import org.jspecify.annotations.Nullable;
  * Checks on a running primary that it can be upgraded, and creates an {@link UpgradePreparation}.
  */
 public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Parameters> {
-  static final String NAME = "prepare-upgrade";
+  static final String NAME = UpgradeActions.PREPARE;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-  /** Space for the old programs, the new system catalogs and their WAL. */
-  private static final long RESERVED_BYTES = 512L << 20;
 
   /** Parameters of the action. */
   public record Parameters(
@@ -90,22 +86,15 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
                   "SELECT name, setting FROM pg_config WHERE name ~ '^(BIN|PKGLIB|SHARE)DIR$'"));
       info.put("superuser", session.value("SELECT pg_get_userbyid(10)"));
       info.put("version", to.toString());
-      long bytes =
-          Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
       if (to.at(0) > major) {
         FileWork.run(
             "the volume can't be inspected", () -> new UpgradePreparation(instance).discard());
-        refuseIfAny(UpgradeChecks.unreachableStandbys(instance, login));
-        refuseIfAny(
-            UpgradeChecks.obstacles(
-                login, to.at(0), Objects.requireNonNullElse(parameters.extensions(), "")));
+        info.put(PrimaryDataCheck.EXTENSIONS, Objects.requireNonNullElse(parameters.extensions(), ""));
         if (Boolean.TRUE.equals(parameters.trustOwners())) {
           info.put(EvaluatedDefinitions.CONSENT, "on");
-        } else {
-          EvaluatedDefinitions.requireNone(login);
         }
-        refuseIfAny(
-            FileWork.get("the volume can't be inspected", () -> checkDiskSpace(context, bytes)));
+        PrimaryDataCheck.requireStandbys(instance, login);
+        PrimaryDataCheck.requireConvertible(to, info, context);
       }
       var tools = new ImageTools(instance, context.processes());
       CollationVersions current =
@@ -120,25 +109,6 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
       return result(instance.version(), to, indexes);
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
-    }
-  }
-
-  private static List<String> checkDiskSpace(ActionContext context, long bytes) throws IOException {
-    boolean hasReflinks =
-        MajorUpgrade.supportsReflinks(new ImageTools(context.instance(), context.processes()));
-    long needed = RESERVED_BYTES + (hasReflinks ? 0 : bytes);
-    long free = Files.getFileStore(context.instance().layout().data()).getUsableSpace();
-    return free >= needed
-        ? List.of()
-        : List.of(
-            ("the data volume has %d MiB free, but the upgraded data needs %d MiB in"
-                    + " addition to the current data. Expand the volume")
-                .formatted(free >> 20, needed >> 20));
-  }
-
-  private static void refuseIfAny(List<String> obstacles) {
-    if (!obstacles.isEmpty()) {
-      throw PluginException.user(String.join("; ", obstacles));
     }
   }
 

@@ -10,11 +10,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Finds what would make pg_upgrade fail, or be lost by it, while the old server is still running.
- * pg_upgrade's own checks need the new version's programs, which arrive only with the next Pod, and
- * run there.
+ * pg_upgrade's own checks need the new version's programs, and run only after the stop.
  */
 final class UpgradeChecks {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -102,7 +102,7 @@ final class UpgradeChecks {
     addIfAny(
         found,
         ("the official image of %d lacks the extensions %%s. Drop them, or list them"
-                + " in the parameter extensions if your image has them")
+                + " in prepare-upgrade's parameter extensions if your image has them")
             .formatted(major),
         queryAllDatabases(login, extensions.formatted(Quoted.literal(known))));
     addIfAny(
@@ -184,7 +184,7 @@ final class UpgradeChecks {
     }
   }
 
-  private static void addIfAny(List<String> found, String template, List<String> names) {
+  static void addIfAny(List<String> found, String template, List<String> names) {
     if (!names.isEmpty()) {
       found.add(template.formatted(abbreviate(names)));
     }
@@ -195,23 +195,33 @@ final class UpgradeChecks {
    * database.
    */
   static List<String> queryAllDatabases(PostgresLogin login, String query) throws SQLException {
-    List<String> databases;
-    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
-      databases =
-          names(
-              session,
-              "SELECT datname AS name FROM pg_database WHERE datallowconn AND datconnlimit <> -2");
-    }
+    return queryAllDatabases(login, query, _ -> true);
+  }
+
+  /** Like {@link #queryAllDatabases(PostgresLogin, String)}, but returns only some values. */
+  static List<String> queryAllDatabases(PostgresLogin login, String query, Predicate<String> filter)
+      throws SQLException {
     var all = new ArrayList<String>();
-    for (String database : databases) {
+    for (String database : databases(login)) {
       try (PostgresSession session = PostgresSession.open(login.withDatabase(database), TIMEOUT)) {
-        names(session, query).forEach(name -> all.add(name + " in " + database));
+        names(session, query).stream()
+            .filter(filter)
+            .forEach(name -> all.add(name + " in " + database));
       }
     }
     return all;
   }
 
-  private static List<String> names(PostgresSession session, String query) throws SQLException {
+  /** Returns the databases that allow connections. */
+  static List<String> databases(PostgresLogin login) throws SQLException {
+    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
+      return names(
+          session,
+          "SELECT datname AS name FROM pg_database WHERE datallowconn AND datconnlimit <> -2");
+    }
+  }
+
+  static List<String> names(PostgresSession session, String query) throws SQLException {
     return session.rows(query).stream().map(row -> row.getOrDefault("name", "")).sorted().toList();
   }
 

@@ -3,8 +3,10 @@ package io.upm.plugin.postgresql.upgrade;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
@@ -38,6 +40,10 @@ public record UpgradePreparation(Instance instance) {
   private static final Pattern LIBRARY = Pattern.compile("(\\S+) => (/\\S+|not found)");
   private static final String INFO_FILE = "note";
   private static final String LIBRARIES = "libraries";
+  private static final String FOLDER = FOLDER_PREFIX + "prepared";
+
+  /** The path at which a server finds the info file of its volume. */
+  static final String INFO_FROM_DATA_DIRECTORY = "../" + FOLDER + "/" + INFO_FILE;
 
   /**
    * Adds the version that a primary is prepared for to its health, which allows {@code
@@ -56,7 +62,21 @@ public record UpgradePreparation(Instance instance) {
   }
 
   boolean isForThisVersion() {
-    return version().equals(Optional.of(instance.version().toString()));
+    return !infoFor(instance.version()).isEmpty();
+  }
+
+  /** Returns the info of the preparation for a version; empty if there is none. */
+  Map<String, String> infoFor(EngineVersion version) {
+    return ifFor(version, SettingsFile.read(folder().resolve(INFO_FILE)));
+  }
+
+  /** Like {@link #infoFor(EngineVersion)}, for the text of another unit's info file. */
+  static Map<String, String> infoFor(EngineVersion version, String text) {
+    return ifFor(version, SettingsFile.parse(text));
+  }
+
+  private static Map<String, String> ifFor(EngineVersion version, Map<String, String> info) {
+    return version.toString().equals(info.get("version")) ? info : Map.of();
   }
 
   String infoValue(String name) {
@@ -112,6 +132,34 @@ public record UpgradePreparation(Instance instance) {
         .filter(path -> path.startsWith("/") && !path.startsWith(target.toString()))
         .forEach(more::add);
     tools.run(more);
+    requireCopyRuns(info, target, tools);
+  }
+
+  /**
+   * Programs that can't be moved would still find their files in this image. So the copy of the
+   * server has to read a file that only the copy has.
+   */
+  private static void requireCopyRuns(Map<String, String> info, Path target, ImageTools tools)
+      throws IOException {
+    Path onlyInCopy = Path.of(target + info.get("sharedir"), "timezonesets", "Copied");
+    Files.write(onlyInCopy, new byte[0]);
+    ProcessRunner.Result result =
+        tools.attempt(
+            List.of(
+                target + info.get("bindir") + "/postgres",
+                "-C",
+                "port",
+                "-D",
+                target.toString(),
+                "--config_file=" + onlyInCopy,
+                "--timezone_abbreviations=" + onlyInCopy.getFileName()));
+    if (!result.succeeded()) {
+      throw PluginException.user(
+          ("pg_upgrade needs a copy of this image's programs, but that doesn't run from the data"
+                  + " volume: %s. Mount the volume without noexec, or first set spec.image to the"
+                  + " official image of this version.")
+              .formatted(PostgresPrograms.lastLines(result.output())));
+    }
   }
 
   /**
@@ -175,6 +223,6 @@ public record UpgradePreparation(Instance instance) {
   }
 
   private Path folder() {
-    return instance.layout().data().resolve(FOLDER_PREFIX + "prepared");
+    return instance.layout().data().resolve(FOLDER);
   }
 }

@@ -13,6 +13,7 @@ import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
@@ -47,7 +48,10 @@ class PostgresUpgradeIT {
     List<String> all = PostgresUnit.IMAGES.all();
     var ways = new ArrayList<Arguments>();
     for (int at = 1; Boolean.getBoolean("upm.long") && at < all.size(); at++) {
-      ways.add(Arguments.of(all.get(at - 1), all.get(at)));
+      // PostgresRehearsalIT shows that this step is refused.
+      if (!(all.get(at - 1).endsWith(":17.12") && all.get(at).endsWith(":18.6"))) {
+        ways.add(Arguments.of(all.get(at - 1), all.get(at)));
+      }
     }
     return Stream.concat(
         all.size() < 2 ? Stream.empty() : Stream.of(Arguments.of(all.getFirst(), all.getLast())),
@@ -88,7 +92,9 @@ class PostgresUpgradeIT {
     former.kill();
     move(former, later);
     assertThatThrownBy(later::launch)
-        .hasMessageContainingAll("public.hooks.run", "Revert spec.version");
+        .hasMessageContainingAll("public.hooks.run", "Revert spec.version")
+        .hasFieldOrPropertyWithValue("kind", PluginException.Kind.USER);
+    assertThat(dataMajor(later)).isEqualTo(PostgresEngine.majorVersion(former.instance()));
     move(later, former);
     former.start().sql("DROP TABLE hooks", "INSERT INTO words VALUES ('last')");
     former.stop();
@@ -96,6 +102,7 @@ class PostgresUpgradeIT {
     // The data are upgraded, but no server has started on them.
     move(former, later);
     later.lifecycle().start(later.instance());
+    assertThat(dataMajor(later)).isEqualTo(PostgresEngine.majorVersion(former.instance()));
     Path upgraded = later.box().root().resolve("upgraded");
     copy(later.instance().layout().data(), upgraded);
     move(later, former);
@@ -104,10 +111,35 @@ class PostgresUpgradeIT {
 
     move(upgraded, later);
     isUpgraded(later.start());
+    assertThat(dataMajor(later)).isEqualTo(PostgresEngine.majorVersion(later.instance()));
     later.stop();
     move(later, former);
+    assertThat(former.lifecycle().awaits(former.instance()).orElseThrow().reason())
+        .contains("can't read. Set spec.version to a release of");
     assertThatThrownBy(former::launch)
         .hasMessageContaining("can't read. Set spec.version to a release of");
+  }
+
+  private static int dataMajor(PostgresUnit unit) {
+    return unit.lifecycle().dataVersion(unit.instance()).orElseThrow().at(0);
+  }
+
+  @Test
+  void aUnitThatWasAddedDuringARevertedUpgradeIsRecloned() throws IOException {
+    PostgresUnit added = member(series().getLast(), 1);
+    PostgresUnit reverted = member(series().getFirst(), 1);
+    PostgresUnit primary = unit(series().getFirst());
+    added.configure();
+    added.lifecycle().initialize(added.instance());
+    move(added, reverted);
+    Runnable start = () -> reverted.lifecycle().start(beside(reverted, primary));
+
+    assertThat(reverted.lifecycle().awaits(reverted.instance())).isEmpty();
+    assertThatThrownBy(start::run).hasMessageContaining("It is re-cloned once the primary runs");
+    primary.start();
+    start.run();
+
+    hasGivenWay(reverted);
   }
 
   private static void isUpgraded(PostgresUnit later) throws SQLException {
