@@ -120,6 +120,16 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
+  public boolean isIrreversibleUpgrade(EngineVersion from, EngineVersion to) {
+    return RedisReleaseSeries.mayBeUnreadable(to, from);
+  }
+
+  @Override
+  public boolean reclonesConvertedUnits(String mode) {
+    return RedisEngine.replicates(mode) || RedisEngine.isCluster(mode);
+  }
+
+  @Override
   public boolean sharesUser(Set<String> purposes) {
     return RedisEngine.sharesUser(purposes);
   }

@@ -87,6 +87,6 @@ public final class SentinelPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new SentinelLifecycle(context.accounts());
+    return new SentinelLifecycle(context.accounts(), context.processes());
   }
 }

@@ -22,11 +22,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Handles data that a newer release series or the other edition wrote, as after a reverted upgrade.
@@ -45,7 +47,7 @@ final class NewerFormatFiles {
       Pattern.compile("RDB format version|Wrong signature");
 
   /** The version in the output of {@code redis-server --version}. */
-  private static final Pattern VERSION_OUTPUT = Pattern.compile(" v=(\\d+\\.\\d+(?:\\.\\d+)?)");
+  static final Pattern VERSION_OUTPUT = Pattern.compile(" v=(\\d+\\.\\d+(?:\\.\\d+)?)");
 
   /** How often the writer marker's timestamp is refreshed. */
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
@@ -118,6 +120,21 @@ final class NewerFormatFiles {
     if (Files.getLastModifiedTime(marker).toInstant().isBefore(now.minus(REFRESH_INTERVAL))) {
       Files.setLastModifiedTime(marker, FileTime.from(now));
     }
+  }
+
+  /**
+   * Returns the newest release series that has written or loaded the data files; empty without any.
+   * A server that has loaded them rewrites them at any time, at the latest when it stops.
+   */
+  static Optional<EngineVersion> dataVersion(RedisDataLayout layout) throws IOException {
+    if (LatestDataFile.latest(layout) == LatestDataFile.NOTHING) {
+      return Optional.empty();
+    }
+    Optional<Path> first = LatestDataFile.firstFileToLoad(layout);
+    String header = first.isPresent() ? RdbHeader.of(first.get()).writer() : "";
+    return Stream.concat(recordedWriter(layout).stream(), EngineVersion.tryParse(header).stream())
+        .max(Comparator.naturalOrder())
+        .map(writer -> new EngineVersion(List.of(writer.at(0), writer.at(1)), writer.suffix()));
   }
 
   private static Optional<EngineVersion> recordedWriter(RedisDataLayout layout) throws IOException {

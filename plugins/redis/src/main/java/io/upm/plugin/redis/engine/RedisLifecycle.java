@@ -19,6 +19,7 @@ import io.upm.plugin.redis.importing.ImportRelay;
 import io.upm.plugin.redis.live.LiveSettings;
 import io.upm.plugin.redis.metric.RedisMetrics;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -27,6 +28,7 @@ import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
@@ -43,6 +45,7 @@ import java.util.Optional;
 /** Initializes, starts, stops and probes a Redis server. */
 public final class RedisLifecycle implements EngineLifecycle {
   private final Accounts accounts;
+  private final ProcessRunner processes;
   private final AclUpgrade aclUpgrade;
   private final RedisPersistence persistence;
   private final DatabaseCountGuard databases;
@@ -61,6 +64,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public RedisLifecycle(AgentContext context, ImportRelay importRelay) {
     this.importRelay = importRelay;
     this.accounts = context.accounts();
+    this.processes = context.processes();
     this.databases = new DatabaseCountGuard(accounts);
     this.newerFormatFiles = new NewerFormatFiles(accounts, context.processes());
     this.persistence = new RedisPersistence(accounts, context.clock(), databases);
@@ -150,6 +154,18 @@ public final class RedisLifecycle implements EngineLifecycle {
       newerFormatFiles.moveAsideForResync(instance, newerWriter.get());
       createDataDirectory(instance);
     }
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    RedisImageCheck.run(instance, processes, this);
+  }
+
+  @Override
+  public Optional<EngineVersion> dataVersion(Instance instance) {
+    return FileWork.get(
+        "the data's version can't be read",
+        () -> NewerFormatFiles.dataVersion(RedisDataLayout.of(instance)));
   }
 
   @Override

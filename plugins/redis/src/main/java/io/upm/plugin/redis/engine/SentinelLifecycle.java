@@ -15,6 +15,7 @@ import io.upm.plugin.redis.metric.SentinelMetrics;
 import io.upm.plugin.redis.sentinel.LiveSentinelOptions;
 import io.upm.plugin.redis.sentinel.MissingTls;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -22,6 +23,7 @@ import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
@@ -37,11 +39,13 @@ public final class SentinelLifecycle implements EngineLifecycle {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Accounts accounts;
+  private final ProcessRunner processes;
   private final AclUpgrade aclUpgrade;
   private final RedisKeptSession session;
   private final SentinelMetrics metrics;
 
-  public SentinelLifecycle(Accounts accounts) {
+  public SentinelLifecycle(Accounts accounts, ProcessRunner processes) {
+    this.processes = processes;
     this.accounts = accounts;
     this.session = new RedisKeptSession(accounts, RedisEngine::sentinelPort);
     this.aclUpgrade = new AclUpgrade(accounts);
@@ -65,6 +69,11 @@ public final class SentinelLifecycle implements EngineLifecycle {
   public ProcessSpec start(Instance instance) {
     aclUpgrade.onSentinelStart();
     return new SentinelProcess(instance, accounts).startStandalone();
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    RedisImageCheck.run(instance, processes, this);
   }
 
   @Override

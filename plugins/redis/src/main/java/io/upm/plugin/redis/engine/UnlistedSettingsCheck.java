@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 record UnlistedSettingsCheck(ProcessRunner processes, RedisModules modules) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final String ACCEPTED = "Configured to not listen anywhere";
+  static final String ACCEPTED = "Configured to not listen anywhere";
   private static final int REPORTED_LINES = 3;
 
   void run(Instance instance, Path candidate) {

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisImages;
+import io.upm.plugin.redis.RedisPlugin;
 import io.upm.plugin.redis.RedisReleaseSeries;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
@@ -67,8 +69,15 @@ final class DowngradeIT {
       RedisUnit upgraded = RedisUnit.make(later, RedisEngine.STANDALONE, 0);
       units.add(upgraded);
       replace(first, upgraded);
+      assertThat(dataVersion(upgraded)).isLessThanOrEqualTo(first.instance().version());
       upgraded.start();
       upgraded.call("SET", "kept", "1");
+      assertThat(dataVersion(upgraded))
+          .isGreaterThan(first.instance().version())
+          .isLessThanOrEqualTo(upgraded.instance().version());
+      var plugin = new RedisPlugin();
+      assertThat(plugin.isIrreversibleUpgrade(first.instance().version(), dataVersion(upgraded)))
+          .isTrue();
       RedisUnit reverted = RedisUnit.make(former, RedisEngine.STANDALONE, 0);
       units.add(reverted);
       replace(upgraded, reverted);
@@ -159,6 +168,10 @@ final class DowngradeIT {
     reverted.box().start(reverted.lifecycle().start(reverted.beside(source)));
     assertThat(RedisDataLayout.of(reverted.instance()).unreadable()).exists();
     return reverted;
+  }
+
+  private static EngineVersion dataVersion(RedisUnit unit) {
+    return unit.lifecycle().dataVersion(unit.instance()).orElseThrow();
   }
 
   private static void replace(RedisUnit one, RedisUnit other) {
