@@ -5,7 +5,10 @@ import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.config.PlainSettings;
 import io.upm.plugin.kit.proxy.BackendCaFile;
+import io.upm.plugin.kit.upgrade.ImageVersion;
+import io.upm.plugin.kit.upgrade.TrialStart;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -14,6 +17,7 @@ import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
@@ -25,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Runs the read-write pooler as the engine, and the read-only pooler as its companion. */
 final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
@@ -32,9 +37,24 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final PoolerControl control;
+  private final ProcessRunner processes;
 
   PgbouncerLifecycle(AgentContext context) {
     this.control = new PoolerControl(context);
+    this.processes = context.processes();
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    new ImageVersion(
+            PgbouncerPlugin.DESCRIPTOR, Pattern.compile("PgBouncer (\\d+\\.\\d+(?:\\.\\d+)?)"))
+        .check(
+            instance,
+            processes,
+            new ProcessSpec(List.of(PROGRAM, "--version"), Map.of(), instance.layout().run()));
+    initialize(instance);
+    new TrialStart("nowhere to listen on", List.of("listen_addr =", "unix_socket_dir ="))
+        .run(instance, processes, start(instance), control.files(instance).ini(Pooler.READ_WRITE));
   }
 
   @Override

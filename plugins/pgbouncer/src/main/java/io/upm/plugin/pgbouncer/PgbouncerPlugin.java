@@ -39,7 +39,7 @@ public final class PgbouncerPlugin implements EnginePlugin {
   /** PgBouncer's makers publish no image. */
   private static final String IMAGE = "ghcr.io/cloudnative-pg/pgbouncer:{version}";
 
-  private static final EngineDescriptor DESCRIPTOR =
+  static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("pgbouncer", "PgBouncer")
           // Older versions lack KILL_CLIENT, which closes connections to a failed primary.
           .series(EngineSeries.of("1.24", "1.24", "1.25", IMAGE))

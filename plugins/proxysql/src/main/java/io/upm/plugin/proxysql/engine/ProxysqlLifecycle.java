@@ -5,7 +5,10 @@ import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.kit.proxy.BackendCaFile;
+import io.upm.plugin.kit.upgrade.ImageVersion;
+import io.upm.plugin.proxysql.ProxysqlEngine;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Starts, stops and probes ProxySQL. */
 public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
@@ -71,6 +75,17 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
             files.directory().toString()),
         Map.of(),
         files.directory());
+  }
+
+  /** ProxySQL has no option that checks a configuration, so only its version is checked. */
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    new ImageVersion(
+            ProxysqlEngine.DESCRIPTOR, Pattern.compile("ProxySQL version (\\d+\\.\\d+\\.\\d+)"))
+        .check(
+            instance,
+            context.processes(),
+            new ProcessSpec(List.of("proxysql", "--version"), Map.of(), instance.layout().run()));
   }
 
   @Override

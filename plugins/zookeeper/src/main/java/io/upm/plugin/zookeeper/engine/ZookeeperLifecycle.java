@@ -15,6 +15,7 @@ import io.upm.plugin.zookeeper.config.ZookeeperParameterChanges;
 import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
 import io.upm.plugin.zookeeper.metric.ZookeeperMetrics;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -22,6 +23,7 @@ import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
@@ -48,11 +50,13 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   private final SaslLogins logins;
   private final CertificateRenewal renewal;
   private final InstantSource clock;
+  private final ProcessRunner processes;
   private final BackgroundCheck files = new BackgroundCheck();
   private volatile boolean withoutQuorum;
 
   public ZookeeperLifecycle(AgentContext context) {
     this.clock = context.clock();
+    this.processes = context.processes();
     this.logins = new SaslLogins(context.accounts(), () -> withoutQuorum);
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofMinutes(1), PemStore::write);
   }
@@ -183,6 +187,11 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     return Files.writeString(
         data.resolve(ZookeeperConfig.MAIN),
         main.text() + own + TlsSettings.settings(instance, main));
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    ZookeeperImageCheck.run(instance, processes);
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,24 @@ class SingleMemberIT {
   @Test
   void reportsTheVersionOfItsImage() {
     assertThat(image).endsWith(":" + unit.tend().facts().get(Health.RUNNING_VERSION));
+  }
+
+  @Test
+  void theImagesServerJudgesTheSettingsOfAnUpgrade() throws Exception {
+    for (String target : new LocalImages("zookeeper").all()) {
+      try (var check = new ZookeeperUnit(target, 0, 512, 0)) {
+        Runnable run =
+            () -> check.lifecycle().checkUpgrade(check.instance(), LocalImages.version(image));
+        check.configure();
+        run.run();
+
+        Path config = check.instance().layout().config();
+        Files.writeString(config.resolve("zoo.cfg"), "tickTime=soon\n", StandardOpenOption.APPEND);
+        assertThatThrownBy(run::run).hasMessageContainingAll("doesn't start", "soon");
+        Files.writeString(config.resolve("jvm.args"), "-XX:+Removed\n", StandardOpenOption.APPEND);
+        assertThatThrownBy(run::run).hasMessageContainingAll("server doesn't run", "Removed");
+      }
+    }
   }
 
   @Test
