@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.FailoverRecord;
 import io.upm.api.FailoverRecordSpec;
 import io.upm.api.FailoverRecordSpec.Result;
+import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -21,7 +22,6 @@ import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.TopologyPlanner;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -40,11 +40,16 @@ final class PrimaryChangeAction {
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
   private String name;
 
+  /** Plans the change. */
+  @FunctionalInterface
+  interface Operation {
+    OperationPlan plan(TopologyPlanner planner, String to, Optional<UnitSet> set);
+  }
+
   /**
    * @param requested the new primary; empty to choose the best replica
    */
-  int run(Optional<String> requested, BiFunction<TopologyPlanner, String, OperationPlan> operation)
-      throws InterruptedException {
+  int run(Optional<String> requested, Operation operation) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
@@ -61,7 +66,7 @@ final class PrimaryChangeAction {
       String to = requested.orElseGet(before::bestSwitchoverTarget);
       if (before.isReadySource(to)) {
         if (before.hasPendingSwitchoverAwayFrom(to)) {
-          runner.run(planner.switchover(to));
+          runner.run(planner.switchover(to, Optional.empty()));
           runner.print("the pending switchover is withdrawn");
         }
         runner.print("%s is already the primary".formatted(to));
@@ -69,7 +74,7 @@ final class PrimaryChangeAction {
       }
 
       long epoch = epoch(topology.object());
-      runner.run(operation.apply(planner, to));
+      runner.run(operation.plan(planner, to, runner.cluster().find(UnitSet.class, name)));
       runner.print("%s: making %s the primary".formatted(topology.displayName(), to));
       if (waiting.waits()) {
         runner.await(

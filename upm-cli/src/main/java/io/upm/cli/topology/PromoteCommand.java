@@ -65,6 +65,7 @@ public final class PromoteCommand implements Callable<Integer> {
         ? takeOver
             .betweenSets()
             .promote(acceptDataLoss, Optional.ofNullable(until).map(StandbyCommand::parseUntil))
-        : takeOver.run(Optional.of(to), (planner, unit) -> planner.promote(unit, acceptDataLoss));
+        : takeOver.run(
+            Optional.of(to), (planner, unit, _) -> planner.promote(unit, acceptDataLoss));
   }
 }

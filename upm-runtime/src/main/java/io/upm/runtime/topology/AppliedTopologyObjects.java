@@ -145,7 +145,9 @@ final class AppliedTopologyObjects implements TopologyObjects {
   @Override
   public Optional<String> successor(String engine, String namespace, String name, String node) {
     var key = new ObjectKey(namespace, name);
-    return findManaged(engine, key).flatMap(managed -> successor(managed, key, node));
+    return findManaged(engine, key)
+        .filter(managed -> managed.object().unreplicatedData(node).isEmpty())
+        .flatMap(managed -> successor(managed, key, node));
   }
 
   @Override

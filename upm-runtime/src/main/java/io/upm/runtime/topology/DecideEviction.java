@@ -23,8 +23,10 @@ import java.util.Optional;
  *   <li>An eviction that a PodDisruptionBudget refuses anyway is left to the budget. Otherwise,
  *       units that are evicted at the same time would switch over back and forth until one of them
  *       may go.
- *   <li>An eviction is delayed for at most {@link #MAX_DELAY}, and then not again for {@link
- *       #COOLDOWN}, so a drain always makes progress.
+ *   <li>A primary whose switchover would lose data isn't evicted, because its Pod may not be able
+ *       to start elsewhere.
+ *   <li>Any other eviction is delayed for at most {@link #MAX_DELAY}, and then not again for {@link
+ *       #COOLDOWN}, so that a drain makes progress.
  *   <li>An eviction isn't delayed if no unit can ever take over.
  *   <li>An eviction isn't delayed unless the Pod's node is being drained. Anyone who can reach the
  *       webhook can call it, and must not be able to cause a needless switchover.
@@ -55,6 +57,9 @@ final class DecideEviction {
   sealed interface Verdict {
     /** The Pod is evicted if its PodDisruptionBudget allows it. */
     record Allow() implements Verdict {}
+
+    /** The eviction is refused until the user acts. */
+    record Refuse(String message) implements Verdict {}
 
     /**
      * The eviction is refused for now.
@@ -113,6 +118,15 @@ final class DecideEviction {
   }
 
   private Verdict decide() {
+    Optional<String> unreplicated = view.topology().unreplicatedData(view.pod().name());
+    if (unreplicated.isPresent()
+        && view.pod().ready()
+        && !view.pod().nodeInService()
+        && !view.others().isEmpty()) {
+      return new Verdict.Refuse(
+          "%s is the primary, and is not evicted. %s"
+              .formatted(view.pod().name(), unreplicated.get()));
+    }
     boolean expired = !view.now().isBefore(deadline);
     if (expired || view.blockedByBudget() || view.pod().nodeInService()) {
       return ALLOW;

@@ -105,6 +105,7 @@ final class Evictions {
             topology.object(), unitPod(pod), otherPods(pod), isRefusedByBudget(pod), now);
     return switch (DecideEviction.decide(view)) {
       case Verdict.Allow _ -> Optional.empty();
+      case Verdict.Refuse refuse -> Optional.of(refuse.message());
       case Verdict.Delay delay -> {
         annotateDeadline(pod, delay.deadline());
         delay.spec().ifPresent(spec -> requestSwitchover(topology, spec, delay.message(), now));

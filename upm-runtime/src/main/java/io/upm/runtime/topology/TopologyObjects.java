@@ -48,7 +48,8 @@ public interface TopologyObjects {
    * plugin, so it costs more than {@link #state} and should only be used when a switchover is due.
    *
    * @param node the primary
-   * @return empty if there is no successor or no object, or if the plugin fails
+   * @return empty if there is no successor or no object, if a switchover would lose data, or if the
+   *     plugin fails
    */
   Optional<String> successor(String engine, String namespace, String name, String node);
 

@@ -114,4 +114,10 @@ record TopologyResource(GenericKubernetesResource raw) {
             Collectors.toMap(
                 Map.Entry::getKey, node -> node.getValue().path(NodeReport.NEEDED).asText()));
   }
+
+  /** Returns the node's {@link NodeReport#UNREPLICATED} detail from status. */
+  Optional<String> unreplicatedData(String node) {
+    return Optional.ofNullable(
+        status().path("topology").path(node).path(NodeReport.UNREPLICATED).textValue());
+  }
 }

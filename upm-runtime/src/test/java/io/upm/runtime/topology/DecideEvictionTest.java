@@ -250,4 +250,17 @@ class DecideEvictionTest {
       String name, boolean ready, boolean staying, Optional<Instant> deadline) {
     return new UnitPod(name, ready, staying, deadline);
   }
+
+  @Test
+  void refusesToEvictAPrimaryWithUnreplicatedDataAlsoAfterTheDeadline() {
+    String data = "status/topology/db-0/unreplicated=Rows would be lost.";
+    pod = evicted("db-0", Optional.of(NOW.minusSeconds(1)));
+
+    assertThat(decide(data))
+        .isEqualTo(
+            new Verdict.Refuse("db-0 is the primary, and is not evicted. Rows would be lost."));
+
+    others.clear();
+    assertThat(decide(data)).as("no failover can lose them").isEqualTo(new Verdict.Allow());
+  }
 }

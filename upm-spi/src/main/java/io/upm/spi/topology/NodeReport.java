@@ -36,6 +36,14 @@ public record NodeReport(
    */
   public static final String NEEDED = "needed";
 
+  /**
+   * The detail of a source that has data which a switchover would lose. It says which data, and
+   * what the user can do. While it is present, the runtime restarts the source in place and refuses
+   * its eviction, and the tools refuse a switchover. The plugin must still delay one that the spec
+   * requests. It omits the detail if the annotation {@code upm.io/omit} gives the data up.
+   */
+  public static final String UNREPLICATED = "unreplicated";
+
   /** The Service that routes to a node. */
   public enum Route {
     READWRITE,

@@ -4,6 +4,9 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.spi.topology.NodeReport;
 import io.upm.view.Fields;
 import io.upm.view.ViewException;
 import io.upm.view.operation.TopologyEdit;
@@ -31,12 +34,34 @@ public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress p
         });
   }
 
+  /**
+   * Returns which data a switchover would lose. The topology reports that for a moment longer after
+   * the user has given them up, and delays the switchover until then.
+   *
+   * @param set the primary's set, if it is known
+   */
+  public Optional<String> switchoverObstacle(Optional<UnitSet> set) {
+    String primary = Fields.text(Fields.at(progress.topology(), "status", "source"));
+    return Optional.of(
+            Fields.text(
+                Fields.at(
+                    progress.topology(), "status", "topology", primary, NodeReport.UNREPLICATED)))
+        .filter(message -> !message.isEmpty())
+        .filter(_ ->
+            set.map(one -> one.getMetadata().getAnnotations().get(Names.ANNOTATION_OMIT))
+                .isEmpty());
+  }
+
   /** A switchover to the current primary withdraws a pending one. */
-  public OperationPlan switchover(String to) {
+  public OperationPlan switchover(String to, Optional<UnitSet> set) {
     if (progress.isReadySource(to)) {
       return edit(TopologyEdit.switchover(progress.topology(), to));
     }
     requireNotPaused();
+    switchoverObstacle(set)
+        .ifPresent(message -> {
+          throw new ViewException(ViewException.Kind.REFUSED, message);
+        });
     OperationPlan plan =
         edit(TopologyEdit.switchover(progress.topology(), to))
             .warn("Writes pause during the switchover, and clients must reconnect.");

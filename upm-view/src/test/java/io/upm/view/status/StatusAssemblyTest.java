@@ -2,6 +2,7 @@ package io.upm.view.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -60,7 +61,18 @@ class StatusAssemblyTest {
 
     assertThat(view.warnings()).containsExactly("Lost.");
     assertThat(view.healthy()).isTrue();
-    assertThat(planner.switchover("orders-1").warnings()).contains("Lost.");
+    assertThat(planner.switchover("orders-1", snapshot.set()).warnings()).contains("Lost.");
+
+    topology
+        .<Map<String, Object>>get("status")
+        .put("topology", Map.of("orders-0", Map.of("unreplicated", "Rows.")));
+    assertThatThrownBy(() -> planner.switchover("orders-1", snapshot.set())).hasMessage("Rows.");
+    snapshot
+        .set()
+        .orElseThrow()
+        .getMetadata()
+        .setAnnotations(Map.of("upm.io/omit", "unlogged-rows"));
+    assertThat(planner.switchoverObstacle(snapshot.set())).isEmpty();
   }
 
   @ParameterizedTest

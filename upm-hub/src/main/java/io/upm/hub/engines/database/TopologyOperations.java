@@ -122,7 +122,9 @@ final class TopologyOperations {
 
   private SetOperation switchover() {
     Optional<String> obstacle =
-        topologyObstacle.or(() -> SetOperation.refusalOf(progress::bestSwitchoverTarget));
+        topologyObstacle
+            .or(() -> planner.switchoverObstacle(Optional.of(set.set())))
+            .or(() -> SetOperation.refusalOf(progress::bestSwitchoverTarget));
     OperationForm form =
         new OperationForm()
             .choice(
@@ -141,7 +143,7 @@ final class TopologyOperations {
         obstacle,
         fields -> {
           String to = fields.choice("to", replicas).orElseGet(progress::bestSwitchoverTarget);
-          return edit("switchover", planner.switchover(to))
+          return edit("switchover", planner.switchover(to, Optional.of(set.set())))
               .describe(
                   "Switch the primary of %s over from %s to %s."
                       .formatted(set.name(), primary(topology), to),

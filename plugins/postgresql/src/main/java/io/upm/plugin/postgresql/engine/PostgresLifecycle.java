@@ -50,6 +50,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final UpmAddresses addresses;
   private final StandbyAgent standby;
   private final HeldPrimaryStart heldStart;
+  private final UnloggedRowsWatch unloggedRows = new UnloggedRowsWatch();
   private volatile boolean hasAnswered;
 
   public PostgresLifecycle(AgentContext context, StandbyEngine standbyEngine) {
@@ -165,6 +166,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     if (health.alive()) {
       hasAnswered = true;
     }
+    health = unloggedRows.report(instance, health);
     // A source passes its archiver's report on to its standbys.
     health =
         PeerVerification.addFacts(

@@ -226,6 +226,7 @@ record PostgresDecide(PostgresSituation situation) {
                         situation.memory().withEpoch(situation.memory().epoch() + 1),
                         "the promotion request has expired, because %s is writable"
                             .formatted(primary.name()))))
+        .or(() -> new UnloggedRowsGuard(situation).recordFacts(primary))
         .or(standbys::nextStep)
         .or(() -> CommitQuorum.reconcile(situation, primary))
         .or(standbys::unblockReplay)
@@ -289,8 +290,9 @@ record PostgresDecide(PostgresSituation situation) {
         Optional.ofNullable(situation.observation().longWrites().get(primary.name()));
     String rollback =
         write.isPresent() ? ". Long writes did not end in time, and are rolled back" : "";
-    return preference
-        .pause(preferred, situation.at())
+    return new UnloggedRowsGuard(situation)
+        .delaySwitchover()
+        .or(() -> preference.pause(preferred, situation.at()))
         .or(() ->
             new LogicalSlotGuard(situation)
                 .awaitCopies(primary, situation.known(preferred).orElseThrow()))

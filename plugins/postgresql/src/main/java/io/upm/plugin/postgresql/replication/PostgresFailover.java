@@ -121,7 +121,9 @@ record PostgresFailover(PostgresSituation situation) {
           new SlowShutdown(situation).isOverdue()
               ? primaryName + " refuses all clients, and its shutdown does not finish"
               : "primary " + primaryName + " is unreachable from UPM and from all standbys";
-      return startOperation(FAILOVER, "", Map.of(), reason);
+      return new UnloggedRowsGuard(situation)
+          .delayFailover()
+          .orElseGet(() -> startOperation(FAILOVER, "", Map.of(), reason));
     }
     // Fence stale primaries first: they count as in-sync only once they restart as standbys.
     return PostgresDecide.fenceStalePrimaries(situation, primaryName)
@@ -180,6 +182,10 @@ record PostgresFailover(PostgresSituation situation) {
         };
     if (!stillNeeded || isPastDeadline(intent)) {
       return abort(intent, primary.name() + " is still writable");
+    }
+    if (intent.kind().equals(SWITCHOVER)
+        && new UnloggedRowsGuard(situation).switchoverObstacle().isPresent()) {
+      return abort(intent, "unlogged tables of %s have rows".formatted(primary.name()));
     }
     Optional<String> uncopiedSlot =
         intent.kind().equals(SWITCHOVER)

@@ -30,7 +30,8 @@ record PostgresObservation(
     OptionalInt archivedTimeline,
     Set<String> armed,
     Map<String, LongWrite> longWrites,
-    Map<String, StoppedPrimary> stoppedPrimaries) {
+    Map<String, StoppedPrimary> stoppedPrimaries,
+    UnloggedRowsGuard.Observed unlogged) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -49,6 +50,7 @@ record PostgresObservation(
         OptionalInt.of(0),
         /* armed= */ Set.of(),
         /* longWrites= */ Map.of(),
-        /* stoppedPrimaries= */ Map.of());
+        /* stoppedPrimaries= */ Map.of(),
+        UnloggedRowsGuard.Observed.NOTHING);
   }
 }

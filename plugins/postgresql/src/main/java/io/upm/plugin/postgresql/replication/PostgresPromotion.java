@@ -8,6 +8,7 @@ import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes the server that an election has chosen the primary. Has no side effects.
@@ -43,8 +44,9 @@ record PostgresPromotion(PostgresSituation situation) {
         .forEach(other -> notes.put("position." + other.name(), other.wal().toString()));
     // Before a server is chosen, this note would mean that the user has accepted data loss.
     Optional<String> lostSlots = new LogicalSlotGuard(situation).describeLoss(server);
-    lostSlots.ifPresent(
-        loss -> notes.merge(Intent.LOSS, loss, (commits, slots) -> commits + "; " + slots));
+    Stream.of(new UnloggedRowsGuard(situation).describeLoss(), lostSlots)
+        .flatMap(Optional::stream)
+        .forEach(loss -> notes.merge(Intent.LOSS, loss, (first, second) -> first + "; " + second));
     Memory next = memory;
     if (intent.kind().equals(PostgresFailover.SWITCHOVER)
         && !intent.target().equals(server.name())) {
@@ -60,7 +62,8 @@ record PostgresPromotion(PostgresSituation situation) {
               .settled(situation.preferredPrimary());
     }
     return new Remember(
-        next.withSource(server.name())
+        UnloggedRowsGuard.withoutRows(next)
+            .withSource(server.name())
             .with(
                 PostgresSituation.TIMELINE,
                 Integer.toString(server.isPrimary() ? timeline : timeline + 1))

@@ -12,6 +12,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.HeldPrimaryStart;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.engine.StoppedPrimary;
+import io.upm.plugin.postgresql.engine.UnloggedRowsWatch;
 import io.upm.plugin.postgresql.metric.ReplicationWarnings;
 import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
 import io.upm.spi.PluginException;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -146,6 +148,7 @@ final class PostgresReader {
     var refusals = new ConcurrentHashMap<String, LoginRefusal>();
     Set<String> armed = ConcurrentHashMap.newKeySet();
     var longWrites = new ConcurrentHashMap<String, LongWrite>();
+    var shutdowns = new ConcurrentLinkedQueue<WalPosition>();
     var readings =
         nodes.readAll(
             READ_TIMEOUT,
@@ -168,6 +171,10 @@ final class PostgresReader {
                 } else if (state.is(ReceiverState.PRIMARY)
                     && !node.name().equals(preferredPrimary)) {
                   LongWrite.find(session).ifPresent(write -> longWrites.put(node.name(), write));
+                } else if (!state.is(ReceiverState.PRIMARY)
+                    && !state.is(ReceiverState.STREAMING)
+                    && ShutdownCheckpoint.endsWal(session, state.wal())) {
+                  shutdowns.add(state.wal());
                 }
                 return state;
               } catch (SQLException e) {
@@ -185,7 +192,23 @@ final class PostgresReader {
         ArchivedTimeline.reportedBy(nodes.all()),
         Set.copyOf(armed),
         Map.copyOf(longWrites),
-        stoppedPrimaries(nodes));
+        stoppedPrimaries(nodes),
+        new UnloggedRowsGuard.Observed(
+            unloggedRowsFacts(nodes), shutdowns.stream().max(WalPosition.ORDER)));
+  }
+
+  private static Map<String, Map<String, String>> unloggedRowsFacts(Nodes nodes) {
+    var primaries = new HashMap<String, Map<String, String>>();
+    for (Node node : nodes.all()) {
+      node.health()
+          .filter(health -> health.ready() && health.role().equals("primary"))
+          .ifPresent(health -> {
+            var facts = new HashMap<>(health.facts());
+            facts.keySet().retainAll(Set.of(UnloggedRowsWatch.PRESENT, UnloggedRowsWatch.REMEDY));
+            primaries.put(node.name(), facts);
+          });
+    }
+    return primaries;
   }
 
   private static Map<String, StoppedPrimary> stoppedPrimaries(Nodes nodes) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Manages one primary and its standbys with streaming replication. */
 public final class PostgresReplication
@@ -94,8 +95,15 @@ public final class PostgresReplication
   @Override
   public List<TopologyCondition> conditions(
       PostgresReplicationSpec spec, PostgresObservation observed) {
-    var guard = new LogicalSlotGuard(new PostgresSituation(spec, observed, Memory.EMPTY));
-    return guard.warning().stream().toList();
+    var situation = new PostgresSituation(spec, observed, Memory.EMPTY);
+    return Stream.of(
+            new LogicalSlotGuard(situation).warning(), new UnloggedRowsGuard(situation).warning())
+        .flatMap(Optional::stream)
+        .reduce((first, second) ->
+            new TopologyCondition(
+                first.type(), true, first.reason(), first.message() + " " + second.message()))
+        .stream()
+        .toList();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,6 +128,14 @@ record PostgresReport(PostgresSituation situation) {
     long bytesBehind =
         situation.writablePrimary().map(primary -> primary.wal().end()).orElse(server.wal().end())
             - server.wal().replayed();
+    var details =
+        new HashMap<String, Object>(
+            Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, bytesBehind)));
+    if (server.name().equals(situation.primaryName())) {
+      new UnloggedRowsGuard(situation)
+          .switchoverObstacle()
+          .ifPresent(obstacle -> details.put(NodeReport.UNREPLICATED, obstacle));
+    }
     return new NodeReport(
         server.name(),
         server.isPrimary() ? PRIMARY : STANDBY,
@@ -135,6 +144,6 @@ record PostgresReport(PostgresSituation situation) {
         lag,
         WalPosition.formatLsn(server.wal().end()),
         route,
-        Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, bytesBehind)));
+        details);
   }
 }

@@ -40,12 +40,14 @@ record PrimaryResumption(PostgresSituation situation) {
         && !intent.notes().containsKey(PostgresPromotion.CHOSEN_RUN_ID);
   }
 
-  /** Records the intent. It replaces a failover that has not chosen a server yet. */
+  /** Records the intent. It replaces a failover or a restart that has not chosen a server yet. */
   Optional<Decision> begin() {
     boolean isUndecided =
         situation.memory().intent().stream()
             .allMatch(intent ->
-                intent.kind().equals(PostgresFailover.FAILOVER)
+                (intent.kind().equals(PostgresFailover.FAILOVER)
+                        || (intent.kind().equals(PostgresFailover.RESTART)
+                            && !isResumption(intent)))
                     && !intent.notes().containsKey(PostgresPromotion.CHOSEN_RUN_ID)
                     && !intent.notes().containsKey(NOT_RESUMED));
     return resumable().filter(_ -> isUndecided).map(this::recordIntent);

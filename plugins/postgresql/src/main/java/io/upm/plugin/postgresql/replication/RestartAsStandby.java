@@ -135,6 +135,10 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
     var start = new StandbyStart(context.instance(), context.processes());
     if ("true".equals(parameters.lower())) {
       start.applyLoweredSettings();
+      if (PostgresEngine.isReplicated(context.instance().mode())) {
+        // Its start adds the signal, unless it can keep its unlogged tables as the primary.
+        return new ActionResult("the server is starting with its configured settings", Map.of());
+      }
     } else {
       SuccessorHeadStart.await(context.instance());
     }

@@ -188,7 +188,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     } catch (PluginException e) {
       throw new AssertionError(this + "\n" + unit.log(), e);
     }
-    unit.start();
+    unit.startUnlessHeld();
   }
 
   @Override

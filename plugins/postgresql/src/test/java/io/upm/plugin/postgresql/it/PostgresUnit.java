@@ -188,6 +188,13 @@ public final class PostgresUnit implements AutoCloseable {
     return this;
   }
 
+  /** Starts the server as its agent would. */
+  public void startUnlessHeld() {
+    if (lifecycle.awaits(instance).isEmpty()) {
+      start();
+    }
+  }
+
   /** Configures, initialises if need be, and starts the server's process. */
   public void launch() {
     configure();

@@ -6,10 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.FinishWalArchive;
+import io.upm.plugin.postgresql.replication.ReleaseStart;
 import io.upm.plugin.postgresql.standby.PostgresStandby;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.spi.topology.Intent;
+import io.upm.spi.topology.NodeReport;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A clean restart of the primary keeps unlogged tables, unless another server has taken over. */
@@ -86,6 +90,11 @@ class UnloggedTablesIT {
           .atMost(PostgresUnit.PATIENCE)
           .until(() -> standbys.getFirst().value("SELECT to_regclass('later')"), "later"::equals);
 
+      first.become(
+          first.instance().version(),
+          StandbyCodec.encodeOmitted("unlogged-rows"),
+          first.instance().peers());
+      loop.settle();
       first.stop();
       loop.disconnectAgent(first);
       loop.until(_ -> !loop.primary().equals(first) && loop.memory().intent().isEmpty());
@@ -94,6 +103,61 @@ class UnloggedTablesIT {
       assertThat(first.value("SELECT pg_is_in_recovery()")).isEqualTo("t");
       loop.settle();
       assertThat(first.value("SELECT count(*) FROM later")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void waitsForAStoppedPrimaryButNotForACrashedOne() {
+    try (PostgresLoop loop = startSet(3, PostgresEngine.SYNC)) {
+      PostgresUnit first = loop.primary();
+      String name = first.endpoint().name();
+      loop.until(_ -> loop.report(name).details().containsKey(NodeReport.UNREPLICATED));
+      loop.settle();
+      assertThat(loop.warnings()).contains("upm.io/omit=unlogged-rows");
+
+      first.stop();
+      loop.disconnectAgent(first);
+      loop.settleWaiting(name + " has restarted");
+      loop.connectAgents();
+      loop.settle();
+      assertThat(loop.primary()).isEqualTo(first);
+      assertThat(first.value(ROWS)).isEqualTo("1000");
+
+      var units = Stream.concat(Stream.of(first), loop.standbys().stream()).toList();
+      loop.follow(PostgresLoop.set(units).withRestarting(name));
+      assertThat(loop.settleWaiting("a switchover would lose them").unblock())
+          .endsWith("upm.io/omit=unlogged-rows");
+      assertThat(first.value(ROWS)).isEqualTo("1000");
+
+      first.sql("CREATE TABLE later ()");
+      first.kill();
+      loop.disconnectAgent(first);
+      loop.until(_ -> !loop.primary().equals(first));
+      assertThat(loop.memory().intent().orElseThrow().notes())
+          .containsEntry(Intent.LOSS, "the rows of unlogged tables");
+    }
+  }
+
+  @Test
+  void keepsThemWhenItRestartsThePrimaryToLowerASetting() {
+    try (PostgresLoop loop = startSet(2, PostgresEngine.ASYNC)) {
+      PostgresUnit primary = loop.primary();
+      PostgresUnit standby = loop.standbys().getFirst();
+      primary.parameters().put("max_connections", "30");
+      primary.kill();
+      primary.start();
+      loop.settle();
+      primary.sql("INSERT INTO staging VALUES (1)");
+      assertThat(primary.value("SHOW max_connections")).isEqualTo("100");
+
+      standby.parameters().put("max_connections", "30");
+      standby.stop();
+      standby.start();
+      loop.until(_ -> loop.journal().getLast().startsWith(ReleaseStart.NAME));
+      loop.settle();
+
+      assertThat(primary.value("SHOW max_connections")).isEqualTo("30");
+      assertThat(primary.value(ROWS)).isEqualTo("1");
     }
   }
 }

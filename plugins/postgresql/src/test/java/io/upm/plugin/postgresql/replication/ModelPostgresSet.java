@@ -206,7 +206,8 @@ final class ModelPostgresSet
             .map(server -> server.name)
             .collect(Collectors.toSet()),
         Map.of(),
-        Map.of());
+        Map.of(),
+        UnloggedRowsGuard.Observed.NOTHING);
   }
 
   @Override

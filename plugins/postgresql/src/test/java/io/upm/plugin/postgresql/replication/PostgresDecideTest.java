@@ -233,7 +233,8 @@ class PostgresDecideTest {
             OptionalInt.empty(),
             Set.of(),
             Map.of(),
-            Map.of());
+            Map.of(),
+            UnloggedRowsGuard.Observed.NOTHING);
     Decision next = new PostgresReplication().decide(spec(), seen, memory);
     return next instanceof Remember remember && remember.memory().source().isEmpty()
         ? electWithoutBucket(remember.memory())

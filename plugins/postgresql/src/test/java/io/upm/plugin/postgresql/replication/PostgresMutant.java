@@ -64,7 +64,8 @@ enum PostgresMutant {
             seen.archivedTimeline(),
             seen.armed(),
             seen.longWrites(),
-            seen.stoppedPrimaries());
+            seen.stoppedPrimaries(),
+            seen.unlogged());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);

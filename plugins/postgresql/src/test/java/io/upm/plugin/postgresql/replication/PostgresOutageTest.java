@@ -113,7 +113,8 @@ class PostgresOutageTest {
         OptionalInt.of(0),
         a.armed ? Set.of("a") : Set.of(),
         longWrites,
-        Map.of());
+        Map.of(),
+        UnloggedRowsGuard.Observed.NOTHING);
   }
 
   /** Returns the first decision that is not a memory update. */

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.engine.StoppedPrimary;
+import io.upm.plugin.postgresql.engine.UnloggedRowsWatch;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
@@ -28,6 +29,7 @@ class PrimaryResumptionTest {
   private final ModelPostgres a = new ModelPostgres("a");
   private final ModelPostgres b = new ModelPostgres("b");
   private Map<String, StoppedPrimary> held = Map.of();
+  private Optional<WalPosition> shutDownAt = Optional.empty();
   private boolean isStandbyUp;
   private Instant now = Instant.EPOCH;
   private Memory memory = Memory.EMPTY;
@@ -78,7 +80,8 @@ class PrimaryResumptionTest {
             OptionalInt.of(0),
             Set.of(),
             Map.of(),
-            held);
+            held,
+            new UnloggedRowsGuard.Observed(Map.of(), shutDownAt));
     Decision next = new PostgresReplication().decide(spec, seen, memory);
     if (next instanceof Remember remember) {
       memory = remember.memory();
@@ -160,5 +163,35 @@ class PrimaryResumptionTest {
     memory = memory.with("resumedAt", new StoppedPrimary(a.system, 2, 500).toString());
 
     assertThat(permit()).isEmpty();
+  }
+
+  @Test
+  void waitsForAStoppedPrimaryWithUnloggedRowsUntilItsTimeout() {
+    loseThePodWithUnloggedRows();
+    shutDownAt = Optional.of(b.state(now).wal());
+
+    assertThat(decide()).isInstanceOf(Decision.WaitFor.class);
+    now = now.plus(UnloggedRowsGuard.RESTART_TIMEOUT).minusSeconds(1);
+    decide();
+    assertThat(memory.intent()).isEmpty();
+
+    now = now.plusSeconds(1);
+    decide();
+    assertThat(intent().kind()).isEqualTo(PostgresFailover.FAILOVER);
+  }
+
+  @Test
+  void doesNotWaitForACrashedPrimaryWithUnloggedRows() {
+    loseThePodWithUnloggedRows();
+
+    decide();
+
+    assertThat(intent().kind()).isEqualTo(PostgresFailover.FAILOVER);
+  }
+
+  private void loseThePodWithUnloggedRows() {
+    held = Map.of();
+    isStandbyUp = true;
+    memory = memory.with(Map.of(UnloggedRowsWatch.PRESENT, "true", UnloggedRowsWatch.REMEDY, "."));
   }
 }
