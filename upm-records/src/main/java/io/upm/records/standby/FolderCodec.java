@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Converts what the runtime and an agent exchange about the ownership of a backup folder. */
 public final class FolderCodec {
+  /** The action that a plugin offers if its sets register in their backup folders. */
+  public static final String TAKE_OVER_ACTION = "take-over-backup-folder";
+
   private static final String CLUSTER = StandbyCodec.settingName("cluster");
   private static final String CREATED = StandbyCodec.settingName("created");
   private static final String CONFLICT = Health.ADVICE + "backupFolder";

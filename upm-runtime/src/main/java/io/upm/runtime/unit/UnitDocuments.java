@@ -90,12 +90,14 @@ public final class UnitDocuments {
   }
 
   /**
-   * Returns the settings that distinguish a set from a copy of its manifests. A plugin without
-   * standbys gets none, because it might render unknown settings into its server's configuration.
+   * Returns the settings that distinguish a set from a copy of its manifests. A plugin that doesn't
+   * use them gets none, because it might render unknown settings into its server's configuration.
    */
   private static Map<String, String> origin(UnitSubject subject) {
     var settings = new TreeMap<String, String>();
-    if (!subject.engine().standbyModes().isEmpty()) {
+    if (!subject.engine().standbyModes().isEmpty()
+        || subject.engine().actions().stream()
+            .anyMatch(action -> action.name().equals(FolderCodec.TAKE_OVER_ACTION))) {
       Owners.controllerOf(subject.unit())
           .map(OwnerReference::getUid)
           .map(StandbyCodec::encodeSetId)

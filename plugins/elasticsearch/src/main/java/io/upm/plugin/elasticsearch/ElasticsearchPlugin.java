@@ -14,6 +14,8 @@ import io.upm.plugin.elasticsearch.engine.ElasticsearchLifecycle;
 import io.upm.plugin.elasticsearch.provision.ApplyElasticsearchUser;
 import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
 import io.upm.plugin.kit.activity.SessionAction;
+import io.upm.plugin.kit.standby.GuardedDiscard;
+import io.upm.plugin.kit.standby.TakeOverFolderAtNextBackup;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -150,7 +152,8 @@ public final class ElasticsearchPlugin implements EnginePlugin {
     return List.of(
         new TakeSnapshot(context.clock()),
         SessionAction.cancel(ElasticsearchSessionSignals::cancel),
-        new DiscardSnapshot(),
+        new GuardedDiscard(new DiscardSnapshot()),
+        new TakeOverFolderAtNextBackup(context.clock()),
         new RestoreCluster(),
         new RestoreIndices(),
         new CheckIndices(),

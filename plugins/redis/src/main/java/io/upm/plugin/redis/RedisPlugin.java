@@ -5,6 +5,8 @@ import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.standby.GuardedDiscard;
+import io.upm.plugin.kit.standby.TakeOverFolderAtNextBackup;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.action.RedisSnapshot;
@@ -211,8 +213,10 @@ public final class RedisPlugin implements EnginePlugin {
         new RedisRestore(context.clock()),
         new DiscardReplaced(),
         new VerifyBackup(RedisEngine.DESCRIPTOR),
-        new DiscardBackup(
-            name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name)),
+        new GuardedDiscard(
+            new DiscardBackup(
+                name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name))),
+        new TakeOverFolderAtNextBackup(context.clock()),
         new RedisFileImport(importRelay));
   }
 

@@ -3,6 +3,8 @@ package io.upm.plugin.zookeeper;
 import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
+import io.upm.plugin.kit.standby.GuardedDiscard;
+import io.upm.plugin.kit.standby.TakeOverFolderAtNextBackup;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.zookeeper.action.AdminCommand;
 import io.upm.plugin.zookeeper.action.JoinEnsemble;
@@ -124,7 +126,8 @@ public final class ZookeeperPlugin implements EnginePlugin {
         new SnapshotBackup(context.clock()),
         new SnapshotRestore(context.clock()),
         new VerifyBackup(ZookeeperEngine.DESCRIPTOR),
-        new DiscardBackup(SnapshotBackup.OBJECTS::contains),
+        new GuardedDiscard(new DiscardBackup(SnapshotBackup.OBJECTS::contains)),
+        new TakeOverFolderAtNextBackup(context.clock()),
         new DiscardReplaced());
   }
 

@@ -9,10 +9,10 @@ import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.ServerSettings;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Takes a snapshot of all indices and the global state. The backup's manifest is written only if
  * the snapshot contains every shard.
  */
-public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
+public final class TakeSnapshot extends GuardedBackupAction<TakeSnapshot.Parameters> {
   static final String NAME = "snapshot";
 
   /** A snapshot of this age without a manifest was left behind by a failed backup. */

@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.standby.SetRegistration.Cadence;
 import io.upm.plugin.kit.standby.SetRegistration.State;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,13 +19,7 @@ import java.util.stream.Collectors;
  * @param setId empty for a Unit without a UnitSet
  */
 record DecideOwnership(
-    RegisteredSets sets, String site, String setId, boolean isScheduled, Instant now) {
-  /** A primary checks its folder four times in this time, and a standby twice. */
-  static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(2);
-
-  /** This covers hourly log backups. */
-  private static final Duration SCHEDULED_ANSWER_TIMEOUT = Duration.ofHours(2);
-
+    RegisteredSets sets, String site, String setId, Cadence cadence, Instant now) {
   /** How often a set shows that a conflict still exists. */
   static final Duration CONFLICT_INTERVAL = Duration.ofMinutes(5);
 
@@ -40,9 +35,7 @@ record DecideOwnership(
 
   /** Returns how long the folder's owner has for its answer. */
   static Duration answerTimeout(RegisteredSets sets) {
-    return sets.owner().filter(SetRegistration::isScheduled).isPresent()
-        ? SCHEDULED_ANSWER_TIMEOUT
-        : ANSWER_TIMEOUT;
+    return sets.owner().map(SetRegistration::cadence).orElse(Cadence.CONTINUOUS).answerTimeout();
   }
 
   /**
@@ -78,7 +71,7 @@ record DecideOwnership(
           yield Optional.of(changeTo(State.COPY));
         }
         yield rival.isPresent()
-                || own.isScheduled() != isScheduled
+                || own.cadence() != cadence
                 || sets.foreign().anyMatch(other -> other.awaitsAnswerTo(own))
             ? Optional.of(renew())
             : renewAfter(RENEWAL_INTERVAL);
@@ -159,7 +152,7 @@ record DecideOwnership(
       Optional<Instant> unconfirmedSince) {
     long serial = sets.own().map(SetRegistration::serial).orElse(now.getEpochSecond()) + step;
     return new SetRegistration(
-        site, setId, serial, now, state, rank, epoch, predecessors, isScheduled, unconfirmedSince);
+        site, setId, serial, now, state, rank, epoch, predecessors, cadence, unconfirmedSince);
   }
 
   private long highestEpoch() {

@@ -1,7 +1,9 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.SetRegistration.Cadence;
 import io.upm.spi.instance.Instance;
+import java.time.Duration;
 
 /** The messages about a backup folder that two sets use. */
 record FolderAdvice(Place folder, Instance.Identity identity) {
@@ -14,11 +16,20 @@ record FolderAdvice(Place folder, Instance.Identity identity) {
                     : describe(one))
             .orElse("a set in another cluster");
     String command = takeoverCommand();
-    return sets.is(SetRegistration.State.COPY)
-        ? "The backup folder %s belongs to %s. This set takes no backups, and its unarchived logs fill its volumes. Give its BackupStore a spec.prefix of its own. If this set replaces the other one, run: %s"
-            .formatted(folder, owner, command)
-        : "The backup folder %s was used by %s. This set keeps its logs, and takes the folder over unless that set answers within %d minutes. If that set is gone for good, you can run: %s"
-            .formatted(folder, owner, DecideOwnership.answerTimeout(sets).toMinutes(), command);
+    boolean hasLogs = sets.own().stream().allMatch(own -> own.cadence() != Cadence.FULL_BACKUPS);
+    if (sets.is(SetRegistration.State.COPY)) {
+      return "The backup folder %s belongs to %s. This set takes no backups%s. Give its BackupStore a spec.prefix of its own. If this set replaces the other one, run: %s"
+          .formatted(
+              folder, owner, hasLogs ? ", and its unarchived logs fill its volumes" : "", command);
+    }
+    Duration timeout = DecideOwnership.answerTimeout(sets);
+    return "The backup folder %s was used by %s. This set %s, and takes the folder over unless that set answers within %s. If that set is gone for good, you can run: %s"
+        .formatted(
+            folder,
+            owner,
+            hasLogs ? "keeps its logs" : "takes no backups yet",
+            timeout.toDays() > 0 ? timeout.toDays() + " days" : timeout.toMinutes() + " minutes",
+            command);
   }
 
   String forPausedRetention() {

@@ -3,6 +3,7 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.standby.SetRegistration.Cadence;
 import io.upm.plugin.kit.standby.SetRegistration.State;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -62,7 +63,7 @@ public final class FolderGuard {
   void awaitBackup(
       Place folder, Supplier<ObjectStore> bucket, ActionContext context, InstantSource clock) {
     var records = StandbyRecords.forAction(folder, bucket.get());
-    Instant deadline = clock.instant().plus(DecideOwnership.ANSWER_TIMEOUT.multipliedBy(2));
+    Instant deadline = clock.instant().plus(Cadence.CONTINUOUS.answerTimeout().multipliedBy(2));
     for (RegisteredSets sets = read(records, context);
         !sets.mayWrite();
         sets = read(records, context)) {

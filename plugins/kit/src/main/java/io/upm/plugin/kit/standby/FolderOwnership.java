@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.SetRegistration.Cadence;
 import io.upm.plugin.kit.standby.SetRegistration.State;
 import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.PrimaryClaim;
@@ -131,7 +132,7 @@ final class FolderOwnership {
         && sets().owner().isEmpty()
         && file.usedSince().isEmpty()
         && FolderCodec.decodeUnitCreation(unit.instance().settings())
-            .filter(unit.ownRecords()::hasBackupBefore)
+            .filter(created -> unit.ownRecords().hasBackupBetween(Instant.EPOCH, created))
             .isPresent();
   }
 
@@ -263,6 +264,6 @@ final class FolderOwnership {
 
   private DecideOwnership decide(StandbyUnit unit) {
     return new DecideOwnership(
-        sets(), file.site(), unit.setId().orElse(""), /* isScheduled= */ false, unit.now());
+        sets(), file.site(), unit.setId().orElse(""), Cadence.CONTINUOUS, unit.now());
   }
 }

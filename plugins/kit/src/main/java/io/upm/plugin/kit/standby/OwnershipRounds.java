@@ -76,14 +76,9 @@ final class OwnershipRounds {
 
   void takeOver(StandbyUnit unit, long epoch) {
     begin(unit);
-    String site =
-        RegistrationReader.siteOf(unit.instance())
-            .orElseThrow(() ->
-                PluginException.user(
-                    "This unit can't register in a backup folder. That needs a runtime later than 0.3.0."));
     current.ifPresentOrElse(
         ownership -> ownership.takeOver(unit, epoch),
-        () -> ScheduledRegistration.requestTakeover(unit.instance(), site, unit.now()));
+        () -> ScheduledRegistration.requestTakeover(unit.instance(), unit.now()));
     report(unit);
   }
 

@@ -2,6 +2,8 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.SetRegistration.Cadence;
+import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -25,41 +27,60 @@ record ScheduledRegistration(
   private static final Duration REQUEST_LIFETIME = Duration.ofDays(1);
 
   /** Lets the unit's next backup take the folder over. */
-  static void requestTakeover(Instance instance, String site, Instant now) {
+  static void requestTakeover(Instance instance, Instant now) {
+    String site =
+        RegistrationReader.siteOf(instance)
+            .orElseThrow(() ->
+                PluginException.user(
+                    "This unit can't register in a backup folder. That needs a later runtime."));
     PropertyFiles.write(requestFile(instance), Map.of(site, now.toString()));
   }
 
   /**
    * Writes the record that is due.
    *
-   * @param isLogBackup only such a backup registers in a folder that has no registrations
+   * @param isLogBackup whether the backup continues the previous one, as frequent ones do
    * @throws PluginException of kind USER if the folder belongs to another set
    */
   void requireOwnership(boolean isLogBackup) {
     List<Place> listed = unlessRefused(records::listRegistrations).orElse(List.of());
-    RegisteredSets sets = new RegistrationReader().read(records, listed, context);
-    if (isLogBackup || !listed.isEmpty()) {
-      sets =
-          sets.withRemembered(
-              next(sets).flatMap(record -> unlessRefused(() -> publish(record, listed))));
-    }
+    RegisteredSets found = new RegistrationReader().read(records, listed, context);
+    RegisteredSets sets =
+        found.withRemembered(
+            next(found, isLogBackup)
+                .flatMap(record -> unlessRefused(() -> publish(record, listed))));
     Path request = requestFile(context.instance());
     var advice = new FolderAdvice(records.set(), context.instance().identity());
     if (!sets.mayWrite()) {
       throw PluginException.user(advice.forNonOwner(sets));
     }
-    if (!listed.isEmpty()) {
-      FileWork.run(request + " can't be deleted", () -> Files.deleteIfExists(request));
-    }
+    FileWork.run(request + " can't be deleted", () -> Files.deleteIfExists(request));
   }
 
-  private Optional<SetRegistration> next(RegisteredSets sets) {
+  private Optional<SetRegistration> next(RegisteredSets sets, boolean isLogBackup) {
     String setId = StandbyCodec.decodeSetId(context.instance().settings()).orElse("");
-    var decide = new DecideOwnership(sets, site(), setId, /* isScheduled= */ true, now);
+    boolean takesLogBackups =
+        isLogBackup || sets.own().filter(own -> own.cadence() == Cadence.LOG_BACKUPS).isPresent();
+    var decide =
+        new DecideOwnership(
+            sets, site(), setId, takesLogBackups ? Cadence.LOG_BACKUPS : Cadence.FULL_BACKUPS, now);
     Duration waited = Duration.between(sets.own().map(SetRegistration::time).orElse(now), now);
     return isTakeoverRequested()
         ? Optional.of(decide.takeOver(/* epoch= */ 0))
-        : decide.next(waited, /* usedSince= */ Optional.empty());
+        : decide.next(waited, usedSince(sets));
+  }
+
+  /**
+   * A copy may have registered before an original that was upgraded later. The original then finds
+   * backups that are newer than its Unit and older than the copy.
+   */
+  private Optional<Instant> usedSince(RegisteredSets sets) {
+    return FolderCodec.decodeUnitCreation(context.instance().settings())
+        .filter(_ -> sets.own().isEmpty())
+        .filter(created ->
+            sets.owner().stream()
+                .allMatch(owner ->
+                    records.hasBackupBetween(created, Instant.ofEpochMilli(owner.rank()))));
   }
 
   private SetRegistration publish(SetRegistration record, List<Place> listed) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.records.standby.StandbyCodec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param rank the lowest one has precedence
  * @param epoch promotions up to this epoch give no further precedence
  * @param predecessors the serials of the sites that it replaces, unless they write a later record
- * @param isScheduled whether the set reads its folder only when it takes a backup
+ * @param cadence when the set reads its folder
  * @param unconfirmedSince when it found another owner, unless the user or a promotion has since
  *     given it the folder
  */
@@ -29,7 +30,7 @@ record SetRegistration(
     long rank,
     long epoch,
     Map<String, Long> predecessors,
-    boolean isScheduled,
+    Cadence cadence,
     Optional<Instant> unconfirmedSince) {
   static final Comparator<SetRegistration> PRECEDENCE =
       Comparator.comparingLong(SetRegistration::rank).thenComparing(SetRegistration::site);
@@ -45,6 +46,26 @@ record SetRegistration(
     COPY
   }
 
+  /** When a set reads its folder, and so how long it may take to answer another set. */
+  enum Cadence {
+    /** A primary checks its folder four times in this time, and a standby twice. */
+    CONTINUOUS(Duration.ofMinutes(2)),
+    /** The time covers hourly log backups. */
+    LOG_BACKUPS(Duration.ofHours(2)),
+    /** The time covers weekly backups. */
+    FULL_BACKUPS(Duration.ofDays(8));
+
+    private final Duration answerTimeout;
+
+    Cadence(Duration answerTimeout) {
+      this.answerTimeout = answerTimeout;
+    }
+
+    Duration answerTimeout() {
+      return answerTimeout;
+    }
+  }
+
   /** A replayed older record of a predecessor is replaced too. */
   boolean replaces(SetRegistration other) {
     return predecessors.getOrDefault(other.site, -1L) >= other.serial;
@@ -56,16 +77,7 @@ record SetRegistration(
 
   SetRegistration unconfirmed() {
     return new SetRegistration(
-        site,
-        setId,
-        serial,
-        time,
-        state,
-        rank,
-        epoch,
-        predecessors,
-        isScheduled,
-        Optional.of(time));
+        site, setId, serial, time, state, rank, epoch, predecessors, cadence, Optional.of(time));
   }
 
   boolean isConfirmedOwner() {
@@ -81,7 +93,8 @@ record SetRegistration(
     values.put("state", state.name());
     values.put("rank", Long.toString(rank));
     values.put("epoch", Long.toString(epoch));
-    values.put("scheduled", Boolean.toString(isScheduled));
+    values.put("scheduled", Boolean.toString(cadence != Cadence.CONTINUOUS));
+    values.put("withoutLogs", Boolean.toString(cadence == Cadence.FULL_BACKUPS));
     unconfirmedSince.ifPresent(since -> values.put("unconfirmedSince", since.toString()));
     predecessors.forEach((other, last) -> values.put(PREDECESSOR + other, last.toString()));
     return values;
@@ -101,7 +114,16 @@ record SetRegistration(
         Long.parseLong(values.get("rank")),
         Long.parseLong(values.get("epoch")),
         predecessors,
-        Boolean.parseBoolean(values.get("scheduled")),
+        decodeCadence(values),
         Optional.ofNullable(values.get("unconfirmedSince")).map(Instant::parse));
+  }
+
+  private static Cadence decodeCadence(Map<String, String> values) {
+    if (!Boolean.parseBoolean(values.get("scheduled"))) {
+      return Cadence.CONTINUOUS;
+    }
+    return Boolean.parseBoolean(values.get("withoutLogs"))
+        ? Cadence.FULL_BACKUPS
+        : Cadence.LOG_BACKUPS;
   }
 }

@@ -177,11 +177,17 @@ public record StandbyRecords(Place set, ObjectStore store, Duration timeout) {
   }
 
   /** The name of a backup's folder starts with its time, such as 20270102T150405Z. */
-  boolean hasBackupBefore(Instant time) {
-    String limit = time.truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
+  boolean hasBackupBetween(Instant start, Instant end) {
     return bounded(() -> store.list(set.prefix())).stream()
         .map(key -> key.substring(set.prefix().length()))
-        .anyMatch(name -> name.matches("\\d{8}T.*") && name.compareTo(limit) < 0);
+        .anyMatch(name ->
+            name.matches("\\d{8}T.*")
+                && name.compareTo(asInName(start)) >= 0
+                && name.compareTo(asInName(end)) < 0);
+  }
+
+  private static String asInName(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
   }
 
   Place registrationsFolder() {

@@ -1,38 +1,48 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.records.standby.FolderCodec;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.instance.Instance;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** Makes a set the owner of its backup folder, whichever set has owned it so far. */
 public record TakeOverFolder(Supplier<StandbyAgent> standby)
     implements AgentAction<TakeOverFolder.Parameters> {
-  static final String NAME = "take-over-backup-folder";
+  static final String NAME = FolderCodec.TAKE_OVER_ACTION;
+  static final ActionDescriptor<Parameters> DESCRIPTOR =
+      new ActionDescriptor<>(NAME, Parameters.class, true, ActionDescriptor.Engine.ANY, false);
+  static final String DESCRIPTION =
+      "Makes this set the owner of its backup folder. A set in another cluster with the same folder stops archiving and taking backups.";
 
   /** The action has no parameters. */
   public record Parameters() {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>(NAME, Parameters.class, true, ActionDescriptor.Engine.ANY, false);
+    return DESCRIPTOR;
   }
 
   @Override
   public String description() {
-    return "Makes this set the owner of its backup folder. A set in another cluster with the same folder stops archiving and taking backups.";
+    return DESCRIPTION;
   }
 
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     standby.get().takeOverFolder(context.instance());
-    var identity = context.instance().identity();
+    return resultFor(context.instance());
+  }
+
+  static ActionResult resultFor(Instance instance) {
+    var identity = instance.identity();
     return new ActionResult(
         "This set owns its backup folder %s. Take a backup: upm backup %s -n %s"
             .formatted(
-                RegistrationFile.exists(context.instance())
+                RegistrationFile.exists(instance)
                     ? "now"
                     : "from the next backup that runs on " + identity.unit(),
                 identity.set(),

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
@@ -207,7 +208,6 @@ class FolderOwnershipTest {
     copy.addKey("encryptionKey", key);
     units.forEach(one -> one.settings.remove("destination"));
     backUp(original, /* isLogBackup= */ false);
-    assertThat(bucket.list(SETS)).isEmpty();
 
     for (int hour = 0; hour < 4; hour++) {
       backUp(original, /* isLogBackup= */ true);
@@ -220,6 +220,39 @@ class FolderOwnershipTest {
     copy.ownership().takeOver(copy.unit(), 0);
     backUp(copy, /* isLogBackup= */ false);
     assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
+  }
+
+  @Test
+  void dailyBackupsWithoutLogsKeepACopyOut() {
+    for (int day = 0; day < 10; day++) {
+      backUp(original, /* isLogBackup= */ false);
+      for (int hour = 0; hour < 24; hour++) {
+        assertThatThrownBy(() -> backUp(copy, /* isLogBackup= */ false))
+            .hasMessageContainingAll("takes no backups", "db-0 take-over-backup-folder")
+            .hasMessageNotContaining("logs");
+        units.forEach(one -> one.now = one.now.plus(Duration.ofHours(1)));
+      }
+    }
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(original);
+
+    new TakeOverFolderAtNextBackup(copy.clock())
+        .run(new TakeOverFolder.Parameters(), actionOn(copy));
+    backUp(copy, /* isLogBackup= */ false);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(copy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20261231T120000Z, true", "20270101T120000Z, false"})
+  void anOlderSetGetsTheFolderBackOnlyIfItHasBackupsFromBeforeTheOwner(
+      String backup, boolean getsIt) {
+    bucket.publish("shop/db/" + backup + "-db-0/", original.unit().manifest(original.description));
+    original.settings.putAll(FolderCodec.encodeUnitCreation(copy.now.minus(Duration.ofDays(9))));
+    copy.settings.putAll(FolderCodec.encodeUnitCreation(copy.now));
+    backUp(copy, /* isLogBackup= */ false);
+
+    assertThat(catchThrowable(() -> backUp(original, /* isLogBackup= */ false)) == null)
+        .isEqualTo(getsIt);
+    assertThat(units).filteredOn(this::mayDelete).containsExactly(getsIt ? original : copy);
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.upm.plugin.redis.backup;
 
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * each shard is consistent as of its own time. The backup fails if slots move meanwhile, so it has
  * each slot exactly once.
  */
-public final class ClusterBackup extends BackupAction<BackupParameters> {
+public final class ClusterBackup extends GuardedBackupAction<BackupParameters> {
   public static final String NAME = "cluster-backup";
 
   /** The position key for the slots of the shards, which semicolons separate. */

@@ -1,9 +1,9 @@
 package io.upm.plugin.redis.backup;
 
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.action.RedisSnapshot;
@@ -28,7 +28,7 @@ import java.util.Map;
  * Uploads an RDB snapshot to an object store. The server first writes it to its volume, and stays
  * online.
  */
-public final class RedisBackup extends BackupAction<BackupParameters> {
+public final class RedisBackup extends GuardedBackupAction<BackupParameters> {
   /** The name of the backup's only object. */
   public static final String DATA = "dump.rdb";
 

@@ -1,9 +1,9 @@
 package io.upm.plugin.zookeeper.backup;
 
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.FourLetterWords;
@@ -26,7 +26,7 @@ import java.util.Set;
  * both together are a consistent state. The server is not asked for a new snapshot, which 3.8
  * doesn't support.
  */
-public final class SnapshotBackup extends BackupAction<BackupParameters> {
+public final class SnapshotBackup extends GuardedBackupAction<BackupParameters> {
   static final String SNAPSHOT = "snapshot";
   static final String LOG = "log";
   static final String SNAPSHOT_ZXID = "snapshotZxid";
