@@ -110,8 +110,11 @@ public final class StandbyCodec {
   }
 
   public static boolean omits(Map<String, String> settings, String kind) {
-    return List.of(settings.getOrDefault(settingName("omit"), "").strip().split("\\s*,\\s*", -1))
-        .contains(kind);
+    return decodeOmitted(settings).contains(kind);
+  }
+
+  public static List<String> decodeOmitted(Map<String, String> settings) {
+    return List.of(settings.getOrDefault(settingName("omit"), "").strip().split("\\s*,\\s*", -1));
   }
 
   public static AllowedStandbys decodeAllowed(Map<String, String> settings) {

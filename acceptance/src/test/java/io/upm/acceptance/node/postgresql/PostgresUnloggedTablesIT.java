@@ -31,7 +31,7 @@ class PostgresUnloggedTablesIT {
           "status warns", () -> upm.status(SET).out().contains("upm.io/omit=unlogged-rows"));
 
       assertThat(upm.runInProcess("switchover", SET, "--yes").expect(1).err())
-          .contains("which a switchover would lose");
+          .contains("A switchover would lose the rows");
       upm.runInProcess("restart", SET, "--yes").expect(0);
       assertThat(countRows(cluster, upm)).isEqualTo("1000");
       assertThat(set.source()).isEqualTo(primary);
@@ -40,7 +40,7 @@ class PostgresUnloggedTablesIT {
       set.prefer(standby);
       cluster.await(
           "the manifest's switchover waits",
-          () -> upm.status(SET).out().contains("because a switchover would lose them"));
+          () -> upm.status(SET).out().contains("no longer lose"));
       assertThat(countRows(cluster, upm)).isEqualTo("1000");
 
       cluster.annotate("UnitSet", SET, "upm.io/omit", "unlogged-rows");

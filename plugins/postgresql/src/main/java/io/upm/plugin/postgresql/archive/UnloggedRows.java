@@ -40,10 +40,12 @@ public final class UnloggedRows {
    * gives them up.
    */
   public static Optional<String> obstacle(Instance instance) {
-    return areGivenUp(instance) || !new UnloggedRows().existIn(instance)
+    return StandbyCodec.omits(instance.settings(), KIND) || !new UnloggedRows().existIn(instance)
         ? Optional.empty()
         : Optional.of(
-            "Unlogged tables have rows, which the other set would lack. " + remedy(instance));
+            ("Unlogged tables have rows, which the other set would lack. Run ALTER TABLE … SET LOGGED or TRUNCATE for them."
+                    + " To go on without these rows, run: kubectl annotate unitset %s -n %s upm.io/omit=%s")
+                .formatted(instance.identity().set(), instance.identity().namespace(), KIND));
   }
 
   /**
@@ -54,18 +56,6 @@ public final class UnloggedRows {
         .ifPresent(message -> {
           throw PluginException.user(message);
         });
-  }
-
-  /** Whether the set's annotation accepts the loss of these rows. */
-  public static boolean areGivenUp(Instance instance) {
-    return StandbyCodec.omits(instance.settings(), KIND);
-  }
-
-  /** Returns what the user can do. It ends with a command. */
-  public static String remedy(Instance instance) {
-    return ("Run ALTER TABLE … SET LOGGED or TRUNCATE for them."
-            + " To go on without these rows, run: kubectl annotate unitset %s -n %s upm.io/omit=%s")
-        .formatted(instance.identity().set(), instance.identity().namespace(), KIND);
   }
 
   public boolean existIn(Instance instance) {

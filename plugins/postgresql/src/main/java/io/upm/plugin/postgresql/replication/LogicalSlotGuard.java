@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Keeps planned work from discarding logical replication slots. Has no side effects.
  *
  * <p>A switchover waits until its target has a usable copy of each failover slot. Other slots can't
- * move, so waiting wouldn't help. Status names those beforehand, and the FailoverRecord afterwards.
- * A failover never waits for a slot.
+ * move, so the {@link UnreplicatedDataGuard} keeps their primary. The FailoverRecord names lost
+ * ones. A failover never waits for a slot.
  */
 record LogicalSlotGuard(PostgresSituation situation) {
 
@@ -171,7 +171,7 @@ record LogicalSlotGuard(PostgresSituation situation) {
     String local = names(primary, slot -> !slot.failsOver());
     if (!local.isEmpty()) {
       messages.add(
-          ("A switchover, a rolling update or a failover loses these logical slots of %s: %s. To keep"
+          ("A change of the primary loses these logical slots of %s: %s. To keep"
                   + " a slot, create it with failover, on PostgreSQL 17 or later with sync_replication_slots on.")
               .formatted(primary.name(), local));
     }

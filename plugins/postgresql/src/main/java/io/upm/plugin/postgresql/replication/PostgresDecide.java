@@ -226,7 +226,7 @@ record PostgresDecide(PostgresSituation situation) {
                         situation.memory().withEpoch(situation.memory().epoch() + 1),
                         "the promotion request has expired, because %s is writable"
                             .formatted(primary.name()))))
-        .or(() -> new UnloggedRowsGuard(situation).recordFacts(primary))
+        .or(() -> new UnreplicatedDataGuard(situation).recordData(primary))
         .or(standbys::nextStep)
         .or(() -> CommitQuorum.reconcile(situation, primary))
         .or(standbys::unblockReplay)
@@ -290,7 +290,7 @@ record PostgresDecide(PostgresSituation situation) {
         Optional.ofNullable(situation.observation().longWrites().get(primary.name()));
     String rollback =
         write.isPresent() ? ". Long writes did not end in time, and are rolled back" : "";
-    return new UnloggedRowsGuard(situation)
+    return new UnreplicatedDataGuard(situation)
         .delaySwitchover()
         .or(() -> preference.pause(preferred, situation.at()))
         .or(() ->

@@ -121,7 +121,7 @@ record PostgresFailover(PostgresSituation situation) {
           new SlowShutdown(situation).isOverdue()
               ? primaryName + " refuses all clients, and its shutdown does not finish"
               : "primary " + primaryName + " is unreachable from UPM and from all standbys";
-      return new UnloggedRowsGuard(situation)
+      return new UnreplicatedDataGuard(situation)
           .delayFailover()
           .orElseGet(() -> startOperation(FAILOVER, "", Map.of(), reason));
     }
@@ -184,8 +184,8 @@ record PostgresFailover(PostgresSituation situation) {
       return abort(intent, primary.name() + " is still writable");
     }
     if (intent.kind().equals(SWITCHOVER)
-        && new UnloggedRowsGuard(situation).switchoverObstacle().isPresent()) {
-      return abort(intent, "unlogged tables of %s have rows".formatted(primary.name()));
+        && new UnreplicatedDataGuard(situation).switchoverObstacle().isPresent()) {
+      return abort(intent, "%s has data that no standby has".formatted(primary.name()));
     }
     Optional<String> uncopiedSlot =
         intent.kind().equals(SWITCHOVER)

@@ -31,7 +31,7 @@ record PostgresObservation(
     Set<String> armed,
     Map<String, LongWrite> longWrites,
     Map<String, StoppedPrimary> stoppedPrimaries,
-    UnloggedRowsGuard.Observed unlogged) {
+    UnreplicatedDataGuard.Observed unreplicated) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -51,6 +51,6 @@ record PostgresObservation(
         /* armed= */ Set.of(),
         /* longWrites= */ Map.of(),
         /* stoppedPrimaries= */ Map.of(),
-        UnloggedRowsGuard.Observed.NOTHING);
+        UnreplicatedDataGuard.Observed.NOTHING);
   }
 }

@@ -44,7 +44,7 @@ record PostgresPromotion(PostgresSituation situation) {
         .forEach(other -> notes.put("position." + other.name(), other.wal().toString()));
     // Before a server is chosen, this note would mean that the user has accepted data loss.
     Optional<String> lostSlots = new LogicalSlotGuard(situation).describeLoss(server);
-    Stream.of(new UnloggedRowsGuard(situation).describeLoss(), lostSlots)
+    Stream.of(new UnreplicatedDataGuard(situation).describeLostRows(), lostSlots)
         .flatMap(Optional::stream)
         .forEach(loss -> notes.merge(Intent.LOSS, loss, (first, second) -> first + "; " + second));
     Memory next = memory;
@@ -62,7 +62,7 @@ record PostgresPromotion(PostgresSituation situation) {
               .settled(situation.preferredPrimary());
     }
     return new Remember(
-        UnloggedRowsGuard.withoutRows(next)
+        UnreplicatedDataGuard.withoutData(next)
             .withSource(server.name())
             .with(
                 PostgresSituation.TIMELINE,

@@ -193,22 +193,18 @@ final class PostgresReader {
         Set.copyOf(armed),
         Map.copyOf(longWrites),
         stoppedPrimaries(nodes),
-        new UnloggedRowsGuard.Observed(
-            unloggedRowsFacts(nodes), shutdowns.stream().max(WalPosition.ORDER)));
+        new UnreplicatedDataGuard.Observed(
+            unloggedRowsReports(nodes), shutdowns.stream().max(WalPosition.ORDER)));
   }
 
-  private static Map<String, Map<String, String>> unloggedRowsFacts(Nodes nodes) {
-    var primaries = new HashMap<String, Map<String, String>>();
+  private static Map<String, UnloggedRowsWatch.Report> unloggedRowsReports(Nodes nodes) {
+    var reports = new HashMap<String, UnloggedRowsWatch.Report>();
     for (Node node : nodes.all()) {
       node.health()
-          .filter(health -> health.ready() && health.role().equals("primary"))
-          .ifPresent(health -> {
-            var facts = new HashMap<>(health.facts());
-            facts.keySet().retainAll(Set.of(UnloggedRowsWatch.PRESENT, UnloggedRowsWatch.REMEDY));
-            primaries.put(node.name(), facts);
-          });
+          .flatMap(UnloggedRowsWatch.Report::of)
+          .ifPresent(report -> reports.put(node.name(), report));
     }
-    return primaries;
+    return Map.copyOf(reports);
   }
 
   private static Map<String, StoppedPrimary> stoppedPrimaries(Nodes nodes) {

@@ -97,7 +97,8 @@ public final class PostgresReplication
       PostgresReplicationSpec spec, PostgresObservation observed) {
     var situation = new PostgresSituation(spec, observed, Memory.EMPTY);
     return Stream.of(
-            new LogicalSlotGuard(situation).warning(), new UnloggedRowsGuard(situation).warning())
+            new LogicalSlotGuard(situation).warning(),
+            new UnreplicatedDataGuard(situation).warning())
         .flatMap(Optional::stream)
         .reduce((first, second) ->
             new TopologyCondition(

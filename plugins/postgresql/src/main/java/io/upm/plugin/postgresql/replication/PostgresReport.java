@@ -132,7 +132,7 @@ record PostgresReport(PostgresSituation situation) {
         new HashMap<String, Object>(
             Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, bytesBehind)));
     if (server.name().equals(situation.primaryName())) {
-      new UnloggedRowsGuard(situation)
+      new UnreplicatedDataGuard(situation)
           .switchoverObstacle()
           .ifPresent(obstacle -> details.put(NodeReport.UNREPLICATED, obstacle));
     }

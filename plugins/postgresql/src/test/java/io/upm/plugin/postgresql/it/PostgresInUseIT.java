@@ -11,6 +11,7 @@ import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
@@ -209,6 +210,14 @@ class PostgresInUseIT {
     PostgresUnit old = loop.primary();
     old.sql("SELECT pg_create_logical_replication_slot('feed', 'test_decoding')", insert());
     assertThat(loop.warnings()).contains("loses these logical slots", ": feed.");
+    loop.settle();
+    old.stop();
+    loop.disconnectAgent(old);
+    loop.settleWaiting("a failover would lose the logical slots");
+    old.start();
+    loop.connectAgents();
+    loop.settle();
+    assertThat(loop.primary()).isSameAs(old);
     try (Connection reader = replicationConnection(old)) {
       reader
           .unwrap(PGConnection.class)
@@ -219,6 +228,12 @@ class PostgresInUseIT {
           .start();
 
       loop.follow(PostgresLoop.set(units).withRestarting(old.endpoint().name()));
+      assertThat(loop.settleWaiting("no longer lose the logical slots").unblock())
+          .endsWith("upm.io/omit=logical-slots");
+      old.become(
+          old.instance().version(),
+          StandbyCodec.encodeOmitted("logical-slots"),
+          old.instance().peers());
       loop.settle();
       loop.follow(PostgresLoop.set(units));
     }

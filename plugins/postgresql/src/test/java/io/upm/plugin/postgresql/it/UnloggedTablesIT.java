@@ -125,7 +125,7 @@ class UnloggedTablesIT {
 
       var units = Stream.concat(Stream.of(first), loop.standbys().stream()).toList();
       loop.follow(PostgresLoop.set(units).withRestarting(name));
-      assertThat(loop.settleWaiting("a switchover would lose them").unblock())
+      assertThat(loop.settleWaiting("would no longer lose the rows").unblock())
           .endsWith("upm.io/omit=unlogged-rows");
       assertThat(first.value(ROWS)).isEqualTo("1000");
 

@@ -207,7 +207,7 @@ final class ModelPostgresSet
             .collect(Collectors.toSet()),
         Map.of(),
         Map.of(),
-        UnloggedRowsGuard.Observed.NOTHING);
+        UnreplicatedDataGuard.Observed.NOTHING);
   }
 
   @Override

@@ -234,7 +234,7 @@ class PostgresDecideTest {
             Set.of(),
             Map.of(),
             Map.of(),
-            UnloggedRowsGuard.Observed.NOTHING);
+            UnreplicatedDataGuard.Observed.NOTHING);
     Decision next = new PostgresReplication().decide(spec(), seen, memory);
     return next instanceof Remember remember && remember.memory().source().isEmpty()
         ? electWithoutBucket(remember.memory())

@@ -65,7 +65,7 @@ enum PostgresMutant {
             seen.armed(),
             seen.longWrites(),
             seen.stoppedPrimaries(),
-            seen.unlogged());
+            seen.unreplicated());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);

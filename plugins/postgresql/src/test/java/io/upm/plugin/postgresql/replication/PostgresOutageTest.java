@@ -114,7 +114,7 @@ class PostgresOutageTest {
         a.armed ? Set.of("a") : Set.of(),
         longWrites,
         Map.of(),
-        UnloggedRowsGuard.Observed.NOTHING);
+        UnreplicatedDataGuard.Observed.NOTHING);
   }
 
   /** Returns the first decision that is not a memory update. */

@@ -7,7 +7,6 @@ import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.engine.StoppedPrimary;
-import io.upm.plugin.postgresql.engine.UnloggedRowsWatch;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
@@ -81,7 +80,7 @@ class PrimaryResumptionTest {
             Set.of(),
             Map.of(),
             held,
-            new UnloggedRowsGuard.Observed(Map.of(), shutDownAt));
+            new UnreplicatedDataGuard.Observed(Map.of(), shutDownAt));
     Decision next = new PostgresReplication().decide(spec, seen, memory);
     if (next instanceof Remember remember) {
       memory = remember.memory();
@@ -171,7 +170,7 @@ class PrimaryResumptionTest {
     shutDownAt = Optional.of(b.state(now).wal());
 
     assertThat(decide()).isInstanceOf(Decision.WaitFor.class);
-    now = now.plus(UnloggedRowsGuard.RESTART_TIMEOUT).minusSeconds(1);
+    now = now.plus(UnreplicatedDataGuard.RESTART_TIMEOUT).minusSeconds(1);
     decide();
     assertThat(memory.intent()).isEmpty();
 
@@ -192,6 +191,6 @@ class PrimaryResumptionTest {
   private void loseThePodWithUnloggedRows() {
     held = Map.of();
     isStandbyUp = true;
-    memory = memory.with(Map.of(UnloggedRowsWatch.PRESENT, "true", UnloggedRowsWatch.REMEDY, "."));
+    memory = memory.with(UnreplicatedDataGuard.DATA, "the rows of unlogged tables");
   }
 }
