@@ -255,6 +255,12 @@ public final class Names {
   /** On a recreated Unit of a set, until it has a status: its previous {@code status.dataClaim}. */
   public static final String ANNOTATION_PREVIOUS_DATA = "upm.io/previous-data";
 
+  /**
+   * On a Unit whose set has had data: the Unit's UID. It differs in a Unit that a backup tool has
+   * restored without its status.
+   */
+  public static final String ANNOTATION_HAD_DATA = "upm.io/had-data";
+
   /** Why Kubernetes rejected an in-place resize. The Pod is replaced instead. */
   public static final String ANNOTATION_RESIZE_REFUSED = "unit-operator/unit.resize-refused";
 

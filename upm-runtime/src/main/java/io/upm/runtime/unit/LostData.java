@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * volume with data.
  *
  * <p>A member of a topology is guarded only if its plugin reports {@link Health#HAS_DATA}. Other
- * topologies wait by themselves. The flag is lifted only after the agent has found the volume empty
- * while a copy has the data. Lifting it in advance would be too late to undo when all units fail
- * together.
+ * topologies wait by themselves, unless they were restored without their status. The flag is lifted
+ * only after the agent has found the volume empty while a copy has the data. Lifting it in advance
+ * would be too late to undo when all units fail together.
  */
 final class LostData {
   /** Separates the PVC's UID from the number of times that the unit has started empty on it. */
@@ -68,7 +68,17 @@ final class LostData {
   /** A recreated Unit has no status yet, so its set passes on the id that it had. */
   private static @Nullable String lastDataId(Unit unit) {
     String reported = unit.getStatus() == null ? null : unit.getStatus().dataClaim();
-    return reported != null ? reported : annotation(unit, Names.ANNOTATION_PREVIOUS_DATA);
+    if (reported != null) {
+      return reported;
+    }
+    String previous = annotation(unit, Names.ANNOTATION_PREVIOUS_DATA);
+    return previous != null ? previous : originalUid(unit);
+  }
+
+  /** Velero restores a Unit and its topology without the status that remembers their data. */
+  private static @Nullable String originalUid(Unit unit) {
+    String uid = annotation(unit, Names.ANNOTATION_HAD_DATA);
+    return Objects.equals(uid, unit.getMetadata().getUid()) ? null : uid;
   }
 
   /** A loss is accepted only once, so the data that is created afterwards gets a new id. */
@@ -100,8 +110,10 @@ final class LostData {
         && engine.keepsData(UnitRules.configInput(engine, valid.document()));
   }
 
+  /** A copy that doesn't report it is guarded like this unit, so it isn't ready without data. */
   private static boolean hasData(Health copy) {
-    return Boolean.parseBoolean(copy.facts().get(Health.HAS_DATA));
+    String reported = copy.facts().get(Health.HAS_DATA);
+    return reported == null ? copy.ready() : Boolean.parseBoolean(reported);
   }
 
   /** Whether the agent has found the data volume empty, and waits. */

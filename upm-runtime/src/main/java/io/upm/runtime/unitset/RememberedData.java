@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  *
  * <p>The recreated Unit has the value as an annotation until it reports a status of its own. A unit
  * that a scale-in removes is forgotten, so a later scale-out starts a new one.
+ *
+ * <p>Each Unit is also marked once its set has had data, because a backup tool saves no status.
  */
 final class RememberedData {
   private RememberedData() {}
@@ -32,7 +34,19 @@ final class RememberedData {
           && view.unit(UnitLabels.ordinal(unit)).filter(RememberedData::hasReported).isEmpty()) {
         unit.getMetadata().getAnnotations().put(Names.ANNOTATION_PREVIOUS_DATA, data);
       }
+      view.unit(UnitLabels.ordinal(unit))
+          .flatMap(live -> markOfData(view, live))
+          .ifPresent(
+              uid -> unit.getMetadata().getAnnotations().put(Names.ANNOTATION_HAD_DATA, uid));
     }
+  }
+
+  /** A restored Unit keeps its original's UID until its status has taken that over. */
+  private static Optional<String> markOfData(ObservedSet view, Unit live) {
+    Optional<String> mark =
+        Optional.ofNullable(live.getMetadata().getAnnotations().get(Names.ANNOTATION_HAD_DATA));
+    boolean hadData = mark.isPresent() || view.units().stream().anyMatch(UnitState::isReady);
+    return hadData && hasReported(live) ? Optional.ofNullable(live.getMetadata().getUid()) : mark;
   }
 
   /** Returns the set's next {@code status.dataClaims}. */

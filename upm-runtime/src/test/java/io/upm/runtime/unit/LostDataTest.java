@@ -100,6 +100,22 @@ class LostDataTest {
   }
 
   @Test
+  void aUnitThatWasRestoredWithoutItsStatusWaitsOnAnEmptyVolume() {
+    views
+        .unit
+        .getMetadata()
+        .setAnnotations(Map.of(Names.ANNOTATION_HAD_DATA, views.unit.getMetadata().getUid()));
+    assertThat(awaitsData()).as("the original").isFalse();
+
+    views.unit.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_HAD_DATA, "original"));
+    comeBackEmpty("second");
+    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.AskUser.class);
+
+    giveUp("original");
+    assertThat(awaitsData()).isFalse();
+  }
+
+  @Test
   void goesOnWithAVolumeThatCameWithData() {
     serveOn("first");
     loseVolume();

@@ -31,6 +31,7 @@ public final class InheritedMetadata {
           Names.ANNOTATION_ROTATE_PASSWORD,
           Names.ANNOTATION_GIVEN_UP,
           Names.ANNOTATION_PREVIOUS_DATA,
+          Names.ANNOTATION_HAD_DATA,
           Names.ANNOTATION_PREVIOUS_TEMPLATE,
           Names.ANNOTATION_FAILED_TEMPLATE,
           Names.ANNOTATION_CHECKED_UNIT,
