@@ -7,6 +7,7 @@ import io.upm.plugin.postgresql.client.CachedSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.live.SynchronizedStandbySlots;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -22,9 +23,11 @@ final class PostgresProbe implements AutoCloseable {
 
   private final CachedSession cachedSession;
   private final RoleRepair roles;
+  private final Accounts accounts;
 
   PostgresProbe(AgentContext context) {
     this.cachedSession = new CachedSession(context.accounts());
+    this.accounts = context.accounts();
     this.roles = new RoleRepair(context, cachedSession);
   }
 
@@ -82,10 +85,10 @@ final class PostgresProbe implements AutoCloseable {
     }
   }
 
-  private static Health queryHealth(Instance instance, PostgresSession session)
-      throws SQLException {
+  private Health queryHealth(Instance instance, PostgresSession session) throws SQLException {
     SynchronizedStandbySlots.update(instance, session);
     new CopiedSubscriptions(PostgresLayout.of(instance).data()).disableIfMarked(session);
+    new CopiedForeignServers(instance, accounts).makeReadOnlyIfMarked(session);
     return StandbyStart.readHealth(session);
   }
 

@@ -20,6 +20,7 @@ import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.plugin.postgresql.engine.CopiedForeignServers;
 import io.upm.plugin.postgresql.engine.CopiedSubscriptions;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.FirstElection;
@@ -151,9 +152,7 @@ final class PostgresFollower implements AutoCloseable {
       }
       StandbyProgress progress = continueReplay(source, before);
       wasWaiting = progress.phase() == Phase.WAITING;
-      if (progress.phase() != Phase.APPLYING
-          && new CopiedSubscriptions(PostgresLayout.of(source.instance()).data())
-              .prepare(source.isDetaching(), server.session(source))) {
+      if (progress.phase() != Phase.APPLYING && prepareDetachment(source)) {
         restart(source);
         return applying(before);
       }
@@ -162,6 +161,14 @@ final class PostgresFollower implements AutoCloseable {
       server.close();
       throw PostgresFailure.queryFailed(e);
     }
+  }
+
+  /** Keeps a drill away from the source's other servers. Returns whether that needs a restart. */
+  private boolean prepareDetachment(Upstream source) throws SQLException {
+    new CopiedForeignServers(source.instance(), agent.accounts())
+        .prepare(source.isDetaching(), server.session(source));
+    return new CopiedSubscriptions(PostgresLayout.of(source.instance()).data())
+        .prepare(source.isDetaching(), server.session(source));
   }
 
   /**

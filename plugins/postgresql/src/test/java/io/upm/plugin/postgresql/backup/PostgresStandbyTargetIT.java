@@ -144,6 +144,10 @@ class PostgresStandbyTargetIT {
         "CREATE SUBSCRIPTION s CONNECTION 'host=%s' PUBLICATION p WITH (connect = false)"
             .formatted(source.box().root()),
         "ALTER SUBSCRIPTION s ENABLE");
+    source.sql(
+        "CREATE EXTENSION postgres_fdw",
+        "CREATE SERVER ledger FOREIGN DATA WRAPPER postgres_fdw OPTIONS (dbname 'ledger')",
+        "CREATE FOREIGN TABLE entries (n int) SERVER ledger OPTIONS (updatable 'true')");
     Instant target = insert(1);
     source.sql("DROP TABLE customers");
     insert(2);
@@ -179,6 +183,11 @@ class PostgresStandbyTargetIT {
             copy.primary()
                 .value("SELECT subenabled OR subslotname IS NOT NULL FROM pg_subscription"))
         .isEqualTo(detaches ? "f" : "t");
+    assertThat(
+            copy.primary()
+                .value(
+                    "SELECT is_insertable_into FROM information_schema.tables WHERE table_name = 'entries'"))
+        .isEqualTo(detaches ? "NO" : "YES");
     if (detaches) {
       assertThat(copy.primary().box().log()).doesNotContain("apply worker");
       ArchiveGeneration.undoUnfinishedDetachment(copy.primary().layout().data());
