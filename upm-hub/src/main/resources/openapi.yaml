@@ -3870,8 +3870,8 @@ components:
         copyDeclared: {type: boolean, description: Declares the original's databases and users in the new set. The users of a copy get new passwords.}
         omit:
           type: array
-          description: The kinds of data that a copy may lack. Without its kind, a copy that would lack the rows of unlogged or MEMORY tables is refused.
-          items: {type: string, enum: [unlogged-rows, memory-rows]}
+          description: The kinds of data that a copy may lack. Without its kind, a copy that would lack the rows of unlogged or MEMORY tables, or invalid views or stored programs, is refused.
+          items: {type: string, enum: [unlogged-rows, memory-rows, invalid-views, invalid-programs]}
         memory: {type: string, description: Defaults to that of the original.}
         parameters:
           type: object

@@ -165,7 +165,7 @@ public final class RestoreCommand implements Callable<Integer> {
       paramLabel = "KIND",
       split = ",",
       description =
-          "Restores a copy although it lacks this kind of data: unlogged-rows or memory-rows.")
+          "Restores a copy although it lacks this kind of data: unlogged-rows, memory-rows, invalid-views or invalid-programs.")
   private List<String> omit = List.of();
 
   @Option(names = "--dry-run", description = "Prints the manifest instead of creating the set.")

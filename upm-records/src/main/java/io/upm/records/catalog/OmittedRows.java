@@ -6,29 +6,55 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The non-durable tables whose rows a backup or a log archive lacks, as an action's result or a
- * manifest records them.
+ * Data of one kind that a backup or a log archive lacks, as an action's result or a manifest
+ * records them. Most are the rows of non-durable tables.
  *
+ * @param count the number of tables or other objects
  * @param names a list for users to read; empty in a manifest, which isn't encrypted
  */
-public record OmittedRows(Kind kind, int tables, String names) {
-  private static final String NAMES = "emptyTableNames";
+public record OmittedRows(Kind kind, int count, String names) {
+  /** The parameter with which an action is told the kinds that it may leave out. */
+  public static final String PARAMETER = "omit";
 
-  /** The kinds of such tables. */
+  /** The kinds of such data. */
   public enum Kind {
-    UNLOGGED("unlogged-rows", "emptyUnloggedTables", "unlogged", "SET LOGGED"),
-    MEMORY("memory-rows", "emptyMemoryTables", "MEMORY", "ENGINE = InnoDB");
+    UNLOGGED(
+        "unlogged-rows",
+        "emptyUnloggedTables",
+        "emptyTableNames",
+        "the rows of %d unlogged table",
+        "run ALTER TABLE … SET LOGGED for each table"),
+    MEMORY(
+        "memory-rows",
+        "emptyMemoryTables",
+        "emptyTableNames",
+        "the rows of %d MEMORY table",
+        "run ALTER TABLE … ENGINE = InnoDB for each table"),
+    INVALID_VIEWS(
+        "invalid-views",
+        "invalidViews",
+        "invalidViewNames",
+        "%d invalid view",
+        "fix the definition of each view"),
+    INVALID_PROGRAMS(
+        "invalid-programs",
+        "invalidPrograms",
+        "invalidProgramNames",
+        "%d unparsable stored program",
+        "recreate each program");
 
     private final String word;
     private final String countKey;
-    private final String adjective;
-    private final String alteration;
+    private final String namesKey;
+    private final String phrase;
+    private final String remedy;
 
-    Kind(String word, String countKey, String adjective, String alteration) {
+    Kind(String word, String countKey, String namesKey, String phrase, String remedy) {
       this.word = word;
       this.countKey = countKey;
-      this.adjective = adjective;
-      this.alteration = alteration;
+      this.namesKey = namesKey;
+      this.phrase = phrase;
+      this.remedy = remedy;
     }
 
     /** Returns the word with which a user accepts the loss. */
@@ -36,22 +62,26 @@ public record OmittedRows(Kind kind, int tables, String names) {
       return word;
     }
 
-    /** Returns the statement that makes such a table durable. */
+    /** Returns what a user does so that the next backup has these data, as an imperative. */
     public String remedy() {
-      return "ALTER TABLE … " + alteration;
+      return remedy;
     }
   }
 
-  /** Returns empty if the values record no such table. */
+  /** Returns the first kind that the values record. A log archive lacks only one. */
   public static Optional<OmittedRows> from(Map<String, String> values) {
+    return allIn(values).stream().findFirst();
+  }
+
+  public static List<OmittedRows> allIn(Map<String, String> values) {
     return Stream.of(Kind.values())
         .filter(kind -> values.getOrDefault(kind.countKey, "").matches("[1-9]\\d{0,8}"))
-        .findFirst()
         .map(kind ->
             new OmittedRows(
                 kind,
                 Integer.parseInt(values.getOrDefault(kind.countKey, "")),
-                values.getOrDefault(NAMES, "").replaceAll("\\p{Cntrl}", "")));
+                values.getOrDefault(kind.namesKey, "").replaceAll("\\p{Cntrl}", "")))
+        .toList();
   }
 
   /** Splits the comma-separated kinds that a user has written. */
@@ -63,20 +93,19 @@ public record OmittedRows(Kind kind, int tables, String names) {
   }
 
   public Map<String, String> manifestValues() {
-    return tables == 0 ? Map.of() : Map.of(kind.countKey, Integer.toString(tables));
+    return count == 0 ? Map.of() : Map.of(kind.countKey, Integer.toString(count));
   }
 
   public Map<String, String> resultValues() {
-    return tables == 0 ? Map.of() : Map.of(kind.countKey, Integer.toString(tables), NAMES, names);
+    return count == 0
+        ? Map.of()
+        : Map.of(kind.countKey, Integer.toString(count), kind.namesKey, names);
   }
 
   /** Returns a phrase such as "the rows of 2 unlogged tables (a, b)". */
   public String describe() {
-    return "the rows of %d %s table%s%s"
-        .formatted(
-            tables,
-            kind.adjective,
-            tables == 1 ? "" : "s",
-            names.isEmpty() ? "" : " (" + names + ")");
+    return kind.phrase.formatted(count)
+        + (count == 1 ? "" : "s")
+        + (names.isEmpty() ? "" : " (" + names + ")");
   }
 }

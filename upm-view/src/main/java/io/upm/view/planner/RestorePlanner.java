@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +58,8 @@ public final class RestorePlanner {
         if (!kinds.contains(kind)) {
           throw new ViewException(
               ViewException.Kind.INVALID,
-              "A restore can't omit \"%s\". Use %s.".formatted(kind, String.join(" or ", kinds)));
+              "A restore can't omit \"%s\". The kinds are %s."
+                  .formatted(kind, String.join(", ", kinds)));
         }
       }
     }
@@ -103,7 +105,7 @@ public final class RestorePlanner {
     failed.ifPresentOrElse(
         set -> target.addRetry(plan, set, spec.deepCopy().retain(requestedFields(set))),
         () -> plan.write(ObjectWrite.create(UnitSet.class, manifest)));
-    source.omittedRows(target.cluster()).ifPresent(rows -> checkOmittedRows(plan, rows));
+    source.omittedRows(target.cluster()).forEach(rows -> checkOmittedRows(plan, rows));
     addDeclared(plan);
     warnOfSource(plan);
     if (request.manifest().isEmpty()) {
@@ -185,6 +187,14 @@ public final class RestorePlanner {
       if (!choice.until().isEmpty()) {
         from.putObject("parameters").put("until", choice.until());
       }
+    }
+    String omitted =
+        OmittedRows.allIn(choice.base().position()).stream()
+            .map(rows -> rows.kind().word())
+            .filter(this::mayOmit)
+            .collect(Collectors.joining(","));
+    if (!omitted.isEmpty()) {
+      manifest.withObject("/spec/restoreFrom/parameters").put(OmittedRows.PARAMETER, omitted);
     }
     return manifest;
   }
@@ -325,15 +335,28 @@ public final class RestorePlanner {
    */
   private void checkOmittedRows(OperationPlan plan, OmittedRows rows) {
     String kind = rows.kind().word();
-    if (isReplacement() || request.omit().contains(kind) || omittedByOriginal().contains(kind)) {
+    if (mayOmit(kind)) {
       plan.warn("The new set lacks %s.".formatted(rows.describe()));
       return;
     }
     throw new ViewException(
         ViewException.Kind.REFUSED,
-        ("The copy would lack %s. To keep them, run %s for each table and take a new backup."
+        ("The copy would lack %s. To keep them, %s and take a new backup."
                 + " To restore without them, add --omit %s, or annotate the original with %s=%s.")
             .formatted(rows.describe(), rows.kind().remedy(), kind, Names.ANNOTATION_OMIT, kind));
+  }
+
+  private boolean mayOmit(String kind) {
+    String ofManifest =
+        request
+            .manifest()
+            .map(given ->
+                given.at("/spec/restoreFrom/parameters").path(OmittedRows.PARAMETER).asText())
+            .orElse("");
+    return isReplacement()
+        || request.omit().contains(kind)
+        || omittedByOriginal().contains(kind)
+        || OmittedRows.parseKinds(ofManifest).contains(kind);
   }
 
   private List<String> omittedByOriginal() {

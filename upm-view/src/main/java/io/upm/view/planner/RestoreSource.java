@@ -14,6 +14,7 @@ import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,23 +48,24 @@ public record RestoreSource(
         .map(stored -> newest.map(stored::withPoliciesOf).orElse(stored));
   }
 
-  /**
-   * Returns the rows that the restored set will lack. A manifest has no names, but its Backup has.
-   */
-  Optional<OmittedRows> omittedRows(NamespaceReader cluster) {
+  /** Returns what the restored set will lack. A manifest has no names, but its Backup has. */
+  List<OmittedRows> omittedRows(NamespaceReader cluster) {
     StoredBackup base = choice.base();
-    return omittedByLogs
-        .or(() -> OmittedRows.from(base.position()))
-        .map(rows -> rows.names().isEmpty() ? omittedByObject(cluster, base).orElse(rows) : rows);
+    var byKind = new EnumMap<OmittedRows.Kind, OmittedRows>(OmittedRows.Kind.class);
+    OmittedRows.allIn(base.position()).forEach(rows -> byKind.put(rows.kind(), rows));
+    if (byKind.values().stream().anyMatch(rows -> rows.names().isEmpty())) {
+      omittedByObject(cluster, base).forEach(rows -> byKind.replace(rows.kind(), rows));
+    }
+    omittedByLogs.ifPresent(rows -> byKind.put(rows.kind(), rows));
+    return List.copyOf(byKind.values());
   }
 
-  private static Optional<OmittedRows> omittedByObject(NamespaceReader cluster, StoredBackup base) {
+  private static Stream<OmittedRows> omittedByObject(NamespaceReader cluster, StoredBackup base) {
     return NamespaceReader.ifReadable(() -> cluster.list(Backup.class, Map.of())).stream()
         .flatMap(List::stream)
         .flatMap(backup -> Stream.ofNullable(backup.getStatus()))
         .filter(status -> base.location().equals(status.location()))
-        .flatMap(status -> OmittedRows.from(status.values()).stream())
-        .findFirst();
+        .flatMap(status -> OmittedRows.allIn(status.values()).stream());
   }
 
   /** Returns the backup whose policies a replacement gets. */

@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The problem of a set whose newest backup lacks the rows of non-durable tables. Backups go on,
- * because they protect everything else, so it stays until the user accepts the loss.
+ * The problem of a set whose newest backup lacks data, such as the rows of non-durable tables.
+ * Backups go on, because they protect everything else, so it stays until the user accepts the loss.
  */
 final class OmittedRowsConcern {
   private OmittedRowsConcern() {}
@@ -29,12 +29,15 @@ final class OmittedRowsConcern {
   }
 
   private static Optional<Concern> of(UnitSet set, StoredBackup newest) {
-    Optional<OmittedRows> omitted = OmittedRows.from(newest.position());
     var kinds =
         new ArrayList<>(
             OmittedRows.parseKinds(
                 set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_OMIT, "")));
-    if (omitted.isEmpty() || kinds.contains(omitted.get().kind().word())) {
+    Optional<OmittedRows> omitted =
+        OmittedRows.allIn(newest.position()).stream()
+            .filter(rows -> !kinds.contains(rows.kind().word()))
+            .findFirst();
+    if (omitted.isEmpty()) {
       return Optional.empty();
     }
     OmittedRows rows = omitted.get();
@@ -48,7 +51,7 @@ final class OmittedRowsConcern {
                 .formatted(newest.id(), rows.describe()),
             /* since= */ null,
             /* deadline= */ null,
-            ("To keep these rows, run %s for each table and take a new backup. To accept that copies and"
+            ("To keep them, %s and take a new backup. To accept that copies and"
                     + " moves lack them, run: kubectl annotate --overwrite unitset %s -n %s %s=%s")
                 .formatted(
                     rows.kind().remedy(),

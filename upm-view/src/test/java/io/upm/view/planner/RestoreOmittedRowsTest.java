@@ -55,6 +55,20 @@ class RestoreOmittedRowsTest {
   }
 
   @Test
+  void eachKindMustBeNamedAndReachesTheAgent() {
+    recorded = Map.of("emptyMemoryTables", "1", "invalidViews", "2");
+
+    assertThatThrownBy(() -> warnings("copy", "memory-rows"))
+        .hasMessageContainingAll("2 invalid views", "--omit invalid-views");
+    assertThat(
+            planner("copy", "invalid-views", "memory-rows")
+                .manifest()
+                .at("/spec/restoreFrom/parameters/omit")
+                .asText())
+        .isEqualTo("memory-rows,invalid-views");
+  }
+
+  @Test
   void aTableThatWasCreatedAfterTheBackupCounts() {
     recorded = Map.of();
     assertThat(warnings("copy")).noneMatch(warning -> warning.contains("rows"));

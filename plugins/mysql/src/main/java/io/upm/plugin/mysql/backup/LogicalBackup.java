@@ -2,10 +2,12 @@ package io.upm.plugin.mysql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.AcceptedOmissions;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
@@ -47,6 +49,7 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
    * @param backupType full, database or table
    * @param database the only database to dump
    * @param tables the only tables of that database to dump
+   * @param omit the kinds of data that the dump may lack
    */
   public record Parameters(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
@@ -77,7 +80,31 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
                   + " server. If omitted, the whole server is dumped, for restore.")
           @Nullable String database,
       @JsonPropertyDescription("Dumps only these tables of the database.")
-          @Nullable List<String> tables) {
+          @Nullable List<String> tables,
+      @JsonPropertyDescription(AcceptedOmissions.DESCRIPTION) @FormField(advanced = true)
+          @Nullable String omit) {
+    /** Takes a dump that may lack only what the set's annotation names. */
+    public Parameters(
+        String destination,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Nullable String compression,
+        @Nullable String encryption,
+        @Nullable String backupType,
+        @Nullable String database,
+        @Nullable List<String> tables) {
+      this(
+          destination,
+          endpoint,
+          region,
+          compression,
+          encryption,
+          backupType,
+          database,
+          tables,
+          /* omit= */ null);
+    }
+
     private BackupParameters common() {
       return new BackupParameters(destination, endpoint, region, compression, encryption);
     }
@@ -102,7 +129,14 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
             ? begin(DumpScope.METHOD, DumpScope::folder, parameters.common(), context)
             : begin(parameters.common(), context)) {
       Preflight facts = LocalMysql.query(context, session -> facts(part, session));
-      var dump = new StoredDump(part, facts.lost(), facts.bytes(), context);
+      var accepted = new AcceptedOmissions(context.instance(), parameters.omit());
+      var dump = new StoredDump(part, facts.lost(), facts.bytes(), accepted, context);
+      var views =
+          new OmittedRows(
+              OmittedRows.Kind.INVALID_VIEWS,
+              facts.lost().size(),
+              ImportFindings.list(facts.lost()));
+      dump.checkOmission(views);
       List<String> limits = dump.describeLimits();
       DisabledEvents idle = DisabledEvents.read(context);
 
@@ -117,7 +151,9 @@ public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Param
               ? Optional.empty()
               : Optional.of(LocalMysql.query(context, MemoryTables::find));
       omitted.ifPresent(rows -> position.putAll(rows.manifestValues()));
+      position.putAll(views.manifestValues());
       backup.publish(idle.addTo(position));
+      position.putAll(views.resultValues());
       omitted.ifPresent(rows -> position.putAll(rows.resultValues()));
       return backup.result(
           "backup %s is complete%s%s%s"

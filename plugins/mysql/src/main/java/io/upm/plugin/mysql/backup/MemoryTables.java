@@ -24,7 +24,7 @@ public final class MemoryTables {
 
   /** Returns a clause for the result of a backup, or nothing. */
   static String describeLoss(OmittedRows rows) {
-    return rows.tables() == 0
+    return rows.count() == 0
         ? ""
         : "; these MEMORY tables will be empty after a restore: " + rows.names();
   }

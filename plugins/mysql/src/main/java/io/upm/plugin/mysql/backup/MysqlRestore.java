@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.backup.AcceptedOmissions;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
@@ -61,6 +62,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param until the target of a point-in-time recovery
    * @param history the folder of the set whose logs to follow
    * @param trustOwners whether an old dump is loaded without a check
+   * @param omit the kinds of data that the backup may lack
    */
   public record Parameters(
       @JsonPropertyDescription(
@@ -89,7 +91,9 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           @FormField(advanced = true)
           @Nullable String history,
       @JsonPropertyDescription(MysqlDumpLoad.TRUST_OWNERS) @FormField(advanced = true)
-          @Nullable Boolean trustOwners) {
+          @Nullable Boolean trustOwners,
+      @JsonPropertyDescription(AcceptedOmissions.DESCRIPTION) @FormField(advanced = true)
+          @Nullable String omit) {
     /** Restores the history of the backup's own set. */
     public Parameters(
         String source,
@@ -98,7 +102,14 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         @Nullable String overwrite,
         @Nullable String until) {
       this(
-          source, endpoint, region, overwrite, until, /* history= */ null, /* trustOwners= */ null);
+          source,
+          endpoint,
+          region,
+          overwrite,
+          until,
+          /* history= */ null,
+          /* trustOwners= */ null,
+          /* omit= */ null);
     }
 
     private SourceParameters from() {
@@ -140,7 +151,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
   }
 
   private static Plan plan(Parameters parameters, ActionContext context) {
-    if (MysqlDataLayout.of(context.instance()).exchange().hasData()) {
+    boolean hasData = MysqlDataLayout.of(context.instance()).exchange().hasData();
+    if (hasData) {
       MysqlRestoreRules.requireSingleUnit(context.instance());
     }
     boolean isLatest = WantedEncoding.said(parameters.until(), "").equalsIgnoreCase("latest");
@@ -152,6 +164,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           "a full %s or %s of MySQL".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
     }
     MysqlRestoreRules.checkVersion(source.manifest().version(), context.instance().version());
+    new AcceptedOmissions(context.instance(), parameters.omit())
+        .checkRestore(source.manifest(), hasData);
     SetHistory history =
         new SetHistories(source.store(), context)
             .continuing(

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.backup.AcceptedOmissions;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.volume.StagingFolder;
@@ -15,6 +16,7 @@ import io.upm.plugin.mysql.dump.ExactDump;
 import io.upm.plugin.mysql.dump.SeparatePrograms;
 import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.dump.SourcePosition;
+import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.Feed;
@@ -39,10 +41,15 @@ import java.util.concurrent.Future;
  * @param estimate roughly how many bytes the dump has
  */
 record StoredDump(
-    Optional<DumpScope> part, List<String> invalidViews, long estimate, ActionContext context) {
+    Optional<DumpScope> part,
+    List<String> invalidViews,
+    long estimate,
+    AcceptedOmissions accepted,
+    ActionContext context) {
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SETUP_TIMEOUT = Duration.ofHours(2);
   private static final int XA_ATTEMPTS = 20;
+  private static final String XA_KIND = "prepared-transactions";
 
   /** mysqldump omits general tablespaces, without which their tables can't be created. */
   private static final String TABLESPACES =
@@ -79,6 +86,19 @@ record StoredDump(
         : "";
   }
 
+  /**
+   * Refuses the dump of one database if it would lack objects. That of the whole server goes on,
+   * because it protects everything else. Its restore is refused instead.
+   */
+  void checkOmission(OmittedRows omitted) {
+    String kind = omitted.kind().word();
+    if (part.isPresent() && omitted.count() > 0 && !accepted.contains(kind)) {
+      throw PluginException.user(
+          "The dump would lack %s. To keep them, %s. To dump without them, add %s to the parameter %s."
+              .formatted(omitted.describe(), omitted.kind().remedy(), kind, OmittedRows.PARAMETER));
+    }
+  }
+
   /** Returns the log position. */
   Map<String, String> storeIn(NewBackup backup) throws IOException {
     var lock = new GlobalReadLock(context);
@@ -112,7 +132,14 @@ record StoredDump(
           addContents(scripts, dump.tables(), position, server);
           separate.putAll(scripts.separatePrograms());
           if (!scripts.invalidPrograms().isEmpty()) {
-            position.put(OMITTED, ImportFindings.list(scripts.invalidPrograms()));
+            var programs =
+                new OmittedRows(
+                    OmittedRows.Kind.INVALID_PROGRAMS,
+                    scripts.invalidPrograms().size(),
+                    ImportFindings.list(scripts.invalidPrograms()));
+            checkOmission(programs);
+            position.put(OMITTED, programs.names());
+            position.putAll(programs.manifestValues());
           }
         });
         position.put(CHECKED, "true");
@@ -174,6 +201,17 @@ record StoredDump(
     var position = new LinkedHashMap<String, String>();
     try (MysqlSession locker = LocalMysql.open(context)) {
       int prepared = lockWithoutPreparedTransactions(lock, locker);
+      if (prepared > 0 && !accepted.contains(XA_KIND)) {
+        throw PluginException.retryable(
+            ("The dump would lack %d prepared XA transactions, so a point-in-time recovery from it would fail at their commit."
+                    + " End those that XA RECOVER lists, or take a physical-backup. To dump without them, run: kubectl annotate unitset %s -n %s upm.io/omit=%s")
+                .formatted(
+                    prepared,
+                    context.instance().identity().set(),
+                    context.instance().identity().namespace(),
+                    XA_KIND),
+            null);
+      }
       locker.within(LOCK_TIMEOUT);
       long deadline = System.nanoTime() + LOCK_TIMEOUT.toNanos();
       dump.takeSnapshots(

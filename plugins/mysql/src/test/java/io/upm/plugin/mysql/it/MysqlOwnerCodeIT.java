@@ -163,7 +163,8 @@ class MysqlOwnerCodeIT {
         "CREATE FUNCTION shop.kept () RETURNS TEXT DETERMINISTIC BEGIN RETURN 'C:\\\\Code'; END");
     runInShop(statements);
 
-    String message = copy("shop");
+    assertThatThrownBy(() -> backUp("shop")).hasMessageContaining("invalid-programs");
+    String message = restoreCopy(backUp("shop", "invalid-programs"));
 
     assertThat(unit.rows("SHOW DATABASES LIKE 'stray'")).isEmpty();
     assertThat(message).contains("the server can't parse", "shop.p.");
@@ -384,11 +385,19 @@ class MysqlOwnerCodeIT {
     unit.run("CREATE SQL SECURITY INVOKER VIEW shop.swapped AS SELECT n FROM awkward.watching");
   }
 
-  private static String backUp(String database) {
+  private static String backUp(String database, String... omit) {
     return new LogicalBackup(InstantSource.system())
         .run(
             new LogicalBackup.Parameters(
-                "s3://backups/", null, null, null, null, null, database, List.of()),
+                "s3://backups/",
+                null,
+                null,
+                null,
+                null,
+                null,
+                database,
+                List.of(),
+                String.join(",", omit)),
             context)
         .values()
         .getOrDefault("backup", "");

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.upm.plugin.mysql.MysqlEngine;
@@ -65,7 +66,7 @@ class StrictParametersIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void keepNothingFromBeingMadeBackedUpCheckedAndRestored(String image) {
+  void keepNothingFromBeingMadeBackedUpCheckedAndRestored(String image) throws SQLException {
     var plan = MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0);
     try (MysqlUnit made =
         MysqlUnit.make(plan.withAccounts(Map.of(), SECRETS).withParameters(PARAMETERS)).begin()) {
@@ -74,7 +75,9 @@ class StrictParametersIT {
       fill();
       ActionResult all = backUp(null);
       assertThat(all.message()).endsWith(", without these invalid views: shop.lost, shop.lost_too");
-      String shop = place(backUp("shop"));
+      assertThatThrownBy(() -> backUp("shop"))
+          .hasMessageContainingAll("2 invalid views (shop.lost, shop.lost_too)", "parameter omit");
+      String shop = place(backUp("shop", "invalid-views"));
       assertThat(check()).isEqualTo("1 tables with 1 rows are intact");
       unit.run("SET GLOBAL wait_timeout = 1");
       assertThat(unit.value("SELECT @@SESSION.wait_timeout")).as("UPM's own").isEqualTo("28800");
@@ -87,12 +90,30 @@ class StrictParametersIT {
       assertThat(unit.value("SELECT @@GLOBAL.max_execution_time")).isEqualTo("1");
 
       unit.stop();
-      new MysqlRestore(InstantSource.system())
-          .run(new MysqlRestore.Parameters(place(all), null, null, "true", null), context());
+      assertThatThrownBy(() -> restore(all, "memory-rows")).hasMessageContaining("2 invalid views");
+      restore(all, "invalid-views");
       unit.start();
       assertThat(unit.value(LARGE)).isEqualTo("700000");
       accountsWork();
+
+      try (MysqlSession session = unit.admin()) {
+        for (String sql :
+            List.of("XA START 'x'", "DELETE FROM shop.t", "XA END 'x'", "XA PREPARE 'x'")) {
+          session.run(sql);
+        }
+      }
+      assertThatThrownBy(() -> backUp(null))
+          .hasMessageContainingAll("1 prepared XA", "upm.io/omit=prepared-transactions");
+      assertThat(backUp(null, "prepared-transactions").values())
+          .containsEntry("preparedTransactions", "1");
     }
+  }
+
+  private void restore(ActionResult backup, String omit) {
+    new MysqlRestore(InstantSource.system())
+        .run(
+            new MysqlRestore.Parameters(place(backup), null, null, "true", null, null, null, omit),
+            context());
   }
 
   @ParameterizedTest
@@ -207,11 +228,19 @@ class StrictParametersIT {
     return new CheckData().run(new CheckData.Parameters(null), context()).message();
   }
 
-  private ActionResult backUp(@Nullable String database) {
+  private ActionResult backUp(@Nullable String database, String... omit) {
     return new LogicalBackup(InstantSource.system())
         .run(
             new LogicalBackup.Parameters(
-                "s3://backups/", null, null, "none", null, null, database, null),
+                "s3://backups/",
+                null,
+                null,
+                "none",
+                null,
+                null,
+                database,
+                null,
+                String.join(",", omit)),
             context());
   }
 

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.backup.AcceptedOmissions;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
@@ -74,7 +75,9 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
       @JsonPropertyDescription(SetHistories.DESCRIPTION)
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
           @FormField(advanced = true)
-          @Nullable String history) {
+          @Nullable String history,
+      @JsonPropertyDescription(AcceptedOmissions.DESCRIPTION) @FormField(advanced = true)
+          @Nullable String omit) {
     /** Restores the history of the backup's own set. */
     public Parameters(
         String source,
@@ -82,7 +85,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
         @Nullable String region,
         @Nullable String overwrite,
         @Nullable String until) {
-      this(source, endpoint, region, overwrite, until, /* history= */ null);
+      this(source, endpoint, region, overwrite, until, /* history= */ null, /* omit= */ null);
     }
   }
 
@@ -239,6 +242,8 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           "a backup of PostgreSQL %d; this one is from %s"
               .formatted(PostgresEngine.majorVersion(instance), files.backup().version()));
     }
+    new AcceptedOmissions(instance, parameters.omit())
+        .checkRestore(files.backup().manifest(), PostgresLayout.of(instance).exchange().hasData());
     return files;
   }
 

@@ -90,7 +90,7 @@ record UnloggedTables(List<String> names) {
   /** Returns a clause for the result of a restore, or nothing. */
   static String describeLoss(Map<String, String> manifestValues) {
     return OmittedRows.from(manifestValues)
-        .map(rows -> "; its unlogged tables (%d) are empty".formatted(rows.tables()))
+        .map(rows -> "; its unlogged tables (%d) are empty".formatted(rows.count()))
         .orElse("");
   }
 }

@@ -51,7 +51,7 @@ class PostgresPointInTimeIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void flushNamesUnloggedTablesThatNoBackupKnows(String image) {
+  void unloggedTablesAreNamedAndTheirLossMustBeAccepted(String image) {
     try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();
       assertThat(source.run(FlushWal.NAME, new FlushWal.Parameters()).values())
@@ -63,7 +63,26 @@ class PostgresPointInTimeIT {
           Map.of("emptyUnloggedTables", "1", "emptyTableNames", "postgres.public.t");
       assertThat(source.run(FlushWal.NAME, new FlushWal.Parameters()).values())
           .containsAllEntriesOf(omitted);
-      assertThat(bench.backUp(source, "full")).containsAllEntriesOf(omitted);
+      Map<String, String> full = bench.backUp(source, "full");
+      assertThat(full).containsAllEntriesOf(omitted);
+
+      Function<String, ActionResult> restoreInPlace =
+          omit ->
+              source.run(
+                  "restore",
+                  new PostgresRestore.Parameters(
+                      full.getOrDefault("backup", ""),
+                      bench.endpoint(source),
+                      null,
+                      "true",
+                      null,
+                      null,
+                      omit),
+                  bench.context(source));
+      assertThatThrownBy(() -> restoreInPlace.apply("memory-rows"))
+          .hasMessageContainingAll("1 unlogged table", "parameter omit");
+      assertThat(source.value("SELECT n FROM t")).isEqualTo("1");
+      assertThat(restoreInPlace.apply("unlogged-rows").message()).contains("are empty");
     }
   }
 

@@ -136,7 +136,8 @@ class PostgresSwitchoverRestoreIT {
     String history = side.equals(EAST) ? null : folder(side);
     copy.run(
         "restore",
-        new PostgresRestore.Parameters(source, bench.endpoint(copy), null, "true", until, history),
+        new PostgresRestore.Parameters(
+            source, bench.endpoint(copy), null, "true", until, history, null),
         bench.context(copy));
     String rows = ObjectStoreFixture.rows(copy.start());
     copy.stop();
