@@ -96,12 +96,7 @@ record ClientSurvey(List<Answer> answers) {
         client.resource(call).delete();
       }
     } catch (KubernetesClientException e) {
-      boolean lacksAction =
-          e.getStatus() != null
-              && e.getStatus().getDetails() != null
-              && e.getStatus().getDetails().getCauses().stream()
-                  .anyMatch(cause -> "spec.action".equals(cause.getField()));
-      return lacksAction
+      return ActionCall.isUnknownAction(e)
           ? new Answer(name, Map.of(), Optional.empty())
           : Answer.failed(
               name,
@@ -128,10 +123,7 @@ record ClientSurvey(List<Answer> answers) {
       return Answer.failed(unit, "it gave no answer within %d s.".formatted(TIMEOUT.toSeconds()));
     }
     GrpcCallStatus status = call.getStatus();
-    boolean lacksAction =
-        status.conditions().stream()
-            .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()));
-    return status.phase() == GrpcCallStatus.Phase.SUCCEEDED || lacksAction
+    return status.phase() == GrpcCallStatus.Phase.SUCCEEDED || ActionCall.isUnknownAction(status)
         ? new Answer(unit, status.values(), Optional.empty())
         : Answer.failed(unit, Fields.text(status.message()));
   }

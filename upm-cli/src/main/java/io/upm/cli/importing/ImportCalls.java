@@ -3,7 +3,6 @@ package io.upm.cli.importing;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -20,6 +19,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.DurationText;
 import io.upm.view.Fields;
+import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
@@ -119,8 +119,7 @@ final class ImportCalls {
               .formatted(DurationText.format(timeout), call.getMetadata().getName(), command("")));
     }
     GrpcCallStatus status = result.value().getStatus();
-    if (status.conditions().stream()
-        .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
+    if (ActionCall.isUnknownAction(status)) {
       throw unsupported(call);
     }
     if (status.result() != GrpcCallStatus.Result.SUCCESS) {
@@ -192,10 +191,7 @@ final class ImportCalls {
     try {
       return client.resource(call).create();
     } catch (KubernetesClientException e) {
-      StatusDetails details = e.getStatus() == null ? null : e.getStatus().getDetails();
-      if (details != null
-          && details.getCauses().stream()
-              .anyMatch(cause -> "spec.action".equals(cause.getField()))) {
+      if (ActionCall.isUnknownAction(e)) {
         throw unsupported(call);
       }
       throw e;

@@ -19,7 +19,6 @@ import io.upm.api.BackupSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
-import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
@@ -27,7 +26,6 @@ import io.upm.api.UnitLabels;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.backup.BackupView.Candidate;
-import io.upm.runtime.call.StoreCalls;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
@@ -165,7 +163,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     if (DecideTestRestore.needsWork(backup)) {
       return reconcileTestRestore(backup);
     }
-    guardOwnKey(backup);
+    EncryptionKeyGuard.markUsedBy(client, backup);
     Optional<Duration> untilCleanup = cleanUpCall(backup, context);
     BackupView view = observe(backup, context);
     if (stopping) {
@@ -179,23 +177,6 @@ public final class BackupReconciler implements Reconciler<Backup> {
             backup,
             withVolumeAge(backup, BackupReport.status(view, decision)),
             decision.recheck().or(() -> untilCleanup));
-  }
-
-  /** Covers a stored backup whose call ran before an upgrade, or before its Secret was replaced. */
-  private void guardOwnKey(Backup backup) {
-    GrpcCallSpec call = BackupRules.call(backup.getSpec());
-    if (backup.getStatus() != null
-        && backup.getStatus().phase() == BackupStatus.Phase.SUCCEEDED
-        && StoreCalls.encrypts(call)) {
-      call.secretName()
-          .map(name ->
-              client
-                  .secrets()
-                  .inNamespace(backup.getMetadata().getNamespace())
-                  .withName(name)
-                  .get())
-          .ifPresent(secret -> EncryptionKeyGuard.markUsed(client, secret));
-    }
   }
 
   /**

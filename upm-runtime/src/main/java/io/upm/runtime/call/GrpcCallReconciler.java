@@ -405,7 +405,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
             .orElseGet(spec::parameterTree);
     Optional<Secret> keys =
         begun ? Optional.empty() : spec.secretName().flatMap(name -> secret(call, name));
-    keys.filter(_ -> StoreCalls.encrypts(spec))
+    keys.filter(_ -> EncryptionKeyGuard.encrypts(spec))
         .ifPresent(secret -> EncryptionKeyGuard.markUsed(client, secret));
     Map<String, ByteString> secrets =
         keys.stream()

@@ -96,16 +96,6 @@ public final class StoreCalls {
         : Optional.empty();
   }
 
-  /** Whether the call's own parameters make it write encrypted data to a bucket. */
-  public static boolean encrypts(GrpcCallSpec call) {
-    return call.parameterTree().has(BackupStoreSpec.DESTINATION)
-        && call.parameterTree()
-            .path(BackupStoreSpec.ENCRYPTION)
-            .asText()
-            .strip()
-            .equalsIgnoreCase("AES256");
-  }
-
   /**
    * Reports a call without a store that would write unencrypted data without saying so, although
    * its Secret has an encryption key.

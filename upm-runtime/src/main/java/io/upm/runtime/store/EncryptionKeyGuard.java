@@ -10,6 +10,10 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
 import io.upm.runtime.kube.MetadataPatch;
 import io.upm.view.backup.EncryptionKeyIds;
@@ -51,6 +55,33 @@ public final class EncryptionKeyGuard implements Reconciler<Secret> {
     if (!isUsed(secret)) {
       label(client, secret, USED, Map.of());
     }
+  }
+
+  /** Covers a stored backup whose call ran before an upgrade, or before its Secret was replaced. */
+  public static void markUsedBy(KubernetesClient client, Backup backup) {
+    GrpcCallSpec call = backup.getSpec().call("", null);
+    if (backup.getStatus() != null
+        && backup.getStatus().phase() == BackupStatus.Phase.SUCCEEDED
+        && encrypts(call)) {
+      call.secretName()
+          .map(name ->
+              client
+                  .secrets()
+                  .inNamespace(backup.getMetadata().getNamespace())
+                  .withName(name)
+                  .get())
+          .ifPresent(secret -> markUsed(client, secret));
+    }
+  }
+
+  /** Whether the call's own parameters make it write encrypted data to a bucket. */
+  public static boolean encrypts(GrpcCallSpec call) {
+    return call.parameterTree().has(BackupStoreSpec.DESTINATION)
+        && call.parameterTree()
+            .path(BackupStoreSpec.ENCRYPTION)
+            .asText()
+            .strip()
+            .equalsIgnoreCase("AES256");
   }
 
   /** Watches a Secret whose key will encrypt backups, without refusing its deletion yet. */

@@ -1,14 +1,15 @@
 package io.upm.view.backup;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.upm.api.BackupStoreSpec;
 import io.upm.api.Names;
-import io.upm.spi.Password;
 import io.upm.spi.store.EncryptionKey;
+import io.upm.view.bucket.StoreEncryptionKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Compares the encryption keys in a Secret with those that its annotation records as saved. The
@@ -19,20 +20,21 @@ public final class EncryptionKeyIds {
 
   /** Returns the id of a key; empty for an invalid one, which can't have encrypted anything. */
   public static Optional<String> idOf(String key) {
-    try {
-      return Optional.of(EncryptionKey.of(Password.of(key)).id());
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return StoreEncryptionKeys.parse(key).map(EncryptionKey::id);
   }
 
   /** Returns the ids of the current key and the previous ones. */
   public static List<String> in(Secret secret) {
-    return secret.getData().entrySet().stream()
-        .filter(entry -> entry.getKey().matches(BackupStoreSpec.ENCRYPTION_KEY + "(\\.\\d+)?"))
-        .map(entry ->
-            new String(Base64.getDecoder().decode(entry.getValue()), StandardCharsets.UTF_8))
-        .flatMap(key -> idOf(key).stream())
+    Map<String, String> values =
+        secret.getData().entrySet().stream()
+            .collect(
+                Collectors.toMap(
+                    Map.Entry::getKey,
+                    entry ->
+                        new String(
+                            Base64.getDecoder().decode(entry.getValue()), StandardCharsets.UTF_8)));
+    return StoreEncryptionKeys.in(values).stream()
+        .map(EncryptionKey::id)
         .distinct()
         .sorted()
         .toList();

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.BackupStoreSpec;
 import io.upm.records.manifest.ManifestCheck;
 import io.upm.records.manifest.ManifestCheck.Outcome;
-import io.upm.spi.Password;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.view.ViewException;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Verifies the manifests that the tool and the hub read from a bucket.
@@ -53,21 +51,7 @@ record ManifestVerifier(
       Map<String, String> secret,
       Function<String, Optional<byte[]>> startOfObject) {
     return new ManifestVerifier(
-        secret.entrySet().stream()
-            .filter(entry -> entry.getKey().matches("encryptionKey(\\.[1-9]\\d?)?"))
-            .flatMap(entry -> parseKey(entry.getValue()))
-            .toList(),
-        store.requiresAuthentication(),
-        startOfObject);
-  }
-
-  /** A listing needs no key. The actions that need a malformed one report it. */
-  private static Stream<EncryptionKey> parseKey(String text) {
-    try {
-      return Stream.of(EncryptionKey.of(Password.of(text)));
-    } catch (IllegalArgumentException malformed) {
-      return Stream.empty();
-    }
+        StoreEncryptionKeys.in(secret), store.requiresAuthentication(), startOfObject);
   }
 
   /**

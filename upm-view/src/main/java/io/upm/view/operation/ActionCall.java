@@ -2,6 +2,7 @@ package io.upm.view.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -79,5 +80,19 @@ public final class ActionCall {
         false,
         (percent == null ? "" : percent / PERCENT_STEP * PERCENT_STEP + " %, ")
             + Fields.text(status.message()));
+  }
+
+  /** Whether the webhook has refused a call because the plugin lacks its action. */
+  public static boolean isUnknownAction(KubernetesClientException refusal) {
+    return refusal.getStatus() != null
+        && refusal.getStatus().getDetails() != null
+        && refusal.getStatus().getDetails().getCauses().stream()
+            .anyMatch(cause -> "spec.action".equals(cause.getField()));
+  }
+
+  /** Whether a call has failed because the plugin lacks its action. */
+  public static boolean isUnknownAction(GrpcCallStatus status) {
+    return status.conditions().stream()
+        .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()));
   }
 }

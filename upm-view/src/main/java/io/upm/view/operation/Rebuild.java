@@ -3,7 +3,6 @@ package io.upm.view.operation;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -53,12 +52,7 @@ public final class Rebuild {
 
   /** Explains the webhook's rejection of the action, and returns any other rejection unchanged. */
   public static RuntimeException explainRefusal(GrpcCall call, KubernetesClientException refusal) {
-    StatusDetails details = refusal.getStatus() == null ? null : refusal.getStatus().getDetails();
-    return details != null
-            && details.getCauses().stream()
-                .anyMatch(cause -> "spec.action".equals(cause.getField()))
-        ? unknownAction(call)
-        : refusal;
+    return ActionCall.isUnknownAction(refusal) ? unknownAction(call) : refusal;
   }
 
   private static ViewException unknownAction(GrpcCall call) {
@@ -89,8 +83,7 @@ public final class Rebuild {
     }
     if (status.result() != GrpcCallStatus.Result.SUCCESS) {
       // Without the runtime's webhook, an unknown action is only rejected at this point.
-      if (status.conditions().stream()
-          .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
+      if (ActionCall.isUnknownAction(status)) {
         throw unknownAction(call);
       }
       throw new ViewException(
