@@ -361,7 +361,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
       return topology
           .read(managed.object().spec())
           .value()
-          .flatMap(spec -> topology.successor(spec, node));
+          .flatMap(
+              spec -> topology.successor(spec, node, MemoryFields.read(managed.object().status())));
     } catch (PluginFault | PluginException | PluginDrainedException e) {
       LOG.error(
           "plugin {} failed to choose a successor for {} in {} {}",

@@ -48,6 +48,14 @@ public record Health(
   public static final String READ_ONLY_VOLUME = "readOnlyVolume";
 
   /**
+   * The fact that says why a healthy engine is not yet a full member of its topology. The host
+   * reports the unit as not ready, with that reason. Unlike an unready probe, it is not taken for a
+   * fault of a new plugin version whose predecessor finds the engine ready. Agents before SPI 0.1.5
+   * ignore it.
+   */
+  public static final String JOINING = "joining";
+
+  /**
    * The fact with the version that the running server reports, never a copy of {@link
    * Instance#version()}. The host reads the dotted numbers at its start, so {@code 17.2 (Debian)}
    * means 17.2. Status shows it, and warns if {@code spec.version} is in another release series.

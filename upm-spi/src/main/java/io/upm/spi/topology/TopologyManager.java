@@ -157,6 +157,16 @@ public interface TopologyManager<S extends Record, O> {
   }
 
   /**
+   * Returns the switchover target for an object that has persisted state, which may rule out some
+   * nodes. The runtime calls this form. Pure.
+   *
+   * @param memory the object's persisted state
+   */
+  default Optional<String> successor(S spec, String node, Memory memory) {
+    return successor(spec, node);
+  }
+
+  /**
    * Returns why a node's volumes must not be deleted now, and what the user can do, in complete
    * sentences. Returns empty if the other nodes have all that it has, and can refill it.
    *

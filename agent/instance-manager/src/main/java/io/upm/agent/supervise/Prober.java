@@ -165,10 +165,20 @@ final class Prober {
   }
 
   private void publishResult(ProbeTarget current, Health health, long begin) {
-    var probe = new Status.Probe(health, System.currentTimeMillis(), System.nanoTime() - begin);
+    var probe =
+        new Status.Probe(
+            unreadyIfJoining(health), System.currentTimeMillis(), System.nanoTime() - begin);
     onResult.accept(current, health);
     board.update(
         status -> status.process().pid() == current.run().pid() ? status.withProbe(probe) : status);
     board.markInitialized();
+  }
+
+  /** This follows the cross-check, because the previous plugin version may not know the fact. */
+  private static Health unreadyIfJoining(Health health) {
+    String reason = health.facts().get(Health.JOINING);
+    return reason == null || !health.ready()
+        ? health
+        : new Health(health.alive(), false, health.role(), reason, health.facts(), health.gauges());
   }
 }

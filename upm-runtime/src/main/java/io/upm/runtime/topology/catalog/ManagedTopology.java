@@ -198,8 +198,8 @@ public final class ManagedTopology {
         manager -> manager.replacementObstacle(spec, observed, memory, node, nodes));
   }
 
-  public Optional<String> successor(Record spec, String node) {
-    return call("successor", manager -> manager.successor(spec, node));
+  public Optional<String> successor(Record spec, String node, Memory memory) {
+    return call("successor", manager -> manager.successor(spec, node, memory));
   }
 
   /**
