@@ -11,6 +11,7 @@ import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.kit.standby.TakeOverFolder;
+import io.upm.plugin.kit.upgrade.CheckUpgrade;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.action.CutLog;
@@ -51,6 +52,8 @@ import io.upm.plugin.mysql.provision.DropUser;
 import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
 import io.upm.plugin.mysql.standby.MysqlDemote;
 import io.upm.plugin.mysql.standby.MysqlStandby;
+import io.upm.plugin.mysql.upgrade.LiveDataCheck;
+import io.upm.plugin.mysql.upgrade.TargetImageCheck;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -105,6 +108,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return VersionPath.obstacle(from, to);
+  }
+
+  @Override
+  public boolean reclonesConvertedUnits(String mode) {
+    return MysqlEngine.sharesData(mode);
   }
 
   /**
@@ -200,7 +208,13 @@ public final class MysqlPlugin implements EnginePlugin {
     var standbyAgent = new StandbyAgent(context, new MysqlStandby(context, created));
     standby = Optional.of(standbyAgent);
     return new MysqlLifecycle(
-        context, news, start, new MysqlInitSql(context), created, standbyAgent);
+        context,
+        news,
+        start,
+        new MysqlInitSql(context),
+        created,
+        standbyAgent,
+        new TargetImageCheck(context));
   }
 
   @Override
@@ -230,6 +244,7 @@ public final class MysqlPlugin implements EnginePlugin {
                 new ReseedStandby(() -> standby.orElseThrow()),
                 new TakeOverFolder(() -> standby.orElseThrow()),
                 new CheckData(),
+                new CheckUpgrade(MysqlEngine.DESCRIPTOR, LiveDataCheck::run),
                 new MysqlRestore(context.clock()),
                 new CloneUnit(context.clock()),
                 new CutLog(start, context.clock()),

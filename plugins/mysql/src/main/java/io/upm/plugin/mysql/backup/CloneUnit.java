@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.action.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MessageText;
+import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.plugin.mysql.clone.CloneDonor;
@@ -20,6 +21,9 @@ import io.upm.plugin.mysql.clone.CloneRules;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
 import io.upm.plugin.mysql.engine.DataReplacement;
+import io.upm.plugin.mysql.engine.DataVersion;
+import io.upm.plugin.mysql.engine.InstalledServer;
+import io.upm.plugin.mysql.engine.LoggedTransactions;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -63,6 +67,8 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
    * @param holds the transactions that the clone must have
    * @param diverged whether the old data is disposable, so that it is kept only until the next such
    *     clone
+   * @param converted whether the old data is too new for the server. The clone must then have all
+   *     transactions in the unit's binary logs
    */
   public record Parameters(
       @JsonPropertyDescription("Name of the running unit in the same set to clone from.") @NotBlank
@@ -79,9 +85,19 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
       @JsonPropertyDescription(
               "GTID set that the donor must have executed. If it hasn't, nothing is replaced.")
           @FormField(hidden = true)
-          @Nullable String holds) {
+          @Nullable String holds,
+      @JsonPropertyDescription(
+              "Set to true if the unit's data is too new for its version. Nothing is replaced"
+                  + " unless the donor has all of the unit's transactions.")
+          @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @FormField(hidden = true)
+          @Nullable String converted) {
     private GtidSet requiredGtids() {
       return GtidParameter.of("holds", holds).orElse(GtidSet.EMPTY);
+    }
+
+    private boolean isConverted() {
+      return "true".equals(converted);
     }
 
     private boolean isDiverged() {
@@ -130,17 +146,20 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     DataExchange exchange = MysqlDataLayout.of(context.instance()).exchange();
     exchange.checkOverwrite(parameters.overwrite());
     parameters.requiredGtids();
+    if (parameters.isConverted()) {
+      requireConvertedData(context);
+    }
     long bytes = CloneDonor.find(parameters.donor(), context).bytes();
     deletePreviouslyDiverged(parameters, context);
     discardsFirst =
         parameters.isDiverged()
             && exchange.fitsOnlyInsteadOfData(bytes)
-            && isOnlyOutdated(parameters, context);
+            && (parameters.isConverted() || isOnlyOutdated(parameters, context));
     if (!discardsFirst) {
       exchange.checkRoom(bytes);
     }
-    // Only the topology passes "holds", and it has its own rules for the quorum.
-    if (parameters.holds() == null) {
+    // Only the topology passes these, and it has its own rules for the quorum.
+    if (parameters.holds() == null && !parameters.isConverted()) {
       CloneQuorum.requireOtherReplicas(context);
     }
   }
@@ -157,6 +176,9 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     GtidSet required = parameters.requiredGtids();
     CloneDonor donor = CloneDonor.find(parameters.donor(), context);
     long bytes = donor.bytes();
+    if (parameters.isConverted()) {
+      requireLoggedTransactionsOn(donor, context);
+    }
     deletePreviouslyDiverged(parameters, context);
     if (discardsFirst) {
       context.log("The volume has no space for two copies, so the outdated data is deleted first.");
@@ -177,6 +199,35 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
               "the data of unit %s was cloned".formatted(donor.unit()),
               Map.of(LogicalBackup.GTID_SET, executed.toString()));
         });
+  }
+
+  /** The user may have returned to the later version since the topology asked for the clone. */
+  private static void requireConvertedData(ActionContext context) {
+    if (!new DataVersion(new InstalledServer(context.processes())).isTooNew(context.instance())) {
+      throw PluginException.user("the server can open the unit's data, so nothing was replaced");
+    }
+  }
+
+  /** A server's executed set only grows, so a later clone has these transactions too. */
+  private static void requireLoggedTransactionsOn(CloneDonor donor, ActionContext context) {
+    GtidSet logged = LoggedTransactions.of(MysqlDataLayout.of(context.instance()));
+    try (MysqlSession session =
+        SuperuserAccounts.openForReading(donor.administrator(), LocalMysql.TIMEOUT)) {
+      GtidSet missing = logged.minus(session.executed());
+      if (!missing.isEmpty()) {
+        Instance.Identity self = context.instance().identity();
+        throw PluginException.user(
+            "%s has transactions that %s lacks, so nothing was replaced: %s. To keep them, set spec.version to the version that converted its data. To discard them, run: upm rebuild %s -n %s"
+                .formatted(
+                    self.unit(),
+                    donor.unit(),
+                    MessageText.truncate(missing.toString()),
+                    self.unit(),
+                    self.namespace()));
+      }
+    } catch (SQLException e) {
+      throw MysqlFailure.queryFailed(e);
+    }
   }
 
   private static void deletePreviouslyDiverged(Parameters parameters, ActionContext context) {

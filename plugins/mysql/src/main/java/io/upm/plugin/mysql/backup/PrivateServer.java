@@ -168,7 +168,7 @@ public final class PrivateServer implements AutoCloseable {
   }
 
   /** Call it before the grant tables are loaded. */
-  VerbatimSession openVerbatimSession() throws SQLException {
+  public VerbatimSession openVerbatimSession() throws SQLException {
     return VerbatimSession.open(socket);
   }
 

@@ -18,6 +18,9 @@ public record LogEvent(int type, long at, int size) {
   /** The first event of a transaction with a tagged GTID. */
   public static final int TAGGED = 42;
 
+  /** Lists the transactions of all earlier files. */
+  public static final int PREVIOUS_GTIDS = 35;
+
   public static final int QUERY = 2;
   public static final int FORMAT = 15;
   static final int XID = 16;

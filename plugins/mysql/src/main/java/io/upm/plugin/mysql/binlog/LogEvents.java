@@ -3,9 +3,11 @@ package io.upm.plugin.mysql.binlog;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 
 /**
@@ -118,6 +120,31 @@ public final class LogEvents {
     return new Gtid(
         new UUID(uuid.getLong(SERVER_AT), uuid.getLong(SERVER_AT + Long.BYTES)).toString(),
         littleEndian(body).getLong(NUMBER_AT));
+  }
+
+  /** Returns the GTID set in the body of a {@link LogEvent#PREVIOUS_GTIDS} event, as text. */
+  public static String parsePreviousGtids(byte[] body) throws IOException {
+    ByteBuffer in = littleEndian(body);
+    var servers = new StringJoiner(",");
+    try {
+      long count = in.getLong();
+      // The highest byte selects the format.
+      if (count >>> 56 != 0) {
+        throw new IOException("it lists transactions with a tagged GTID");
+      }
+      for (; count > 0; count--) {
+        var uuid = new UUID(Long.reverseBytes(in.getLong()), Long.reverseBytes(in.getLong()));
+        var text = new StringBuilder(uuid.toString());
+        for (long intervals = in.getLong(); intervals > 0; intervals--) {
+          // An interval's end is exclusive.
+          text.append(':').append(in.getLong()).append('-').append(in.getLong() - 1);
+        }
+        servers.add(text);
+      }
+    } catch (BufferUnderflowException _) {
+      throw truncated();
+    }
+    return servers.toString();
   }
 
   /**

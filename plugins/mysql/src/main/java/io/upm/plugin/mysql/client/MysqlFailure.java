@@ -18,6 +18,10 @@ public final class MysqlFailure {
   private static final Set<Integer> PASSWORD_NOT_ALLOWED = Set.of(1819, 3638);
   private static final int EXECUTION_TIME_EXCEEDED = 3024;
 
+  /** The errors of Group Replication's statements and functions, which quote no statement. */
+  private static final Set<Integer> GROUP_ERRORS =
+      Set.of(1123, 3092, 3093, 3094, 3095, 3096, 3097, 3663, 3910);
+
   private MysqlFailure() {}
 
   public static String describe(Throwable failure) {
@@ -93,12 +97,15 @@ public final class MysqlFailure {
   }
 
   /**
-   * Like {@link #describe}, but gives only the number of a server error. Its message may quote a
+   * Like {@link #describe}, but gives only the number of a server error whose message may quote a
    * statement with a password.
    */
   public static String describeWithoutServerText(SQLException failure) {
     boolean mayQuoteStatement =
-        failure.getErrorCode() != 0 && !isAccessDenied(failure) && !isTooManyConnections(failure);
+        failure.getErrorCode() != 0
+            && !isAccessDenied(failure)
+            && !isTooManyConnections(failure)
+            && !GROUP_ERRORS.contains(failure.getErrorCode());
     return mayQuoteStatement
         ? "it answers with error "
             + failure.getErrorCode()

@@ -24,6 +24,9 @@ public final class MysqlHealthFacts {
   /** The fact with the run id of a killed source whose start is held. */
   public static final String KILLED = "killed";
 
+  /** The fact with the id of a data directory that is too new for the image's server. */
+  public static final String CONVERTED_DATA = "convertedData";
+
   private MysqlHealthFacts() {}
 
   /**

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.client;
 
+import io.upm.spi.engine.EngineVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,12 @@ public record MysqlServerState(
     /** Creates the identity of a server without an unsafe crash. */
     public Identity(String uuid, String version, boolean gtidMode, boolean binaryLog, boolean tls) {
       this(uuid, version, gtidMode, binaryLog, tls, Optional.empty());
+    }
+
+    /** Returns the numbers of its version, without a suffix such as {@code -log}. */
+    public EngineVersion release() {
+      return EngineVersion.tryParse(version.replaceFirst("[^0-9.].*", ""))
+          .orElseGet(() -> EngineVersion.parse("0"));
     }
   }
 

@@ -26,6 +26,7 @@ import io.upm.plugin.mysql.live.StartupTimeZone;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -71,6 +72,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final MonitoringLogins adviceLogins = new MonitoringLogins();
   private final StandbyAgent standby;
   private final SuperuserWatch superuser;
+  private final DataVersion dataVersion;
+  private final ImageRehearsal upgradeCheck;
 
   public MysqlLifecycle(
       AgentContext context,
@@ -78,7 +81,10 @@ public final class MysqlLifecycle implements EngineLifecycle {
       HeldStart start,
       NewDataStep initSql,
       BackgroundWork archiver,
-      StandbyAgent standby) {
+      StandbyAgent standby,
+      ImageRehearsal upgradeCheck) {
+    this.upgradeCheck = upgradeCheck;
+    this.dataVersion = new DataVersion(new InstalledServer(context.processes()));
     this.standby = standby;
     this.archiver = archiver;
     this.diskSpace = new PeriodicAdvice(context.clock());
@@ -145,7 +151,17 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<Health> awaits(Instance instance) {
-    return start.holdStatus(instance);
+    return dataVersion.holdStatus(instance).or(() -> start.holdStatus(instance));
+  }
+
+  @Override
+  public Optional<EngineVersion> dataVersion(Instance instance) {
+    return dataVersion.oldestReader(instance);
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    upgradeCheck.rehearse(instance);
   }
 
   @Override

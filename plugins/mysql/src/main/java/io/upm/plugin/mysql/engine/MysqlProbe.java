@@ -22,6 +22,7 @@ import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Probes the server's health over a persistent connection. */
@@ -101,8 +102,15 @@ final class MysqlProbe implements AutoCloseable {
         found.variables(),
         disconnected && PartialTransaction.exists(connection),
         instance.mode().equals(MysqlEngine.GROUP_REPLICATION)
-            ? CommunicationStack.readFacts(instance, connection)
+            ? readGroupFacts(instance, connection)
             : Map.of());
+  }
+
+  private static Map<String, String> readGroupFacts(Instance instance, MysqlSession connection)
+      throws SQLException {
+    var facts = new HashMap<>(CommunicationStack.readFacts(instance, connection));
+    GroupReadiness.unreadyReason(connection).ifPresent(reason -> facts.put(Health.JOINING, reason));
+    return facts;
   }
 
   /** A receiver that still runs may yet fetch the rest of the transaction. */

@@ -11,6 +11,8 @@ public final class ServerLog {
     return output
         .lines()
         .filter(line -> line.contains("[ERROR]"))
+        // A server in a container that lacks native AIO goes on without it.
+        .filter(line -> !line.contains("Linux Native AIO"))
         .findFirst()
         .or(() -> output.lines().filter(line -> !line.isBlank()).reduce((first, last) -> last))
         .map(line -> line.replaceFirst("^\\S+ \\d+ ", ""))

@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.group.GroupSituation.ReachableMember;
 import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.plugin.mysql.group.GroupState.State;
 import io.upm.plugin.mysql.group.GroupState.View;
+import io.upm.spi.engine.EngineVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -114,6 +115,22 @@ record ActiveGroup(ReachableMember reporter, List<ReachableMember> reachable) {
   boolean isOnline(ReachableMember server) {
     return peer(server.uuid()).filter(peer -> peer.state() == State.ONLINE).isPresent()
         && server.state().memberState() == State.ONLINE;
+  }
+
+  /** Members that UPM can't reach count too. */
+  EngineVersion lowestVersion() {
+    return peers().stream()
+        .flatMap(peer -> peer.version().stream())
+        .min(Comparator.naturalOrder())
+        .orElseGet(reporter::version);
+  }
+
+  /**
+   * Whether MySQL refuses the server as the primary, because another member has a lower version (<a
+   * href="https://dev.mysql.com/doc/refman/8.4/en/group-replication-compatibility-upgrade.html">manual</a>).
+   */
+  boolean isTooNewForPrimary(ReachableMember server) {
+    return server.version().compareTo(lowestVersion()) > 0;
   }
 
   /** Returns the union of the members' transactions. */

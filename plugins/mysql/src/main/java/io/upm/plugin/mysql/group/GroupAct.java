@@ -12,7 +12,6 @@ import io.upm.plugin.mysql.engine.CommunicationStack;
 import io.upm.plugin.mysql.group.GroupState.State;
 import io.upm.plugin.mysql.replication.MysqlLogins;
 import io.upm.spi.PluginException;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
@@ -319,9 +318,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     if (state.memberState() != State.ONLINE) {
       throw changed("it is %s".formatted(state.memberState()));
     }
-    String version = state.server().identity().version().replaceFirst("-.*", "");
-    boolean supportsTimeout =
-        EngineVersion.tryParse(version).filter(known -> known.atLeast("8.0.29")).isPresent();
+    boolean supportsTimeout = state.server().identity().release().atLeast("8.0.29");
     if (supportsTimeout) {
       session.rows(
           "SELECT group_replication_set_as_primary(?, ?)", state.uuid(), SWITCHOVER_SECONDS);

@@ -184,8 +184,9 @@ final class GroupBootstrap {
   }
 
   /**
-   * Returns a server with every transaction. It prefers the one already chosen, then the preferred
-   * primary, then the last primary.
+   * Returns a server with every transaction. It prefers the lowest version, because older servers
+   * can't join a newer one. Then come the one already chosen, the preferred primary, and the last
+   * primary.
    */
   private Optional<ReachableMember> chooseBootstrapServer() {
     List<String> order =
@@ -197,10 +198,11 @@ final class GroupBootstrap {
         .where(server -> situation.known().stream().allMatch(server::hasAllTransactionsOf))
         .stream()
         .min(
-            Comparator.comparingInt(server -> {
-              int index = order.indexOf(server.name());
-              return index < 0 ? order.size() : index;
-            }));
+            Comparator.comparing(ReachableMember::version)
+                .thenComparingInt(server -> {
+                  int index = order.indexOf(server.name());
+                  return index < 0 ? order.size() : index;
+                }));
   }
 
   private Decision bootstrapOn(ReachableMember bootstrapServer) {

@@ -75,14 +75,17 @@ final class GroupDecide {
             () -> awaitSingleGroup(group),
             () -> stopStaleMembers(group),
             () -> joinServers(group),
+            () -> GroupSwitchover.recordNewerMembers(situation, group),
             () -> GroupReport.lagging(situation, Optional.of(group)).note(situation.memory()),
             () -> switchover(group),
             () -> events(group).flatMap(EventFailover::next),
+            () -> recloneConverted(group),
             () -> awaitWritablePrimary(group),
             () -> awaitBlockedServer(group),
             situation::awaitUnknown,
             () -> awaitOnline(group),
-            () -> awaitEvents(group))
+            () -> awaitEvents(group),
+            () -> GroupSwitchover.awaitSameVersion(situation, group))
         .orElseGet(Decision.Nothing::new);
   }
 
@@ -123,6 +126,19 @@ final class GroupDecide {
 
   private List<ReachableMember> serversOutsideGroup(ActiveGroup group) {
     return situation.where(server -> server.state().isOutsideGroup());
+  }
+
+  /** The donor is the primary, because a secondary may not have applied what the unit has. */
+  private Optional<Decision> recloneConverted(ActiveGroup group) {
+    return group
+        .primary()
+        .flatMap(primary -> situation.withUuid(primary.uuid()))
+        .filter(primary -> primary.state().server().isWritable())
+        .flatMap(primary ->
+            situation.observation().converted().stream()
+                .filter(unit -> situation.unknown().contains(unit.name()))
+                .findFirst()
+                .map(unit -> unit.recloneFrom(primary.name(), primary.state().server())));
   }
 
   /** Scheduled events run on the primary, once it is writable. */

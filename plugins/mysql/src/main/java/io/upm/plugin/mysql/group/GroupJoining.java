@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.group;
 
+import io.upm.plugin.mysql.VersionPath;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlServerState;
@@ -41,6 +42,7 @@ record GroupJoining(GroupSituation situation, ActiveGroup group, ReachableMember
   Optional<Blocker> blocker() {
     return configurationBlocker(server)
         .or(this::errantTransactionsBlocker)
+        .or(this::olderSeriesBlocker)
         .or(this::groupFullBlocker);
   }
 
@@ -74,6 +76,15 @@ record GroupJoining(GroupSituation situation, ActiveGroup group, ReachableMember
                     .formatted(server.name(), errant)),
             "inspect them in its binary log; then either commit empty transactions with"
                 + " these GTIDs on the primary, or rebuild it: delete its data volume");
+  }
+
+  private Optional<Blocker> olderSeriesBlocker() {
+    return VersionPath.SERIES.compare(server.version(), group.lowestVersion()) < 0
+        ? Blocker.present(
+            "%s runs %s, and can't join a group whose lowest version is %s"
+                .formatted(server.name(), server.version(), group.lowestVersion()),
+            "upgrade it. No action is needed while a rollout does that")
+        : Optional.empty();
   }
 
   private Optional<Blocker> groupFullBlocker() {

@@ -4,6 +4,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.ServerReader;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
 import io.upm.plugin.mysql.event.ReportedEvents;
+import io.upm.plugin.mysql.replication.ConvertedUnit;
 import io.upm.plugin.mysql.replication.MysqlLogins;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Nodes;
@@ -22,7 +23,8 @@ final class GroupObserve {
   private GroupObserve() {}
 
   static GroupObservation observe(Nodes nodes) {
-    return new GroupObservation(nodes.now(), readMembers(nodes), ReportedEvents.of(nodes));
+    return new GroupObservation(
+        nodes.now(), readMembers(nodes), ReportedEvents.of(nodes), ConvertedUnit.among(nodes));
   }
 
   static Map<String, Reading<GroupMemberState>> readMembers(Nodes nodes) {

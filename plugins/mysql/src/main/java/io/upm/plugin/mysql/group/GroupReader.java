@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.plugin.mysql.group.GroupState.Settings;
 import io.upm.plugin.mysql.group.GroupState.State;
 import io.upm.plugin.mysql.group.GroupState.View;
+import io.upm.spi.engine.EngineVersion;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ final class GroupReader {
   private static final String MEMBERS =
       """
       SELECT member_id AS uuid, member_host AS host, member_port AS port, member_state AS state,
-        member_role AS role
+        member_role AS role, member_version AS version
       FROM performance_schema.replication_group_members\
       """;
 
@@ -76,7 +77,8 @@ final class GroupReader {
         (int) number(field(row, "port")),
         // A state that a later MySQL version adds counts as unreachable.
         state.matches("ONLINE|RECOVERING|OFFLINE|ERROR") ? State.valueOf(state) : State.UNREACHABLE,
-        field(row, "role").equals("PRIMARY"));
+        field(row, "role").equals("PRIMARY"),
+        EngineVersion.tryParse(field(row, "version")));
   }
 
   /** Parses a view id such as {@code 17660929153364911:4}. */

@@ -77,6 +77,8 @@ final class GroupReport {
     return group
         .flatMap(ActiveGroup::primary)
         .flatMap(primary -> GroupSwitchover.requestedPrimary(situation, situation.nameOf(primary)))
+        // A rollout restarts the primary only in a ready topology, and that request waits for it.
+        .filter(name -> !GroupSwitchover.isTooNew(situation, group.orElseThrow(), name))
         .map("a switchover to %s is pending"::formatted)
         .or(() -> NodeReports.firstProblem(nodes));
   }
@@ -85,7 +87,8 @@ final class GroupReport {
     Optional<Peer> peer = group.flatMap(one -> one.peer(server.uuid()));
     boolean online = group.filter(one -> one.isOnline(server)).isPresent();
     boolean primary = online && peer.filter(Peer::primary).isPresent();
-    OptionalLong lag = server.state().group().lagSeconds();
+    // An idle applier says nothing about a member that doesn't receive the group's transactions.
+    OptionalLong lag = online ? server.state().group().lagSeconds() : OptionalLong.empty();
     boolean lagsTooMuch = lagging.names().contains(server.name());
     String problem = online ? problem(server, primary, lag) : offlineProblem(server);
     return new NodeReport(

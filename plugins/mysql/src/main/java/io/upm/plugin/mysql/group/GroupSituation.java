@@ -5,6 +5,7 @@ import io.upm.plugin.kit.topology.Survey;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.plugin.mysql.group.MysqlGroupReplicationSpec.Member;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.topology.Memory;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,10 @@ final class GroupSituation
       implements Respondent<Member, GroupMemberState> {
     String uuid() {
       return state.uuid();
+    }
+
+    EngineVersion version() {
+      return state.server().identity().release();
     }
 
     boolean hasAllTransactionsOf(ReachableMember other) {

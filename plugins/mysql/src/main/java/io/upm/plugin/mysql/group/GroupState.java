@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.spi.engine.EngineVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,8 +71,15 @@ public record GroupState(
    * @param port its {@code report_port}
    * @param state its state in the group
    * @param primary whether it is the primary
+   * @param version its version; empty if it isn't in a group
    */
-  public record Peer(String uuid, String host, int port, State state, boolean primary) {
+  public record Peer(
+      String uuid,
+      String host,
+      int port,
+      State state,
+      boolean primary,
+      Optional<EngineVersion> version) {
     boolean isReachable() {
       return state == State.ONLINE || state == State.RECOVERING;
     }

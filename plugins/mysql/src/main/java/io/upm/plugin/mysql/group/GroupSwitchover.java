@@ -1,11 +1,13 @@
 package io.upm.plugin.mysql.group;
 
+import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.mysql.group.GroupSituation.ReachableMember;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Promotion;
 import io.upm.spi.topology.Decision;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -13,18 +15,60 @@ import java.util.stream.Stream;
  * when the preferred primary changes, a promotion is requested for the current epoch, or {@code
  * spec.relieve} names the primary. A primary elected in a failover stays: there is no automatic
  * failback.
+ *
+ * <p>Only a member with the group's lowest version can become the primary. So the last member of an
+ * upgrade has no successor. It is restarted as the primary, and the group elects another.
  */
 final class GroupSwitchover {
   /** A new primary applies its backlog before it accepts writes, so its lag is limited. */
   private static final long MAX_LAG_SECONDS = 5;
 
+  /** The members that can't become the primary, because another has a lower version. */
+  static final NamesFact NEWER_MEMBERS = new NamesFact("newerMembers");
+
   private GroupSwitchover() {}
+
+  /** Persists {@link #NEWER_MEMBERS}, because a rollout asks for a successor without observing. */
+  static Optional<Decision> recordNewerMembers(GroupSituation situation, ActiveGroup group) {
+    return NEWER_MEMBERS.note(
+        situation.memory(),
+        group.reachable().stream()
+            .filter(group::isTooNewForPrimary)
+            .map(ReachableMember::name)
+            .collect(Collectors.toSet()),
+        "all members have the same version",
+        "these members have a later version than the group's lowest, and can't be the primary: ");
+  }
+
+  /** Reports a requested switchover that has to wait for the end of an upgrade. */
+  static Optional<Decision> awaitSameVersion(GroupSituation situation, ActiveGroup group) {
+    return group
+        .primary()
+        .map(situation::nameOf)
+        .flatMap(primary ->
+            requestedPrimary(situation, primary)
+                .flatMap(situation::known)
+                .filter(group::isTooNewForPrimary)
+                .map(server ->
+                    situation.waitFor(
+                        "%s can take over from the primary %s. It runs %s, and MySQL requires the group's lowest version, %s"
+                            .formatted(
+                                server.name(), primary, server.version(), group.lowestVersion()),
+                        "finish the upgrade, or " + cancelAdvice(primary))));
+  }
+
+  static boolean isTooNew(GroupSituation situation, ActiveGroup group, String name) {
+    return situation.known(name).filter(group::isTooNewForPrimary).isPresent();
+  }
 
   /**
    * @param primary the name of the current primary
    */
   static Optional<Decision> next(GroupSituation situation, ActiveGroup group, String primary) {
-    List<String> candidates = candidates(situation, primary);
+    List<String> candidates =
+        candidates(situation, primary).stream()
+            .filter(name -> !isTooNew(situation, group, name))
+            .toList();
     if (candidates.isEmpty()) {
       return Optional.empty();
     }
@@ -32,7 +76,8 @@ final class GroupSwitchover {
         candidates.stream()
             .flatMap(name -> situation.known(name).stream())
             .filter(group::isOnline)
-            .filter(server -> server.state().group().lagSeconds().orElse(0) <= MAX_LAG_SECONDS)
+            .filter(server ->
+                server.state().group().lagSeconds().orElse(Long.MAX_VALUE) <= MAX_LAG_SECONDS)
             .findFirst();
     return Optional.of(
         candidate

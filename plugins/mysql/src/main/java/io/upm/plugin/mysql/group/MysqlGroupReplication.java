@@ -19,6 +19,7 @@ import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Bootstraps a replication group and keeps its members in it. The group does the rest itself. */
 public final class MysqlGroupReplication
@@ -107,6 +108,13 @@ public final class MysqlGroupReplication
   @Override
   public Optional<String> successor(MysqlGroupReplicationSpec spec, String node) {
     return spec.successors(node).stream().findFirst();
+  }
+
+  /** The last member of an upgrade has none: see {@link GroupSwitchover}. */
+  @Override
+  public Optional<String> successor(MysqlGroupReplicationSpec spec, String node, Memory memory) {
+    Set<String> newer = GroupSwitchover.NEWER_MEMBERS.in(memory);
+    return spec.successors(node).stream().filter(name -> !newer.contains(name)).findFirst();
   }
 
   /** The group changes its primary in one step, without an intent. */

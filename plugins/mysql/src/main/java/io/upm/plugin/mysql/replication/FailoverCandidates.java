@@ -21,8 +21,9 @@ record FailoverCandidates(MysqlSituation situation, List<ReachableServer> others
   }
 
   /**
-   * Among the replicas that have everything, returns one that is already prepared, else the
-   * preferred one, else the first in the spec.
+   * Among the replicas that have everything, returns one that is already prepared. Otherwise it is
+   * one of the oldest release series, because MySQL doesn't support replicas that are older than
+   * their source: the preferred one, or else the first in the spec.
    */
   Optional<ReachableServer> best(String preferred) {
     // A superseded server's own transactions don't count, whether or not it was re-cloned since.
@@ -33,11 +34,16 @@ record FailoverCandidates(MysqlSituation situation, List<ReachableServer> others
             .filter(server -> isPromotable(server) && CrashedServers.isTrusted(situation, server))
             .filter(server -> counted.stream().allMatch(other -> hasReceivedAllOf(server, other)))
             .toList();
+    List<ReachableServer> oldest =
+        complete.stream()
+            .filter(
+                server -> complete.stream().noneMatch(other -> other.hasOlderSeriesThan(server)))
+            .toList();
     return complete.stream()
         .filter(server -> server.state().channel().isEmpty())
         .findFirst()
-        .or(() -> complete.stream().filter(server -> server.name().equals(preferred)).findFirst())
-        .or(() -> complete.stream().findFirst());
+        .or(() -> oldest.stream().filter(server -> server.name().equals(preferred)).findFirst())
+        .or(() -> oldest.stream().findFirst());
   }
 
   /**

@@ -24,6 +24,7 @@ import java.util.Set;
  * @param trust which servers can verify each other
  * @param switchoverObstacle what a switchover to the preferred source has to wait for
  * @param switchoverFailures the steps of switchovers that have kept failing
+ * @param converted the units whose data are too new for their version
  */
 public record MysqlObservation(
     Instant at,
@@ -33,7 +34,8 @@ public record MysqlObservation(
     Map<String, CommitWait> commitWaits,
     ReplicationTrust trust,
     Optional<Obstacle> switchoverObstacle,
-    List<StepFailure> switchoverFailures) {
+    List<StepFailure> switchoverFailures,
+    List<ConvertedUnit> converted) {
   /**
    * Describes the commits that wait for replicas on one server.
    *
@@ -88,6 +90,7 @@ public record MysqlObservation(
   public MysqlObservation {
     servers = Map.copyOf(servers);
     switchoverFailures = List.copyOf(switchoverFailures);
+    converted = List.copyOf(converted);
     heldAtStart = Map.copyOf(heldAtStart);
     commitWaits = Map.copyOf(commitWaits);
   }
@@ -107,6 +110,7 @@ public record MysqlObservation(
         commitWaits,
         ReplicationTrust.NONE,
         Optional.empty(),
+        List.of(),
         List.of());
   }
 

@@ -105,7 +105,8 @@ final class MysqlObserve {
         readings.values().stream()
             .flatMap(reading -> reading.value().stream())
             .flatMap(state -> failures.lasting(state.identity().uuid()).stream())
-            .toList());
+            .toList(),
+        ConvertedUnit.among(nodes));
   }
 
   /** It queries nothing unless the preferred source is a replica that could take over. */

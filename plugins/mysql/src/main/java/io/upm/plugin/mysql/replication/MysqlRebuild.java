@@ -8,6 +8,7 @@ import io.upm.spi.topology.Decision.Call;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Re-clones replicas that can no longer replicate and have no data worth keeping. A replica with
@@ -30,13 +31,20 @@ final class MysqlRebuild {
       return Optional.empty();
     }
     var rebuild = new MysqlRebuild(situation, source);
-    List<Decision> all =
+    Stream<Decision> converted =
+        situation.observation().converted().stream()
+            .filter(unit -> situation.unknown().contains(unit.name()))
+            .map(unit ->
+                rebuild
+                    .awaitPendingCommits(unit.name())
+                    .orElseGet(() -> unit.recloneFrom(source.name(), source.state())));
+    Stream<Decision> running =
         situation.others(source).stream()
             .filter(ReachableServer::belongs)
             .filter(server -> situation.observation().evidence().managed().contains(server.name()))
             .filter(server -> server.state().isReadOnly())
-            .flatMap(server -> rebuild.reclone(server).stream())
-            .toList();
+            .flatMap(server -> rebuild.reclone(server).stream());
+    List<Decision> all = Stream.concat(running, converted).toList();
     return all.stream()
         .filter(Call.class::isInstance)
         .findFirst()
@@ -122,13 +130,9 @@ final class MysqlRebuild {
           CloneUnit.versionAdvice());
     }
     String donor = found.get();
-    if (donor.equals(source.name())
-        && source.state().semiSync().lacksReplicas()
-        && situation.observation().commitWaitOn(donor).isLong()) {
-      return situation.waitFor(
-          "no commit on %s waits for a replica, because that would block the clone of %s"
-              .formatted(donor, server.name()),
-          CloneUnit.quorumAdvice());
+    Optional<Decision> blocked = awaitPendingCommits(server.name());
+    if (donor.equals(source.name()) && blocked.isPresent()) {
+      return blocked.get();
     }
     String callKey = server.uuid() + donor + reason;
     // Its old data is then kept until the user discards it, not only until the next clone.
@@ -147,6 +151,18 @@ final class MysqlRebuild {
             requiredGtids.toString()),
         "rebuild-%08x".formatted(callKey.hashCode()),
         description);
+  }
+
+  /** Returns a wait if the source can't be a donor now. */
+  private Optional<Decision> awaitPendingCommits(String recipient) {
+    return source.state().semiSync().lacksReplicas()
+            && situation.observation().commitWaitOn(source.name()).isLong()
+        ? Optional.of(
+            situation.waitFor(
+                "no commit on %s waits for a replica, because that would block the clone of %s"
+                    .formatted(source.name(), recipient),
+                CloneUnit.quorumAdvice()))
+        : Optional.empty();
   }
 
   /**

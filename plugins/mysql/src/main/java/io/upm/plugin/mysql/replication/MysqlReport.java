@@ -177,8 +177,14 @@ final class MysqlReport {
     return readers.servesReads(server) ? Optional.of(Route.READONLY) : Optional.empty();
   }
 
+  /** MySQL compares with what a replica has received, so 0 means nothing without a connection. */
   private static OptionalLong lag(ReachableServer server) {
-    return server.state().channel().map(Channel::lagSeconds).orElse(OptionalLong.empty());
+    return server
+        .state()
+        .channel()
+        .filter(channel -> channel.receiver() == Receiver.YES || channel.lagSeconds().orElse(0) > 0)
+        .map(Channel::lagSeconds)
+        .orElse(OptionalLong.empty());
   }
 
   private NodeReport node(

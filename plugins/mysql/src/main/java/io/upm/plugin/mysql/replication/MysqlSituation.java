@@ -5,6 +5,7 @@ import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.kit.topology.Survey;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.VersionPath;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
@@ -39,6 +40,12 @@ final class MysqlSituation
       implements Respondent<Member, MysqlServerState> {
     String uuid() {
       return state.identity().uuid();
+    }
+
+    boolean hasOlderSeriesThan(ReachableServer other) {
+      return VersionPath.SERIES.compare(
+              state.identity().release(), other.state.identity().release())
+          < 0;
     }
 
     GtidSet executed() {

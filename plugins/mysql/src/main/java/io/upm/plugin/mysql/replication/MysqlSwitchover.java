@@ -117,6 +117,7 @@ final class MysqlSwitchover {
         candidate.isEmpty()
             ? Optional.of("it is unreachable")
             : ineligibleReason(situation, source, candidate.get())
+                .or(() -> olderReplicaReason(situation, source, candidate.get()))
                 .or(() -> lagReason(candidate.get().state()));
     return problem.map(reason ->
         situation.waitFor(
@@ -144,6 +145,24 @@ final class MysqlSwitchover {
       return Optional.of("it lacks the semi-synchronous plugins");
     }
     return Optional.empty();
+  }
+
+  /**
+   * MySQL doesn't support replicas that are older than their source. The old source doesn't count,
+   * because an upgrade restarts it next.
+   */
+  private static Optional<String> olderReplicaReason(
+      MysqlSituation situation, ReachableServer source, ReachableServer candidate) {
+    return situation.others(source).stream()
+        .filter(replica -> replica.belongs() && replica.hasOlderSeriesThan(candidate))
+        .filter(_ -> source.hasOlderSeriesThan(candidate))
+        .findFirst()
+        .map(replica ->
+            "it runs %s, and replica %s, which runs %s, must be upgraded first"
+                .formatted(
+                    candidate.state().identity().release(),
+                    replica.name(),
+                    replica.state().identity().release()));
   }
 
   static Optional<String> lagReason(MysqlServerState candidate) {

@@ -10,6 +10,7 @@ import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.standby.MysqlStandby;
+import io.upm.plugin.mysql.upgrade.TargetImageCheck;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner.Result;
@@ -39,7 +40,8 @@ class InitializationTest {
             new HeldStart(),
             new MysqlInitSql(context),
             new BinlogArchiver(context),
-            new StandbyAgent(context, new MysqlStandby(context, new BinlogArchiver(context))));
+            new StandbyAgent(context, new MysqlStandby(context, new BinlogArchiver(context))),
+            new TargetImageCheck(context));
   }
 
   private List<String> content() throws IOException {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class GroupDecideTest {
@@ -394,7 +395,7 @@ class GroupDecideTest {
     var members = new HashMap<>(model.observe().members());
     members.put(name, Reading.of(state, model.now));
     return new GroupSituation(
-        model.spec, new GroupObservation(model.now, members, Map.of()), model.memory);
+        model.spec, new GroupObservation(model.now, members, Map.of(), List.of()), model.memory);
   }
 
   /** Returns the same member's state with these peers in its view. */
@@ -417,7 +418,7 @@ class GroupDecideTest {
   }
 
   private static Peer peer(GroupMemberState member, State state, boolean primary) {
-    return new Peer(member.uuid(), "c.db", 3306, state, primary);
+    return new Peer(member.uuid(), "c.db", 3306, state, primary, Optional.empty());
   }
 
   @Test

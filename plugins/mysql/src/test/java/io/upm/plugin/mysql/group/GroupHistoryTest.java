@@ -3,11 +3,15 @@ package io.upm.plugin.mysql.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
 import io.upm.testkit.simulation.GuardProperty;
 import io.upm.testkit.simulation.GuardProperty.Guard;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,14 @@ class GroupHistoryTest {
   void neverTwoGroupsNothingLostAndHealedInTheEnd() {
     for (long seed = 0; seed < HISTORIES; seed++) {
       new History(seed).run();
+    }
+  }
+
+  /** The rollout restarts secondaries and unready units first, and asks for a successor. */
+  @Test
+  void anUpgradeFinishesAfterFaultsAndLosesNothing() {
+    for (long seed = 0; seed < HISTORIES; seed++) {
+      new History(seed).runUpgrade(EngineVersion.parse(seed % 2 == 0 ? "8.4.6" : "9.7.0"));
     }
   }
 
@@ -75,13 +87,67 @@ class GroupHistoryTest {
         }
         assertThat(model.living()).as(this::toString).hasSizeLessThanOrEqualTo(1);
       }
-      model
-          .servers
-          .values()
-          .forEach(server -> {
+      endFaults();
+      assertHealed();
+    }
+
+    void runUpgrade(EngineVersion target) {
+      model.settle();
+      for (int event = 0; event < EVENTS; event++) {
+        if (event % 20 == 0) {
+          upgradeNext(target);
+        }
+        happen();
+        model.expel();
+        assertThat(model.living()).as(this::toString).hasSizeLessThanOrEqualTo(1);
+      }
+      endFaults();
+      for (int step = 0; step < 2 * NAMES.size(); step++) {
+        model.settle();
+        upgradeNext(target);
+      }
+      assertThat(model.servers.values())
+          .as(this::toString)
+          .allMatch(one -> one.version.equals(target));
+      assertHealed();
+    }
+
+    private void upgradeNext(EngineVersion target) {
+      TopologyReport report = GroupReport.report(model.situation());
+      List<NodeReport> outdated =
+          report.nodes().stream()
+              .filter(node -> !model.server(node.name()).version.equals(target))
+              .sorted(Comparator.comparing(NodeReport::role))
+              .toList();
+      outdated.stream()
+          .filter(node -> node.role().equals(GroupReport.NONE))
+          .findFirst()
+          .or(() ->
+              outdated.reversed().stream()
+                  .filter(node -> node.role().equals(GroupReport.SECONDARY) || hasNoSuccessor(node))
+                  .filter(_ -> report.ready())
+                  .findFirst())
+          .ifPresent(node -> {
+            log.add("upgrade " + node.name());
+            GroupModel.Server server = model.server(node.name());
+            server.stop();
+            server.version = target;
             server.up = true;
-            server.reachable = true;
           });
+    }
+
+    private boolean hasNoSuccessor(NodeReport node) {
+      return new MysqlGroupReplication().successor(model.spec, node.name(), model.memory).isEmpty();
+    }
+
+    private void endFaults() {
+      for (GroupModel.Server server : model.servers.values()) {
+        server.up = true;
+        server.reachable = true;
+      }
+    }
+
+    private void assertHealed() {
       Decision end = model.settle();
       assertThat(end).as(this::toString).isInstanceOf(Decision.Nothing.class);
       assertThat(model.write()).as(this::toString).isTrue();

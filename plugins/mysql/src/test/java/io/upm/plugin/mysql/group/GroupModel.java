@@ -8,15 +8,18 @@ import io.upm.plugin.mysql.group.GroupState.Settings;
 import io.upm.plugin.mysql.group.GroupState.State;
 import io.upm.plugin.mysql.group.GroupState.View;
 import io.upm.plugin.mysql.group.MysqlGroupReplicationSpec.Member;
+import io.upm.plugin.mysql.replication.ConvertedUnit;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Promotion;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.SecretRef;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Service;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,8 @@ final class GroupModel {
 
   /** The scheduled events that the agents report. */
   Map<String, ReportedEvents> events = Map.of();
+
+  List<ConvertedUnit> converted = List.of();
 
   long written;
 
@@ -106,6 +111,11 @@ final class GroupModel {
       this.origin = origin;
     }
 
+    /** Returns the first member with the lowest version, which is what an election chooses. */
+    Server oldest() {
+      return members.stream().min(Comparator.comparing(one -> one.version)).orElseThrow();
+    }
+
     boolean commits() {
       return 2 * members.stream().filter(one -> one.team == this).count() > members.size();
     }
@@ -129,7 +139,7 @@ final class GroupModel {
               ? Reading.of(server.state(), now)
               : Reading.unknown(now, "the server does not accept connections"));
     }
-    return new GroupObservation(now, readings, events);
+    return new GroupObservation(now, readings, events, converted);
   }
 
   GroupSituation situation() {
@@ -192,6 +202,9 @@ final class GroupModel {
       }
       case GroupSteps.SET_PRIMARY -> {
         if (server.team != null && server.team.commits()) {
+          if (server.version.compareTo(server.team.oldest().version) > 0) {
+            throw new AssertionError(server + " doesn't have the lowest version\n" + this);
+          }
           server.team.primary = server;
         }
       }
@@ -213,6 +226,9 @@ final class GroupModel {
     if (team.isEmpty() || team.get().members.contains(server)) {
       return;
     }
+    if (server.version.compareTo(team.get().oldest().version) < 0) {
+      return;
+    }
     Server donor = Objects.requireNonNull(team.get().primary);
     if (!donor.executed.contains(server.executed)) {
       throw new AssertionError(server + " has more than its group\n" + this);
@@ -230,7 +246,7 @@ final class GroupModel {
       if (team.commits() && team.members.removeIf(one -> one.team != team)) {
         team.number++;
         if (!team.members.contains(team.primary)) {
-          team.primary = team.members.getFirst();
+          team.primary = team.oldest();
         }
       }
     }
@@ -265,6 +281,7 @@ final class GroupModel {
   static final class Server {
     final String name;
     String uuid;
+    EngineVersion version = EngineVersion.parse("8.4.5");
     boolean up = true;
     boolean reachable = true;
     boolean armed;
@@ -289,7 +306,7 @@ final class GroupModel {
       boolean primary = team != null && team.primary == this && team.commits();
       return new GroupMemberState(
           new MysqlServerState(
-              new MysqlServerState.Identity(uuid, "8.4.5", true, true, true),
+              new MysqlServerState.Identity(uuid, version.toString(), true, true, true),
               !primary || closed,
               !primary || closed,
               new MysqlServerState.Gtids(executed, GtidSet.EMPTY),
@@ -318,7 +335,8 @@ final class GroupModel {
 
     private static Peer peer(Server server, State state) {
       boolean primary = server.team != null && server.team.primary == server;
-      return new Peer(server.uuid, server.name + ".db", 3306, state, primary);
+      return new Peer(
+          server.uuid, server.name + ".db", 3306, state, primary, Optional.of(server.version));
     }
 
     @Override

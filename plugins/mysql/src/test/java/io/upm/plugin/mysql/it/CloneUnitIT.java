@@ -87,7 +87,7 @@ class CloneUnitIT {
     assertThatThrownBy(() ->
             new CloneUnit(InstantSource.system())
                 .run(
-                    new CloneUnit.Parameters("db-0", "true", null, null),
+                    new CloneUnit.Parameters("db-0", "true", null, null, null),
                     context(donor, unit, EngineVersion.parse("8.0.26"))))
         .hasMessageContaining(
             "and this one 8.0.26, so its data can't be cloned: run the same version on both");
@@ -129,7 +129,7 @@ class CloneUnitIT {
       String name, @Nullable String overwrite, MysqlUnit donor, MysqlUnit unit) {
     return new CloneUnit(InstantSource.system())
         .run(
-            new CloneUnit.Parameters(name, overwrite, null, null),
+            new CloneUnit.Parameters(name, overwrite, null, null, null),
             context(donor, unit, unit.instance().version()));
   }
 

@@ -97,7 +97,8 @@ record MysqlAgents(List<MysqlUnit> units) {
                 donor.endpoint().name(),
                 given.get("overwrite"),
                 given.get("diverged"),
-                given.get("holds")),
+                given.get("holds"),
+                given.get("converted")),
             CloneUnitIT.context(donor, unit, unit.instance().version()));
     unit.start();
   }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
@@ -155,6 +156,28 @@ final class MysqlGroupReplicationIT {
       assertThat(primary()).isNotSameAs(former);
       awaitAcknowledgedRowsOnAllMembers(writer);
     }
+  }
+
+  @Test
+  void aMemberIsReadyOnlyWhileItIsOnline() throws SQLException {
+    MysqlUnit member = secondary();
+    await().until(() -> !member.rows("SHOW TABLES FROM shop LIKE 'orders'").isEmpty());
+    member.stop();
+    member.start();
+    assertThat(member.probe().facts())
+        .containsEntry(Health.JOINING, "it has not joined its group yet");
+
+    // The lock stands for a long distributed recovery.
+    try (MysqlSession lock = member.admin()) {
+      lock.run("LOCK TABLES shop.orders READ");
+      primary().run("INSERT INTO shop.orders VALUES (-7, 'missed')");
+      loop.until(_ -> "RECOVERING".equals(loop.report(name(member)).details().get("memberState")));
+
+      assertThat(member.probe().facts().get(Health.JOINING)).contains("distributed recovery");
+      assertThat(loop.report(name(member)).lagSeconds()).isEmpty();
+    }
+    loop.settle();
+    assertThat(UNITS).noneMatch(unit -> unit.probe().facts().containsKey(Health.JOINING));
   }
 
   /** A secondary has all events disabled (manual, 19.5.1.16). */

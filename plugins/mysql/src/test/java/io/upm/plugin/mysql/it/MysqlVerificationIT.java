@@ -72,7 +72,7 @@ class MysqlVerificationIT {
       replica.stop();
       new CloneUnit(InstantSource.system())
           .run(
-              new CloneUnit.Parameters(source.endpoint().name(), "true", null, null),
+              new CloneUnit.Parameters(source.endpoint().name(), "true", null, null, null),
               CloneUnitIT.context(source, replica, replica.instance().version()));
       replica.start();
       loop.settle();

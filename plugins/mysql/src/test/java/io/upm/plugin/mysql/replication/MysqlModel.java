@@ -32,6 +32,7 @@ final class MysqlModel {
   MysqlReplicationSpec spec;
   Instant now = NOW;
   List<MysqlObservation.StepFailure> switchoverFailures = List.of();
+  List<ConvertedUnit> converted = List.of();
   Memory memory = Memory.EMPTY;
 
   /** The replicas that are connected to a source that UPM can't reach. */
@@ -133,7 +134,8 @@ final class MysqlModel {
         Map.of(),
         ReplicationTrust.NONE,
         Optional.empty(),
-        switchoverFailures);
+        switchoverFailures,
+        converted);
   }
 
   private Set<String> gone() {

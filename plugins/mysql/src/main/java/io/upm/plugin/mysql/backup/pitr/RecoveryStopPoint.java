@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.mysql.binlog.GtidSetBuilder;
 import io.upm.plugin.mysql.client.GtidSet;
 import java.util.function.Predicate;
 

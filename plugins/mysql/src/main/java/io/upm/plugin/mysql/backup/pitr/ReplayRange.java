@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.mysql.binlog.GtidSetBuilder;
 import io.upm.plugin.mysql.binlog.LogEvent;
 import io.upm.plugin.mysql.binlog.LogEvents;
 import io.upm.plugin.mysql.binlog.LoggedStatement;

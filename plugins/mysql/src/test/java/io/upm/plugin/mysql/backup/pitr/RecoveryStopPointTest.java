@@ -4,6 +4,7 @@ import static io.upm.plugin.mysql.backup.MysqlBackups.A;
 import static io.upm.plugin.mysql.backup.MysqlBackups.minute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.mysql.binlog.GtidSetBuilder;
 import io.upm.plugin.mysql.client.GtidSet;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.backup.pitr;
+package io.upm.plugin.mysql.binlog;
 
 import io.upm.plugin.mysql.client.GtidSet;
 import java.util.HashMap;
@@ -8,11 +8,11 @@ import java.util.Map;
  * Collects GTIDs one by one. A server's GTIDs are mostly consecutive, so memory use grows with the
  * number of gaps, not of transactions. Not thread-safe.
  */
-final class GtidSetBuilder {
+public final class GtidSetBuilder {
   private final Map<String, long[]> runs = new HashMap<>();
   private GtidSet closed = GtidSet.EMPTY;
 
-  void add(String gtid) {
+  public void add(String gtid) {
     int colon = gtid.lastIndexOf(':');
     String server = gtid.substring(0, colon);
     long number = Long.parseLong(gtid, colon + 1, gtid.length(), 10);
@@ -27,7 +27,7 @@ final class GtidSetBuilder {
     runs.put(server, new long[] {number, number});
   }
 
-  GtidSet toSet() {
+  public GtidSet toSet() {
     GtidSet all = closed;
     for (Map.Entry<String, long[]> run : runs.entrySet()) {
       all = all.plus(toSet(run.getKey(), run.getValue()));
