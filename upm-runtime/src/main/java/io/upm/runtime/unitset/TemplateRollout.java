@@ -256,10 +256,15 @@ final class TemplateRollout {
             || hasReason(previous, ConditionTypes.SHARED_POD_TEMPLATES, Reasons.DEFERRED));
   }
 
-  /** With the strategy OnDelete, the user replaces the Pods. */
+  /**
+   * With the strategy OnDelete, the user replaces the Pods. A set that was rolled back is ready,
+   * but has not got its templates.
+   */
   private static boolean isSettled(@Nullable UnitSetStatus status) {
     return status != null
         && Conditions.isTrue(status.conditions(), SetConditions.READY)
+        && !(Conditions.isTrue(status.conditions(), SetConditions.DEGRADED)
+            && hasReason(status, SetConditions.PROGRESSING, "Halted"))
         && (!Conditions.isTrue(status.conditions(), SetConditions.PROGRESSING)
             || hasReason(status, SetConditions.PROGRESSING, "OnDelete"));
   }

@@ -339,15 +339,18 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       view = observer.withSuccessor(view);
       decision = DecideUnitSet.decide(view);
     }
-    UpgradeGate.Outcome upgrade =
-        upgrades.reconcile(
-            view, decision, request -> observer.observeUpgraded(set, request, context));
-    if (upgrade.hold().isPresent()) {
-      decision = DecideUnitSet.decide(view, Map.of(), upgrade.hold());
-    }
     UnitSet effective = view.set();
     Optional<GroupMembership> member =
         view.engines().engine().flatMap(engine -> GroupMembership.of(effective, engine));
+    UpgradeGate.Outcome upgrade =
+        upgrades.reconcile(
+            view,
+            decision,
+            () -> member.flatMap(own -> own.upgradesBefore(setsOfGroup(own))).isPresent(),
+            request -> observer.observeUpgraded(set, request, context));
+    if (upgrade.hold().isPresent()) {
+      decision = DecideUnitSet.decide(view, Map.of(), upgrade.hold());
+    }
     if (member.isPresent()) {
       return actInGroup(member.get(), view, decision, upgrade);
     }

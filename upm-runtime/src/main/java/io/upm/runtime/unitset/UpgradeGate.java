@@ -1,5 +1,6 @@
 package io.upm.runtime.unitset;
 
+import java.util.function.BooleanSupplier;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
@@ -66,10 +67,11 @@ final class UpgradeGate {
 
   /**
    * @param decision what would happen without this gate
+   * @param waitsForGroup whether another set of its cluster has to be upgraded first
    * @param observeWith returns the set as it would be with a requested version and image
    */
   Outcome reconcile(
-      ObservedSet view, SetDecision decision, Function<UpgradeRequest, ObservedSet> observeWith) {
+      ObservedSet view, SetDecision decision, BooleanSupplier waitsForGroup, Function<UpgradeRequest, ObservedSet> observeWith) {
     var steps = new LiveSteps();
     Optional<UnitSetStatus> last = Optional.ofNullable(view.set().getStatus());
     Optional<UpgradeStatus> requested =
@@ -79,7 +81,8 @@ final class UpgradeGate {
     Optional<UpgradeTarget> target = targetOfSpec(view, decision);
     if (target.isPresent()) {
       var decide = new DecideUpgrade(target.get(), steps);
-      upgrade = Optional.of(decide.onSpec(upgrade, requested, isDue(target.get(), decision)));
+      boolean isDue = isDue(target.get(), decision) && !waitsForGroup.getAsBoolean();
+ upgrade = Optional.of(decide.onSpec(upgrade, requested, isDue));
       hold = decide.hold(upgrade.get());
     } else if (!decision.isHalted()) {
       // The name of the backup stays, for as long as the spec has that version.

@@ -43,6 +43,25 @@ class TemplateRolloutTest {
   }
 
   @Test
+  void aSetThatWasRolledBackHaltsTheRolloutUntilTheTemplateIsCorrected() {
+    SetWorld first = worlds.getFirst();
+    declare("{maxConcurrentSets: 1, pod: {priorityClassName: high}}");
+    reconcile(first);
+    first.reportsFailedStarts = true;
+    first.broken.add("acme:1.2.3");
+    first.settle(2);
+    reconcile(first);
+    first.broken.clear();
+
+    worlds.forEach(this::finish);
+    assertThat(worlds).allMatch(world -> priorityOf(world) == null);
+
+    declare("{maxConcurrentSets: 1, pod: {priorityClassName: low}}");
+    worlds.forEach(this::finish);
+    assertThat(priorityOf(worlds.get(1))).isEqualTo("low");
+  }
+
+  @Test
   void aSetWhoseWindowClosesMidwayIsNotReportedAsUpdated() {
     SetWorld world =
         worlds

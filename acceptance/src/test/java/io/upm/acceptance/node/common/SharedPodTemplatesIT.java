@@ -63,13 +63,8 @@ class SharedPodTemplatesIT {
     List<String> before = podUids();
     applyTemplate("exit 1", "pause: false");
 
-    cluster.await(
-        "a Pod that keeps failing",
-        () ->
-            sets.stream()
-                .flatMap(set -> cluster.pod(set.unit()).stream())
-                .flatMap(pod -> pod.getStatus().getInitContainerStatuses().stream())
-                .anyMatch(container -> container.getRestartCount() > 1));
+    cluster.await("the rollback", () -> templateStatus().contains("was rolled back"));
+    cluster.await("both sets serve", () -> cluster.isReady("a", 1) && cluster.isReady("b", 1));
     assertThat(templateStatus()).contains("must be updated and ready first");
     assertThat(podUids()).filteredOn(before::contains).hasSize(1);
 
