@@ -120,7 +120,7 @@ class KafkaScenariosIT extends NodeScenarios {
 
   @Override
   public Applicability<Upgrade> upgrade() {
-    return Applicability.of(new Upgrade("3.9.2", "4.4.0", "3.9.99", "max_connections", "1"));
+    return Applicability.of(new Upgrade("3.9.2", "4.4.0", "3.9.99", "log.message.downconversion.enable", "true"));
   }
 
   @Override

@@ -60,7 +60,8 @@ public record ImageContents(String searchPath) {
             });
   }
 
-  private boolean hasProgram(String name) {
+  /** Whether this path, or this name in the search path, is an executable file. */
+  public boolean hasProgram(String name) {
     Stream<File> candidates =
         name.contains("/")
             ? Stream.of(new File(name))

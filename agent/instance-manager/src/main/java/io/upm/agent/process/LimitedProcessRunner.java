@@ -1,5 +1,6 @@
 package io.upm.agent.process;
 
+import io.upm.agent.inspect.ImageContents;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
@@ -55,6 +56,9 @@ public final class LimitedProcessRunner implements ProcessRunner {
     try {
       return builder.start();
     } catch (IOException e) {
+      if (!ImageContents.ofThisContainer().hasProgram(spec.command().getFirst())) {
+        throw PluginException.user("the image lacks the program " + program, e);
+      }
       throw PluginException.retryable("cannot start %s: %s".formatted(program, e.getMessage()), e);
     }
   }

@@ -390,6 +390,8 @@ final class EngineReconciler {
   }
 
   /**
+   * A refusal is final at once, and an unexpected error when it happens again.
+   *
    * @param cause null for a refusal, which needs no stack trace
    */
   private void onStepFailed(String reason, @Nullable Throwable cause) {
@@ -399,13 +401,14 @@ final class EngineReconciler {
     LOG.warn("{}", reason, cause);
     backoff = backoff.afterFailure(System.nanoTime());
     paused = true;
+    boolean isWaiting =
+        cause instanceof PluginException e && e.kind() == PluginException.Kind.TRANSIENT;
+    boolean isFinal = cause == null || (!isWaiting && backoff.failures() > 1);
     lastProblem =
         new Problem(
             Phase.BLOCKED,
             reason,
-            cause == null && engine.run().isEmpty()
-                ? Status.Cause.START_REFUSED
-                : Status.Cause.NONE);
+            isFinal && engine.run().isEmpty() ? Status.Cause.START_REFUSED : Status.Cause.NONE);
     restarts.failAll(reason);
     if (engine.run().isEmpty()) {
       onFailedStart();

@@ -85,7 +85,8 @@ class LimitedProcessRunnerTest {
   void missingProgramIsNamed() {
     var spec = new ProcessSpec(List.of("/no/such/program"), Map.of(), directory);
     assertThatThrownBy(() -> runner.run(spec, new byte[0], LIMIT))
-        .isInstanceOf(PluginException.class)
+        .isInstanceOfSatisfying(
+            PluginException.class, e -> assertThat(e.kind()).isEqualTo(PluginException.Kind.USER))
         .hasMessageContaining("/no/such/program");
   }
 
