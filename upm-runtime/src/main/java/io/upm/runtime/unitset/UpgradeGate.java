@@ -1,6 +1,5 @@
 package io.upm.runtime.unitset;
 
-import java.util.function.BooleanSupplier;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
@@ -27,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,10 @@ final class UpgradeGate {
    * @param observeWith returns the set as it would be with a requested version and image
    */
   Outcome reconcile(
-      ObservedSet view, SetDecision decision, BooleanSupplier waitsForGroup, Function<UpgradeRequest, ObservedSet> observeWith) {
+      ObservedSet view,
+      SetDecision decision,
+      BooleanSupplier waitsForGroup,
+      Function<UpgradeRequest, ObservedSet> observeWith) {
     var steps = new LiveSteps();
     Optional<UnitSetStatus> last = Optional.ofNullable(view.set().getStatus());
     Optional<UpgradeStatus> requested =
@@ -82,7 +85,7 @@ final class UpgradeGate {
     if (target.isPresent()) {
       var decide = new DecideUpgrade(target.get(), steps);
       boolean isDue = isDue(target.get(), decision) && !waitsForGroup.getAsBoolean();
- upgrade = Optional.of(decide.onSpec(upgrade, requested, isDue));
+      upgrade = Optional.of(decide.onSpec(upgrade, requested, isDue));
       hold = decide.hold(upgrade.get());
     } else if (!decision.isHalted()) {
       // The name of the backup stays, for as long as the spec has that version.

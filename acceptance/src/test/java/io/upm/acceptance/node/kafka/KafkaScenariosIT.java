@@ -120,7 +120,8 @@ class KafkaScenariosIT extends NodeScenarios {
 
   @Override
   public Applicability<Upgrade> upgrade() {
-    return Applicability.of(new Upgrade("3.9.2", "4.4.0", "3.9.99", "log.message.downconversion.enable", "true"));
+    return Applicability.of(
+        new Upgrade("3.9.2", "4.4.0", "3.9.99", "log.message.downconversion.enable", "true"));
   }
 
   @Override
