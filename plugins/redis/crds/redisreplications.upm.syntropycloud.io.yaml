@@ -84,6 +84,10 @@ spec:
                         description: Port at which replicas connect to it when it is the source. Defaults to port.
                         format: int32
                         type: integer
+                      announceTlsPort:
+                        description: Port of announceHost that leads to its TLS port. Defaults to that.
+                        format: int32
+                        type: integer
                       host:
                         description: DNS name or address.
                         minLength: 1
@@ -153,6 +157,10 @@ spec:
                       type: string
                     announcePort:
                       description: Port at which replicas connect to it. Defaults to port.
+                      format: int32
+                      type: integer
+                    announceTlsPort:
+                      description: Port of announceHost that leads to its TLS port. Defaults to that.
                       format: int32
                       type: integer
                     host:

@@ -91,6 +91,28 @@ class ShortManifestIT extends WithControllers {
   }
 
   @Test
+  void aSetTrustsTheCaOfItsPeerServersAndKeepsItsCertificate() {
+    cluster.apply("watch", SHORT, "spec/env=[{name: PEERS, value: later}]");
+    scene.awaitReady("watch", 1);
+    Map<String, String> before = values("watch-server-tls");
+
+    cluster.apply("later", SHORT);
+    scene.awaitReady("later", 1);
+    cluster.apply(
+        "watch", SHORT, "spec/env=[{name: PEERS, value: later}]", "spec/networkPolicy={}");
+
+    String both = before.get("ca.crt") + values("later-ca-cert").get("ca.crt");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(List.of("watch-server-tls", "watch-ca-cert", "watch-admin-connection"))
+                .allSatisfy(name -> assertThat(values(name)).containsEntry("ca.crt", both)));
+    assertThat(values("watch-server-tls")).containsEntry("tls.crt", before.get("tls.crt"));
+    cluster.remove(UnitSet.class, "watch");
+    cluster.remove(UnitSet.class, "later");
+  }
+
+  @Test
   void aUsersSecretsAreNeverChanged() {
     cluster.secret("other-secret", "root", "replication");
     cluster.secret("other-admin-connection", "mine");

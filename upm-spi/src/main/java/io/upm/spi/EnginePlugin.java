@@ -10,6 +10,7 @@ import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.PeerServers;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
@@ -211,6 +212,16 @@ public interface EnginePlugin {
    * @param settings the UnitSet's environment variables
    */
   default Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the servers of other sets that a UnitSet's units have to verify. Unlike the sets of a
+   * {@link #group}, each keeps its own certificate.
+   *
+   * @param settings the UnitSet's environment variables
+   */
+  default Optional<PeerServers> peerServers(Map<String, String> settings) {
     return Optional.empty();
   }
 

@@ -78,11 +78,7 @@ public final class ConnectionSecrets {
   public Optional<BindingStatus> publishForUser(
       DatabaseUser user, UnitSet set, Engine engine, Login login, Map<String, String> direct) {
     var entries =
-        new ClientEndpoint(set, engine, sharedPorts(set))
-            .entries(
-                login,
-                caCertificate(
-                    set, Optional.of(Names.caCertificateSecret(set.getMetadata().getName()))));
+        new ClientEndpoint(set, engine, sharedPorts(set)).entries(login, caCertificate(set));
     entries.putAll(direct);
     return publish(
         user,
@@ -170,6 +166,11 @@ public final class ConnectionSecrets {
         HasMetadata.getKind(owner instanceof UnitSet ? DatabaseUser.class : UnitSet.class);
     return secret.getMetadata().getOwnerReferences().stream()
         .anyMatch(reference -> reference.getKind().equals(otherKind));
+  }
+
+  /** Returns the CAs with which clients verify a set's servers, in PEM. */
+  public Optional<String> caCertificate(UnitSet set) {
+    return caCertificate(set, Optional.of(Names.caCertificateSecret(set.getMetadata().getName())));
   }
 
   private Optional<String> caCertificate(UnitSet set, Optional<String> otherwise) {

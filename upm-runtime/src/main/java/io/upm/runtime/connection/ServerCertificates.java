@@ -62,11 +62,13 @@ public final class ServerCertificates {
   /**
    * Creates the Secrets, and issues a certificate if it is due or has other names than the spec.
    *
+   * @param peerCas the CAs of other sets that its units verify, in PEM; empty to keep the last ones
    * @param problems gets the message for an invalid request to rotate the CA
    */
-  public Issued ensure(UnitSet set, Consumer<String> problems) {
+  public Issued ensure(UnitSet set, Optional<String> peerCas, Consumer<String> problems) {
     return ensure(
         set,
+        peerCas,
         ensureCa(set),
         root -> CaRotation.advance(client, root, clock.instant(), problems),
         issued -> ServerCa.hasNames(issued, names(set)));
@@ -76,12 +78,13 @@ public final class ServerCertificates {
    * Like {@link #ensure}, but a change of the spec is no reason for a new certificate. A rotation
    * of the CA waits, because the connection Secret of a halted set is not updated.
    */
-  public Issued renew(UnitSet set) {
-    return ensure(set, ensureCa(set), root -> root, _ -> true);
+  public Issued renew(UnitSet set, Optional<String> peerCas) {
+    return ensure(set, peerCas, ensureCa(set), root -> root, _ -> true);
   }
 
   private Issued ensure(
       UnitSet set,
+      Optional<String> peerCas,
       Secret root,
       UnaryOperator<Secret> rotate,
       Predicate<Map<String, String>> matchesSpec) {
@@ -92,20 +95,21 @@ public final class ServerCertificates {
     } catch (IllegalArgumentException e) {
       throw new ForeignObjectException(root);
     }
-    var issued = new Issued(root, ca.certificate());
-    write(
-        set,
-        Names.serverCertificateSecret(name),
-        stored -> {
-          var values =
-              new TreeMap<>(
+    Map<String, String> written =
+        write(
+            set,
+            Names.serverCertificateSecret(name),
+            stored -> {
+              Map<String, String> current =
                   stored
                       .filter(ca::isCurrent)
                       .filter(matchesSpec)
-                      .orElseGet(() -> ca.issue(name, names(set))));
-          values.put(VERIFY_PEERS, "true");
-          return values;
-        });
+                      .orElseGet(() -> ca.issue(name, names(set)));
+              var values = new TreeMap<>(ca.withPeerCas(current, peerCas, stored.orElse(Map.of())));
+              values.put(VERIFY_PEERS, "true");
+              return values;
+            });
+    var issued = new Issued(root, ca.trustedBy(written));
     write(
         set,
         Names.caCertificateSecret(name),
@@ -115,18 +119,24 @@ public final class ServerCertificates {
 
   /**
    * @param values derives the desired values from the stored ones
+   * @return the values that the Secret has now
    */
-  private void write(
+  private Map<String, String> write(
       UnitSet set,
       String name,
       Function<Optional<Map<String, String>>, Map<String, String>> values) {
-    if (!secrets.createForNewOwner(
-        set, () -> GeneratedSecrets.build(set, name, CONTENT, values.apply(Optional.empty())))) {
+    var written = new TreeMap<String, String>();
+    Function<Optional<Secret>, Secret> desired =
+        live -> {
+          written.clear();
+          written.putAll(values.apply(live.map(SecretData::values)));
+          return GeneratedSecrets.build(set, name, CONTENT, written);
+        };
+    if (!secrets.createForNewOwner(set, () -> desired.apply(Optional.empty()))) {
       Optional<Secret> live = secrets.findGenerated(set, name);
-      secrets.apply(
-          GeneratedSecrets.build(set, name, CONTENT, values.apply(live.map(SecretData::values))),
-          live);
+      secrets.apply(desired.apply(live), live);
     }
+    return written;
   }
 
   private Secret ensureCa(UnitSet set) {

@@ -15,6 +15,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.PeerServers;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
@@ -146,6 +147,11 @@ public interface Engine {
 
   /** See {@link io.upm.spi.EnginePlugin#group}. */
   default Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
+    return Optional.empty();
+  }
+
+  /** Returns the servers of other sets that the units of a set with these variables verify. */
+  default Optional<PeerServers> peerServers(Map<String, String> env) {
     return Optional.empty();
   }
 

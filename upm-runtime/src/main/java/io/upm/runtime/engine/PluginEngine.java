@@ -22,6 +22,7 @@ import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.PeerServers;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
@@ -259,6 +260,11 @@ public final class PluginEngine implements Engine {
   @Override
   public Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
     return callPlugin("group", plugin -> Objects.requireNonNull(plugin.group(set, mode, env)));
+  }
+
+  @Override
+  public Optional<PeerServers> peerServers(Map<String, String> env) {
+    return callPlugin("peerServers", plugin -> Objects.requireNonNull(plugin.peerServers(env)));
   }
 
   @Override

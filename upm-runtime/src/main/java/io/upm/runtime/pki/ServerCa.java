@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -25,6 +27,12 @@ public final class ServerCa {
       Pattern.compile(
           "(\\*\\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   private static final int MAX_NAME_LENGTH = 253;
+
+  /** The key with the part of {@code ca.crt} that is from other sets. */
+  private static final String PEER_CAS = "peer-ca.crt";
+
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
   private final InMemoryCa ca;
   private final InstantSource clock;
@@ -83,9 +91,40 @@ public final class ServerCa {
         certificate());
   }
 
+  /**
+   * Returns the values of a Secret that also trusts the CAs of other sets.
+   *
+   * @param peerCas those CAs in PEM; if they are unknown, the stored ones stay
+   */
+  public Map<String, String> withPeerCas(
+      Map<String, String> issued, Optional<String> peerCas, Map<String, String> stored) {
+    var values = new TreeMap<>(issued);
+    peerCas
+        .map(ServerCa::distinctCertificates)
+        .or(() -> Optional.ofNullable(stored.get(PEER_CAS)))
+        .ifPresent(others -> values.put(PEER_CAS, others));
+    values.put(Names.KEY_CA_CERTIFICATE, trustedBy(values));
+    return values;
+  }
+
+  /** Returns the content of {@code ca.crt} for a Secret with these values. */
+  public String trustedBy(Map<String, String> issued) {
+    return certificate() + issued.getOrDefault(PEER_CAS, "");
+  }
+
+  /** A user's file may have other text, which would keep a server from loading the CAs. */
+  private static String distinctCertificates(String pem) {
+    return CERTIFICATE
+        .matcher(pem)
+        .results()
+        .map(block -> block.group() + "\n")
+        .distinct()
+        .collect(Collectors.joining());
+  }
+
   /** Whether the values are from this CA, and not due for renewal. */
   public boolean isCurrent(Map<String, String> issued) {
-    return certificate().equals(issued.get(Names.KEY_CA_CERTIFICATE))
+    return trustedBy(issued).equals(issued.get(Names.KEY_CA_CERTIFICATE))
         && issued.containsKey(Names.KEY_PRIVATE_KEY)
         && leaf(issued)
             .filter(leaf -> clock.instant().isBefore(InMemoryCa.renewAfter(leaf)))

@@ -15,22 +15,29 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** A UnitSet and the {@link SetGroup} that its plugin puts it in. Has no side effects. */
 record GroupMembership(UnitSet set, SetGroup group) {
   static Optional<GroupMembership> of(UnitSet set, Engine engine) {
-    var variables = new HashMap<String, String>();
-    set.getSpec().env().stream()
-        .filter(variable -> variable.getName() != null && variable.getValue() != null)
-        .forEach(variable -> variables.put(variable.getName(), variable.getValue()));
+    Map<String, String> variables = variablesOf(set);
     SetTopologySpec topology = set.getSpec().topology();
     String mode =
         topology == null ? variables.getOrDefault(EngineRules.MODE_VARIABLE, "") : topology.mode();
     return engine
         .group(set.getMetadata().getName(), mode, variables)
         .map(group -> new GroupMembership(set, group));
+  }
+
+  /** Returns the variables that have a literal value. */
+  static Map<String, String> variablesOf(UnitSet set) {
+    var variables = new HashMap<String, String>();
+    set.getSpec().env().stream()
+        .filter(variable -> variable.getName() != null && variable.getValue() != null)
+        .forEach(variable -> variables.put(variable.getName(), variable.getValue()));
+    return variables;
   }
 
   /**

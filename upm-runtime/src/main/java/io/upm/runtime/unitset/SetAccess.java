@@ -19,6 +19,7 @@ import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.pki.CaRotation;
+import io.upm.runtime.topology.TopologyObjects;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +43,7 @@ final class SetAccess {
   private final GeneratedPasswords passwords;
   private final ServerCertificates certificates;
   private final ConnectionSecrets connections;
+  private final PeerCas peerCas;
   private final RecentResults<Check> recent;
 
   /**
@@ -62,12 +64,13 @@ final class SetAccess {
     }
   }
 
-  SetAccess(KubernetesClient client, InstantSource clock) {
+  SetAccess(KubernetesClient client, TopologyObjects topologies, InstantSource clock) {
     this.secretKeys = new SecretKeys(client);
     var secrets = new GeneratedSecrets(client, SetActor.FIELD_MANAGER);
     this.passwords = new GeneratedPasswords(client, secrets);
     this.certificates = new ServerCertificates(client, secrets, clock);
     this.connections = new ConnectionSecrets(client, secrets);
+    this.peerCas = new PeerCas(client, topologies, connections, clock);
     this.recent = new RecentResults<>(clock, ConnectionSecrets.CHECK_INTERVAL);
   }
 
@@ -141,6 +144,7 @@ final class SetAccess {
         view.defaults(),
         view.references().ports(),
         passwordVersion,
+        peerCas.of(view),
         ClientEndpoint.readOnlyHost(set));
   }
 
@@ -167,7 +171,9 @@ final class SetAccess {
     var writes = new RefusableWrites();
     if (!view.units().isEmpty()
         && view.set().recordedDefaults().map(DefaultsStatus::certificateSecret).isPresent()) {
-      writes.run("the server certificate", () -> remember(certificates.renew(view.set())));
+      writes.run(
+          "the server certificate",
+          () -> remember(certificates.renew(view.set(), peerCas.of(view))));
     }
     return new Outcome(writes.failures(), binding);
   }
@@ -180,7 +186,7 @@ final class SetAccess {
     if (view.defaults().certificateSecret() != null) {
       writes.run(
           "the server certificate",
-          () -> result.set(remember(certificates.ensure(set, writes::refuse))));
+          () -> result.set(remember(certificates.ensure(set, peerCas.of(view), writes::refuse))));
     }
     Optional<Issued> issued = Optional.ofNullable(result.get());
     return new Outcome(writes.failures(), publishConnection(view, engine, issued));

@@ -117,8 +117,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       EngineRegistry engines,
       TopologyObjects topologies,
       String runtimeNamespace) {
-    this.access = new SetAccess(environment.client(), environment.clock());
     this.upgrades = new UpgradeGate(environment.client());
+    this.access = new SetAccess(environment.client(), topologies, environment.clock());
     this.runtimeNamespace = runtimeNamespace;
     this.addOns = new AddOns(environment.client());
     this.observer =

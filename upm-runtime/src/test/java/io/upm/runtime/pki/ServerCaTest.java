@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ServerCaTest {
@@ -48,5 +49,20 @@ class ServerCaTest {
   void aDamagedSecretIsNoCa() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ServerCa(Map.of(), InstantSource.fixed(NOW)));
+  }
+
+  @Test
+  void theCasOfOtherSetsStayWhileTheyAreUnknown() {
+    ServerCa ca = after(0);
+    String other = new ServerCa(ServerCa.newRoot(NOW), InstantSource.fixed(NOW)).certificate();
+    Map<String, String> trusting =
+        ca.withPeerCas(
+            ca.issue("db", List.of("db")), Optional.of(other + "# note\n" + other), Map.of());
+
+    Map<String, String> renewed =
+        ca.withPeerCas(ca.issue("db", List.of("db")), Optional.empty(), trusting);
+
+    assertThat(renewed).containsEntry("ca.crt", ca.certificate() + other);
+    assertThat(ca.isCurrent(renewed)).isTrue();
   }
 }

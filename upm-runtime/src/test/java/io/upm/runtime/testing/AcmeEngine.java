@@ -27,6 +27,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.PeerServers;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.RevisedDefault;
@@ -87,6 +88,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   public Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
     return Optional.of(new SetGroup(env.getOrDefault("GROUP", set), SetGroup.Role.MEMBER, 0))
         .filter(_ -> grouped);
+  }
+
+  @Override
+  public Optional<PeerServers> peerServers(Map<String, String> env) {
+    return Optional.ofNullable(env.get("PEERS")).map(name -> new PeerServers("acme", name));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.upm.acceptance.node.redis;
 
+import java.util.Map;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.acceptance.node.support.Cluster;
@@ -14,6 +16,29 @@ import org.junit.jupiter.api.Test;
 @Tag("redis")
 class RedisPeerTlsIT {
   private static final String SET = "cart";
+
+  private static final String WITH_SEPARATE_SENTINELS =
+      """
+      apiVersion: upm.syntropycloud.io/v1alpha2
+      kind: UnitSet
+      metadata: {name: cart}
+      spec:
+        type: redis
+        units: 2
+        storageSize: 1Gi
+        resources: {requests: {cpu: 20m, memory: 128Mi}, limits: {memory: 256Mi}}
+      ---
+      apiVersion: upm.syntropycloud.io/v1alpha2
+      kind: UnitSet
+      metadata: {name: watch, annotations: {upm.io/inherited-defaults: ""}}
+      spec:
+        type: redis-sentinel
+        units: 2
+        env: [{name: REDIS_REPLICATION_NAME, value: cart}]
+        resources: {requests: {cpu: 20m, memory: 128Mi}, limits: {memory: 256Mi}}
+        emptyDir: [{name: data, mountPath: /DATA_MOUNT, size: 1Gi}]
+        secret: {name: cart-secret, mountPath: /SECRET_MOUNT}
+      """;
 
   @Test
   void aClusterAdoptsItWhileStopped() {
@@ -48,6 +73,59 @@ class RedisPeerTlsIT {
       assertAdopted(cluster);
       awaitSentinels(cluster, "--tls --cacert /CERT_MOUNT/ca.crt", 6380);
     }
+  }
+
+  @Test
+  void separateSentinelsAdoptItWhileTheirServersRun() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-peer-tls-separate")) {
+      var upm = new Tool(cluster.namespace);
+      cluster.apply(WITH_SEPARATE_SENTINELS);
+      cluster.awaitReady(SET, 2);
+      upm.connect("SET order kept\n", SET).expect(0);
+      cluster.edit(
+          "RedisReplication", SET, spec -> spec.put("sentinel", List.of("watch-0", "watch-1")));
+      cluster.awaitReady("watch", 2);
+      assertThat(upm.connect("CONFIG GET tls-replication\n", "cart-1").out()).contains("\"no\"");
+
+      assertThat(upm.runInProcess("adopt-defaults", "watch", "--yes", "--timeout", "1m").expect(0).out())
+          .contains("upm stop watch")
+          .doesNotContain("upm restart");
+      upm.runInProcess("stop", "watch").expect(0);
+      upm.runInProcess("start", "watch").expect(0);
+
+      awaitSeparateSentinels(cluster);
+      assertThat(upm.connect("INFO replication\n", "cart-1").out()).contains("master_port:6380");
+      assertThat(cluster.is("UnitSet", "watch", "UnsafeDefaults")).isFalse();
+
+      // The Sentinels load a new certificate, and then perform the failover over TLS.
+      
+      cluster.edit("UnitSet", "watch", spec -> spec.put("tls", Map.of("hosts", List.of("a.test"))));
+      cluster.await("the new certificate", () -> hasRestarted(cluster, "watch-0") && hasRestarted(cluster, "watch-1"));
+      awaitSeparateSentinels(cluster);
+      upm.runInProcess("switchover", SET, "--to", "cart-1").expect(0);
+      cluster.awaitReady(SET, 2);
+      assertThat(upm.connect("INFO replication\nGET order\n", "cart-0").out())
+          .contains("master_port:6380", "master_link_status:up", "kept");
+    }
+  }
+
+  private static boolean hasRestarted(Cluster cluster, String unit) {
+    return cluster.find("Unit", unit).map(one -> Cluster.at(one, "status", "engineStarts")).orElse(0)
+            instanceof Integer starts
+        && starts >= 3;
+  }
+
+  private static void awaitSeparateSentinels(Cluster cluster) {
+    String command =
+        "REDISCLI_AUTH='%s' redis-cli --user admin --tls --cacert /CERT_MOUNT/ca.crt -p 26379 INFO sentinel || true"
+            .formatted(connection(cluster, "password"));
+    cluster.await(
+        "Sentinels that monitor the TLS port",
+        () ->
+            cluster
+                .exec("watch-0", "redis-sentinel", "/bin/sh", "-c", command)
+                .matches("(?s).*status=ok,address=\\S+:6380,slaves=1,sentinels=2.*"));
+    cluster.awaitReady("watch", 2);
   }
 
   private static Cluster createOlderSet(String mode) {

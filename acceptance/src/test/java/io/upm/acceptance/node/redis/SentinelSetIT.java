@@ -1,5 +1,14 @@
 package io.upm.acceptance.node.redis;
 
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLContext;
+import java.security.GeneralSecurityException;
+import java.io.IOException;
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateFactory;
+import java.security.KeyStore;
+import java.util.Base64;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.TeamProject;
 import io.upm.testkit.DataSafety;
@@ -19,7 +28,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /**
  * Sets up Redis with Sentinel as users of unit-operator do, and in their order: the mode as a
  * label, encrypted passwords, their own RedisReplication, and a UnitSet of Sentinels. The client
- * runs outside the cluster.
+ * runs outside the cluster, and verifies the Sentinels and the servers with one {@code ca.crt}.
  */
 @Tag("side-by-side")
 @Tag("redis")
@@ -155,8 +164,8 @@ class SentinelSetIT {
         IntStream.range(0, 3)
             .mapToObj(number -> {
               HostAndPort at = outside(cluster, "cache-%d-svc".formatted(number));
-              return "{name: cache-%d, host: cache-%<d.cache-headless-svc.%s, port: 6379, announceHost: %s, announcePort: %d}"
-                  .formatted(number, cluster.namespace, at.getHost(), at.getPort());
+              return "{name: cache-%d, host: cache-%<d.cache-headless-svc.%s, port: 6379, announceHost: %s, announcePort: %d, announceTlsPort: %d}"
+                  .formatted(number, cluster.namespace, at.getHost(), cluster.service("cache-%d-svc".formatted(number)).getSpec().getPorts().getFirst().getNodePort(), at.getPort());
             })
             .toList();
     return """
@@ -200,12 +209,13 @@ class SentinelSetIT {
     return IntStream.range(0, 3)
         .allMatch(number -> {
           try (Jedis sentinel =
-              connect(new HostAndPort(cluster.podAddress("watch-" + number), 26_379))) {
+              connect(cluster, new HostAndPort(cluster.podAddress("watch-" + number), 26_379))) {
             return sentinel.info("sentinel").contains("slaves=2,sentinels=3");
           }
         });
   }
 
+  /** Returns the node port that leads to the TLS port. */
   private static HostAndPort outside(Cluster cluster, String service) {
     String node =
         cluster
@@ -218,13 +228,16 @@ class SentinelSetIT {
             .getAddresses()
             .getFirst()
             .getAddress();
-    return new HostAndPort(
-        node, cluster.service(service).getSpec().getPorts().getFirst().getNodePort());
+    return cluster.service(service).getSpec().getPorts().stream()
+        .filter(port -> Set.of(6380, 26_379).contains(port.getPort()))
+        .map(port -> new HostAndPort(node, port.getNodePort()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the source's address, as reported by any one Sentinel. */
   private static HostAndPort source(Cluster cluster) {
-    try (Jedis sentinel = connect(outside(cluster, "watch-svc"))) {
+    try (Jedis sentinel = connect(cluster, outside(cluster, "watch-svc"))) {
       List<String> address = sentinel.sentinelGetMasterAddrByName("mymaster");
       if (address == null || address.isEmpty()) {
         throw new JedisException("this Sentinel is new, and knows no source yet");
@@ -238,7 +251,7 @@ class SentinelSetIT {
         cluster,
         "writes that both replicas confirm",
         () -> {
-          try (Jedis source = connect(source(cluster))) {
+          try (Jedis source = connect(cluster, source(cluster))) {
             keys().forEach(key -> source.set(key, "value"));
             return source.waitReplicas(2, 1000) == 2;
           }
@@ -246,7 +259,7 @@ class SentinelSetIT {
   }
 
   private static boolean holdsAll(Cluster cluster) {
-    try (Jedis source = connect(source(cluster))) {
+    try (Jedis source = connect(cluster, source(cluster))) {
       return source.keys("key:*").equals(keys());
     }
   }
@@ -255,7 +268,30 @@ class SentinelSetIT {
     return IntStream.range(0, KEYS).mapToObj(key -> "key:" + key).collect(Collectors.toSet());
   }
 
-  private static Jedis connect(HostAndPort at) {
-    return new Jedis(at, DefaultJedisClientConfig.builder().password(PASSWORD).build());
+  /** The certificates don't name the node, so only their CA is checked. */
+  private static Jedis connect(Cluster cluster, HostAndPort at) {
+    var secret = cluster.client.secrets().inNamespace(cluster.namespace).withName("watch-ca-cert");
+    byte[] pem = Base64.getDecoder().decode(secret.require().getData().get("ca.crt"));
+    try {
+      KeyStore cas = KeyStore.getInstance("PKCS12");
+      cas.load(null, null);
+      for (var ca : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))) {
+        cas.setCertificateEntry("ca" + cas.size(), ca);
+      }
+      var trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(cas);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return new Jedis(
+          at,
+          DefaultJedisClientConfig.builder()
+              .password(PASSWORD)
+              .ssl(true)
+              .sslSocketFactory(context.getSocketFactory())
+              .sslParameters(new SSLParameters())
+              .build());
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.kafka;
 
+import io.upm.spi.engine.PeerServers;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
@@ -55,6 +56,12 @@ public final class KafkaPlugin implements EnginePlugin {
   @Override
   public List<RevisedDefault> revisedDefaults() {
     return KafkaRevisedDefaults.all();
+  }
+
+  @Override
+  public Optional<PeerServers> peerServers(Map<String, String> settings) {
+    return Optional.ofNullable(settings.get(KafkaEngine.CONTROLLERS_SET))
+        .map(set -> new PeerServers(descriptor().engine(), set.strip()));
   }
 
   @Override

@@ -29,15 +29,21 @@ final class RedisConnection {
         "redis", request.port(port), entries, /* requiresLogin= */ true, required);
   }
 
-  /** Sentinels of their own UnitSet don't offer TLS. */
+  /** A Sentinel has one port, which accepts either only TLS or none. */
   static ConnectionProfile sentinelProfile(ConnectionRequest request) {
     String address = request.address(RedisEngine.SENTINEL);
+    boolean tls = request.isEnabled(PeerTls.PARAMETER);
     return new ConnectionProfile(
         "redis",
         request.port(RedisEngine.SENTINEL),
         Map.of(
-            ConnectionProfile.URI, "redis://" + address, "sentinel.nodes", address, "ssl", "false"),
+            ConnectionProfile.URI,
+            (tls ? "rediss://" : "redis://") + address,
+            "sentinel.nodes",
+            address,
+            "ssl",
+            Boolean.toString(tls)),
         /* requiresLogin= */ true,
-        /* requiresTls= */ false);
+        /* requiresTls= */ tls);
   }
 }

@@ -25,4 +25,15 @@ final class RedisRevisedDefaults {
             .inModes(RedisEngine.SENTINEL_MODE, RedisEngine.CLUSTER_MODE)
             .withCertificate());
   }
+
+  static List<RevisedDefault> ofSentinels() {
+    return List.of(
+        new RevisedDefault(
+                PEER_TLS,
+                "The Sentinels, their servers' replication and UPM use TLS, and so must clients"
+                    + " that ask the Sentinels. A server with announcePort needs announceTlsPort.",
+                Map.of(PeerTls.PARAMETER, "ON"))
+            .preventing("Passwords and the servers' data cross the network unencrypted.")
+            .withCertificate());
+  }
 }

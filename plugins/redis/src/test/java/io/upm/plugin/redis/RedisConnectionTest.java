@@ -43,7 +43,7 @@ class RedisConnectionTest {
   }
 
   @Test
-  void sentinelsAreReachedWithoutTls() {
+  void sentinelsAreReachedWithTlsOnlyIfTheyHavePeerTls() {
     ConnectionProfile profile =
         RedisConnection.sentinelProfile(
             new ConnectionRequest(
@@ -52,5 +52,9 @@ class RedisConnectionTest {
     assertThat(profile.entries())
         .containsEntry(ConnectionProfile.URI, "redis://watch:26379")
         .containsEntry("sentinel.nodes", "watch:26379");
+    var withTls =
+        new ConnectionRequest("watch", Map.of(), "", Map.of("peer_tls", "ON"), true, "admin", "");
+    assertThat(RedisConnection.sentinelProfile(withTls).entries())
+        .containsEntry(ConnectionProfile.URI, "rediss://watch:26379");
   }
 }

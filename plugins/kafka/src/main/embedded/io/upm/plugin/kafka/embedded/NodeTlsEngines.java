@@ -33,8 +33,7 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
  * on the inter-broker listener.
  *
  * <p>A node trusts a peer that has its own key, or a certificate from its CA for the peer's name.
- * So a set's shared certificate keeps the cluster together even if it has expired. A broker that
- * doesn't know the CA of its dedicated controllers gets their port as {@code upm.unverified.port}.
+ * So a set's shared certificate keeps the cluster together even if it has expired.
  */
 public final class NodeTlsEngines implements SslEngineFactory {
   private final Path run = Path.of(System.getProperty("upm.run"));
@@ -145,7 +144,7 @@ public final class NodeTlsEngines implements SslEngineFactory {
 
   /** Verifies the nodes that this one connects to. Nodes that connect to it log in with SCRAM. */
   private static final class Peers extends X509ExtendedTrustManager {
-    private final int unverifiedPort = Integer.getInteger("upm.unverified.port", 0);
+    
     private final PublicKey own;
     private final X509ExtendedTrustManager authorities;
 
@@ -157,7 +156,7 @@ public final class NodeTlsEngines implements SslEngineFactory {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
         throws CertificateException {
-      if (engine.getPeerPort() != unverifiedPort && !chain[0].getPublicKey().equals(own)) {
+      if ( !chain[0].getPublicKey().equals(own)) {
         authorities.checkServerTrusted(chain, type, engine);
       }
     }

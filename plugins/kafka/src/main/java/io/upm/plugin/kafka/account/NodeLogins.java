@@ -73,7 +73,7 @@ public record NodeLogins(Accounts current) implements LiveAccounts {
 
   /** An unreachable node doesn't count. It gets the Secret's password when it is back. */
   private static boolean rejects(Instance instance, String host, int port, Password password) {
-    Transport transport = NodeProtocol.current(instance).transport(instance, port);
+    Transport transport = NodeProtocol.current(instance).transport(instance);
     try (KafkaConnection _ = KafkaConnection.open(host, port, transport, password, LOGIN_TIMEOUT)) {
       return false;
     } catch (PluginException e) {

@@ -70,7 +70,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
     return KafkaConnection.open(
         host,
         port,
-        NodeProtocol.current(instance).transport(instance, port),
+        NodeProtocol.current(instance).transport(instance),
         password(KafkaEngine.NODE),
         timeout);
   }

@@ -36,24 +36,9 @@ public enum NodeProtocol {
     }
   }
 
-  /** How an agent connects to a port of nodes that use this protocol. */
-  public Transport transport(Instance instance, int port) {
-    if (this == PLAINTEXT) {
-      return Transport.PLAINTEXT;
-    }
-    return port == KafkaEngine.CONTROLLER.number() && !verifiesControllers(instance)
-        ? TlsTransport.UNVERIFIED
-        : TlsTransport.of(instance);
-  }
-
-  /**
-   * Dedicated controllers have a CA of their own by default, which their brokers don't know. Only
-   * {@code require_tls} demands one CA for both. Otherwise a controller proves itself only with
-   * SCRAM, in which both sides show that they have the password.
-   */
-  public static boolean verifiesControllers(Instance instance) {
-    return !instance.mode().equals(KafkaEngine.BROKERS)
-        || KafkaSettings.requiresTls(instance.layout().config());
+  /** How an agent connects to nodes that use this protocol. */
+  public Transport transport(Instance instance) {
+    return this == PLAINTEXT ? Transport.PLAINTEXT : TlsTransport.of(instance);
   }
 
   private static Path file(Instance instance) {

@@ -40,8 +40,7 @@ public final class TlsTransport extends X509ExtendedTrustManager implements Tran
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
-  /** Encrypts, but accepts any certificate. See {@link NodeProtocol#verifiesControllers}. */
-  static final TlsTransport UNVERIFIED = new TlsTransport(_ -> true, List.of());
+  
 
   private final Predicate<String> fingerprints;
   private final List<X509Certificate> authorities;

@@ -125,7 +125,7 @@ record ControllersClaim(LocalNode node) {
         reasons.add(
             e.getCause() instanceof SSLHandshakeException
                 ? e.getMessage()
-                    + ". Give both UnitSets the same certificateSecret, or certificates from one CA"
+                    + ". The brokers' ca.crt needs the controllers' CA. UPM adds it to the default certificate within two minutes. Add it to your own"
                 : String.valueOf(e.getMessage()));
       }
     }

@@ -101,7 +101,7 @@ record NodeEncryption(Instance instance) {
     String target = self.set() + " -n " + self.namespace();
     return switch (instance.mode()) {
       case KafkaEngine.BROKERS, KafkaEngine.CONTROLLERS ->
-          ("give the brokers and their controllers the same node_tls and require_tls, and for require_tls certificates from one CA. Stop both sets, and then"
+          ("give the brokers and their controllers the same node_tls and require_tls. Stop both sets, and then"
                   + " start both. For this set: upm stop %s, and later upm start %1$s")
               .formatted(target);
       default ->

@@ -1,5 +1,11 @@
 package io.upm.plugin.kafka.it;
 
+import static org.awaitility.Awaitility.await;
+import java.time.Duration;
+import java.time.Instant;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kafka.KafkaEngine;
@@ -51,9 +57,16 @@ class NodeTlsIT {
       }
       broker.end("TERM");
       controller.end("TERM");
-      for (KafkaFixture set : List.of(quorum, brokers)) {
-        set.until(last -> last instanceof Decision.Nothing && set.lastReport().ready());
-      }
+      quorum.until(last -> last instanceof Decision.Nothing && quorum.lastReport().ready());
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() -> {
+            assertThat(broker.tend().ready()).as("a broker with an unknown controller").isFalse();
+            assertThat(broker.box.log()).contains("SSL handshake failed");
+          });
+
+      trustControllers(broker, controller);
+      brokers.until(last -> last instanceof Decision.Nothing && brokers.lastReport().ready());
 
       assertThat(ofController.isShownAt(controller.box.address(), KafkaEngine.CONTROLLER.number()))
           .isTrue();
@@ -68,6 +81,16 @@ class NodeTlsIT {
     var certificate = TestCertificate.makeFor(folder, List.of("ip:" + unit.box.address()));
     certificate.write(unit.volumes.get("certificate"));
     return certificate;
+  }
+
+  /** Does what the runtime and the kubelet do with the default certificate. */
+  private static void trustControllers(KafkaUnit broker, KafkaUnit controller) throws Exception {
+    Path mounted = broker.volumes.get("certificate");
+    Files.writeString(
+        mounted.resolve("ca.crt"),
+        Files.readString(controller.volumes.get("certificate").resolve("ca.crt")),
+        StandardOpenOption.APPEND);
+    Files.setLastModifiedTime(mounted.resolve("tls.crt"), FileTime.from(Instant.now()));
   }
 
   /** The broker forwards this to its controller. */

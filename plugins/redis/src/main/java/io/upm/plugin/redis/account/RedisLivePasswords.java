@@ -104,7 +104,7 @@ public final class RedisLivePasswords implements LiveAccounts {
       var masters = session.records("SENTINEL", "MASTERS");
       for (var master : masters) {
         Optional<String> rejecting =
-            findRejectingPeer(session, master, login.verifyingPeers(instance));
+            findRejectingPeer(session, master, login.verifyingTlsPeers(instance));
         if (rejecting.isPresent()) {
           return rejecting.map(
               "%s accepts the new password, which the Sentinel logs in with"::formatted);

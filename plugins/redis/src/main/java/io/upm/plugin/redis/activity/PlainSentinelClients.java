@@ -25,12 +25,24 @@ public final class PlainSentinelClients {
 
   public static List<Client> find(ActionContext context) {
     Instance instance = context.instance();
-    if (!RedisEngine.hasSentinels(instance.mode()) || PeerTls.isActive(instance)) {
+    return RedisEngine.hasSentinels(instance.mode())
+        ? find(context, List.of(RedisEngine.port(instance), RedisEngine.sentinelPort(instance)))
+        : List.of();
+  }
+
+  /** Finds the clients of a Sentinel that is a Unit of its own. */
+  public static List<Client> findOnSentinel(ActionContext context) {
+    return find(context, List.of(RedisEngine.sentinelPort(context.instance())));
+  }
+
+  private static List<Client> find(ActionContext context, List<Integer> ports) {
+    Instance instance = context.instance();
+    if (PeerTls.isActive(instance)) {
       return List.of();
     }
     RedisLogin login = RedisLogin.administrator(instance, context.accounts());
     var found = new ArrayList<Client>();
-    for (int port : List.of(RedisEngine.port(instance), RedisEngine.sentinelPort(instance))) {
+    for (int port : ports) {
       try (RedisSession session = RedisSession.open(login.withPort(port), TIMEOUT)) {
         ConnectedClient.list(session).stream()
             .filter(client -> client.localAddress().endsWith(":" + port))

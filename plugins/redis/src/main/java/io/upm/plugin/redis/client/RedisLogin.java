@@ -58,6 +58,15 @@ public record RedisLogin(String host, int port, String user, Password password, 
         new TlsAccess(tls.port(), required, PeerVerification.peerCas(instance)));
   }
 
+  /**
+   * Like {@link #verifyingPeers}, for peers that use TLS only if this process requires it, as with
+   * Sentinels and in a cluster.
+   */
+  public RedisLogin verifyingTlsPeers(Instance instance) {
+    return new RedisLogin(
+        host, port, user, password, tls.verifiedWith(PeerVerification.peerCas(instance)));
+  }
+
   /** Returns the same login for another port of the host. */
   public RedisLogin withPort(int other) {
     return at(host, other);

@@ -41,6 +41,9 @@ public final class PeerTls {
       return false;
     }
     ConfFile file = ConfFile.readFrom(configuration);
-    return RequiredTls.isIn(file) || file.find("tls-replication").isPresent();
+    // Only a Sentinel's file has the parameter itself.
+    return RequiredTls.isIn(file)
+        || file.find("tls-replication").isPresent()
+        || file.find(PARAMETER).filter("yes"::equals).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
@@ -17,11 +18,19 @@ import java.util.List;
 final class AnnouncedAddress {
   private static final String SETTINGS = "replica-announce-";
 
+  /** A Sentinel that repoints a server gives it only an address, so the protocol has to match. */
+  private static final String TLS = "tls-replication yes";
+
   private AnnouncedAddress() {}
 
   /** The lines to add to the start file. */
   static List<String> lines(Instance instance) throws IOException {
-    return applies(instance) ? read(savedFile(instance)) : List.of();
+    boolean hasCertificate = CertificateFiles.of(instance).isPresent();
+    return applies(instance)
+        ? read(savedFile(instance)).stream()
+            .filter(line -> hasCertificate || !line.equals(TLS))
+            .toList()
+        : List.of();
   }
 
   /** Saves the address on the data volume if it has changed. */
@@ -43,7 +52,9 @@ final class AnnouncedAddress {
 
   private static List<String> read(Path file) throws IOException {
     return Files.exists(file)
-        ? Files.readAllLines(file).stream().filter(line -> line.startsWith(SETTINGS)).toList()
+        ? Files.readAllLines(file).stream()
+            .filter(line -> line.startsWith(SETTINGS) || line.equals(TLS))
+            .toList()
         : List.of();
   }
 }

@@ -22,20 +22,46 @@ import java.util.stream.Stream;
 record PeerTlsChange(Instance instance, Accounts accounts) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  /** Asks a running process whether it uses TLS for its peers. */
+  @FunctionalInterface
+  private interface TlsQuery {
+    boolean usesTls(RedisSession session) throws RedisFailure;
+  }
+
+  /** Checks the configuration of a server. */
   void check(Path candidate) {
+    if (PeerTls.isAllOrNothing(instance.mode())) {
+      check(
+          candidate,
+          RedisEngine.port(instance),
+          this::announcesTlsPort,
+          "peer_tls and require_tls");
+    }
+  }
+
+  /** Checks the configuration of a Sentinel that is a Unit of its own. */
+  void checkSentinel(Path candidate) {
+    check(
+        candidate,
+        RedisEngine.sentinelPort(instance),
+        session -> session.tlsAccess().required(),
+        PeerTls.PARAMETER);
+  }
+
+  private void check(Path candidate, int port, TlsQuery query, String parameters) {
     boolean desired = PeerTls.isIn(candidate);
-    if (!PeerTls.isAllOrNothing(instance.mode())
-        || Files.notExists(RedisDataLayout.of(instance).configuration())
+    if (Files.notExists(RedisDataLayout.of(instance).configuration())
         || PeerTls.isActive(instance) == desired) {
       return;
     }
-    RedisLogin own = RedisLogin.administrator(instance, accounts);
-    RedisLogin verifying = own.verifyingPeers(instance);
+    RedisLogin own = RedisLogin.administrator(instance, accounts).withPort(port);
+    RedisLogin verifying = own.verifyingTlsPeers(instance);
     Stream<RedisLogin> others =
         instance.peers().stream()
             .filter(peer -> !peer.unit().equals(instance.identity().unit()))
             .map(peer -> verifying.at(peer.host(), own.port()));
-    if (Stream.concat(Stream.of(own), others).anyMatch(server -> runsWithout(server, desired))) {
+    if (Stream.concat(Stream.of(own), others)
+        .anyMatch(server -> runsWithout(server, query, desired))) {
       throw PluginException.user(
           ("TLS between the units can't be turned %1$s while one of them runs, because they would"
                   + " no longer reach each other. Run \"upm stop %2$s\" and then \"upm start %2$s\","
@@ -44,18 +70,21 @@ record PeerTlsChange(Instance instance, Accounts accounts) {
                   desired ? "on" : "off",
                   instance.identity().set(),
                   desired
-                      ? "set peer_tls and require_tls to off in spec.parameters"
+                      ? "set %s to off in spec.parameters".formatted(parameters)
                       : "keep the certificate and set spec.parameters.peer_tls to on"));
     }
   }
 
   /** An import turns {@code tls-replication} off, so only the announced port shows the value. */
-  private boolean runsWithout(RedisLogin server, boolean desired) {
+  private boolean announcesTlsPort(RedisSession session) throws RedisFailure {
+    return session
+        .pairs("CONFIG", "GET", "replica-announce-port")
+        .containsValue(String.valueOf(RedisEngine.tlsPort(instance)));
+  }
+
+  private static boolean runsWithout(RedisLogin server, TlsQuery query, boolean desired) {
     try (RedisSession session = RedisSession.open(server, TIMEOUT)) {
-      return desired
-          != session
-              .pairs("CONFIG", "GET", "replica-announce-port")
-              .containsValue(String.valueOf(RedisEngine.tlsPort(instance)));
+      return desired != query.usesTls(session);
     } catch (RedisFailure e) {
       return e.kind() == RedisFailure.Kind.LOGIN || e.kind() == RedisFailure.Kind.REFUSED;
     }

@@ -99,8 +99,13 @@ final class RedisTls {
    * Without a CA certificate, replicas and Sentinels can't connect to a server that requires TLS.
    */
   static void requireCertificate(Instance instance, Path configuration) {
-    boolean hasPeers =
-        RedisEngine.replicates(instance.mode()) || RedisEngine.isCluster(instance.mode());
+    requireCertificate(
+        instance,
+        configuration,
+        RedisEngine.replicates(instance.mode()) || RedisEngine.isCluster(instance.mode()));
+  }
+
+  static void requireCertificate(Instance instance, Path configuration, boolean hasPeers) {
     if (PeerTls.isIn(configuration)
         && LastGoodCertificate.of(instance)
             .filter(files -> !hasPeers || !CertificateAuthorities.digests(files).isEmpty())

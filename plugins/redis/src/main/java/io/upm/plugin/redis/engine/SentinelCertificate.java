@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Renews the certificate of the Sentinel in a server's Pod. A Sentinel has no {@code CONFIG SET},
- * so it is shut down, and the agent starts it again with its saved state. The server keeps running.
+ * Renews the certificate of a Sentinel. It has no {@code CONFIG SET}, so it is shut down, and the
+ * agent starts it again with its saved state. A server in the same Pod keeps running.
  */
 record SentinelCertificate(Instance instance, Accounts accounts) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);

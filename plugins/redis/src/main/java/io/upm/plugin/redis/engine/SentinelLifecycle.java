@@ -1,7 +1,11 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
@@ -11,9 +15,9 @@ import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisKeptSession;
 import io.upm.plugin.redis.client.RedisLogin;
+import io.upm.plugin.redis.config.PeerTls;
 import io.upm.plugin.redis.metric.SentinelMetrics;
 import io.upm.plugin.redis.sentinel.LiveSentinelOptions;
-import io.upm.plugin.redis.sentinel.MissingTls;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
@@ -28,7 +32,10 @@ import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +50,9 @@ public final class SentinelLifecycle implements EngineLifecycle {
   private final AclUpgrade aclUpgrade;
   private final RedisKeptSession session;
   private final SentinelMetrics metrics;
+  private final CertificateRenewal renewal =
+      new CertificateRenewal(InstantSource.system(), Duration.ZERO, this::loadCertificate);
+  private volatile String authorities = "";
 
   public SentinelLifecycle(Accounts accounts, ProcessRunner processes) {
     this.processes = processes;
@@ -63,6 +73,13 @@ public final class SentinelLifecycle implements EngineLifecycle {
     FileWork.run(
         "the Sentinel's directory can't be created",
         () -> OwnerOnly.directory(RedisDataLayout.of(instance).sentinel()));
+  }
+
+  @Override
+  public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
+    RedisTls.requireCertificate(instance, candidate, /* hasPeers= */ true);
+    new PeerTlsChange(instance, accounts).checkSentinel(candidate);
+    return Optional.empty();
   }
 
   @Override
@@ -92,7 +109,31 @@ public final class SentinelLifecycle implements EngineLifecycle {
    */
   @Override
   public Health probe(Instance instance) {
-    return aclUpgrade.onSentinelProbe(instance, readHealth(instance));
+    Health health = aclUpgrade.onSentinelProbe(instance, readHealth(instance));
+    return PeerTls.isActive(instance) ? withTls(instance, health) : health;
+  }
+
+  /** A Sentinel that isn't ready may be waiting for the servers' CA, so it is renewed too. */
+  private Health withTls(Instance instance, Health health) {
+    Optional<String> failure = health.alive() ? renewal.refresh(instance) : Optional.empty();
+    Health described =
+        failure
+            .map(reason -> health.withFact("certificate", "not loaded: " + reason))
+            .orElse(health)
+            .withFact(RedisHealthFacts.AUTHORITIES, authorities)
+            .withFact(
+                RedisHealthFacts.REQUIRED_TLS_PORT,
+                String.valueOf(RedisEngine.sentinelPort(instance)));
+    return PeerVerification.addFacts(
+        instance, LastGoodCertificate.advise(instance, described), Instant.now());
+  }
+
+  private Optional<String> loadCertificate(Instance instance, CertificateFiles files) {
+    Optional<String> failure = new SentinelCertificate(instance, accounts).renew();
+    if (failure.isEmpty()) {
+      authorities = CertificateAuthorities.digests(LastGoodCertificate.of(instance).orElse(files));
+    }
+    return failure;
   }
 
   private Health readHealth(Instance instance) {
@@ -100,14 +141,15 @@ public final class SentinelLifecycle implements EngineLifecycle {
       RedisInfo info = session.info(instance, TIMEOUT);
       return SentinelMetrics.monitoredMasters(info)
           .findFirst()
-          .map(master -> MissingTls.advise(instance, healthOf(instance, master)))
+          .map(master -> healthOf(instance, master))
           .orElseGet(() ->
               Health.notReady(
                   "it monitors no source: spec.sentinel of RedisReplication %s must list %s"
                       .formatted(
                           SentinelEngine.replication(instance.settings()),
                           instance.identity().unit())))
-          .withFact(Health.RUNNING_VERSION, info.version());
+          .withFact(Health.RUNNING_VERSION, info.version())
+          .withFact(RedisHealthFacts.RUN_ID, info.get("run_id"));
     } catch (RedisFailure e) {
       return RedisProbe.healthOnFailure(e);
     }

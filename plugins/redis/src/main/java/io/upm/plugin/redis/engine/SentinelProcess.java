@@ -65,7 +65,7 @@ final class SentinelProcess {
   /** When TLS between peers is turned on or off, the known servers move to their other port. */
   private List<String> withCurrentPorts(List<String> savedLines) {
     boolean usesTls = PeerTls.isActive(instance);
-    if (savedLines.contains("tls-replication yes") == usesTls) {
+    if (usedTls(savedLines) == usesTls) {
       return savedLines;
     }
     int plain = RedisEngine.port(instance);
@@ -80,24 +80,35 @@ final class SentinelProcess {
 
   /**
    * Starts a Sentinel as its own Unit. It keeps its id even with a new volume, and forgets a source
-   * that it monitored under another master name.
+   * that it monitored under another master name or at its port for the other protocol.
    */
   ProcessSpec startStandalone() {
     String name = SentinelEngine.masterName(instance.settings());
+    boolean usesTls = PeerTls.isActive(instance);
     return start(
         savedLines ->
             Stream.concat(
                     Stream.of(DIRECTIVE_PREFIX + "myid " + id()),
-                    savedLines.stream().filter(line -> isAbout(name, line)))
+                    savedLines.stream()
+                        .filter(line ->
+                            isGlobal(line)
+                                || (usedTls(savedLines) == usesTls && isAbout(name, line))))
                 .toList(),
         "include "
             + ConfWord.of(instance.layout().config().resolve(SentinelConfig.START).toString()));
   }
 
+  private static boolean usedTls(List<String> savedLines) {
+    return savedLines.contains("tls-replication yes");
+  }
+
+  private static boolean isGlobal(String line) {
+    return line.matches("sentinel (current-epoch|sentinel-user) .*");
+  }
+
   private static boolean isAbout(String name, String line) {
     String[] words = line.split(" ", 4);
-    return words.length > 2
-        && (words[2].equals(name) || words[1].matches("current-epoch|sentinel-user"));
+    return words.length > 2 && words[2].equals(name);
   }
 
   /** A stable Sentinel id of 40 hexadecimal digits. */

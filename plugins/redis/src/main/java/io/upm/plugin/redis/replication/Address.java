@@ -15,12 +15,12 @@ public record Address(String host, int port) {
   }
 
   /**
-   * Whether this is the address at which UPM connects to the server, ignoring the cluster domain in
-   * a Pod's DNS name.
+   * Whether this is that port of the host at which UPM connects to the server, ignoring the cluster
+   * domain in a Pod's DNS name.
    */
-  boolean isEndpointOf(Member server) {
+  boolean isEndpointOf(Member server, int serverPort) {
     String endpointHost = server.host().toLowerCase(Locale.ROOT);
-    return port == server.port()
+    return port == serverPort
         && withoutClusterDomain(host).equals(withoutClusterDomain(endpointHost));
   }
 

@@ -232,6 +232,11 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
         step.argument(RedisSteps.HOST),
         RedisObserve.ANNOUNCED_PORT,
         step.argument(RedisSteps.PORT));
+    // A Sentinel that makes it a replica doesn't set the protocol. A replica has it already.
+    boolean encrypted = flag(RedisSteps.ENCRYPTED);
+    if (state.tls().used() != encrypted && (state.isMaster() || state.isDetached())) {
+      session.call("CONFIG", "SET", RedisServerState.Tls.REPLICATION, encrypted ? "yes" : "no");
+    }
     // The agent reads the address from the rewritten file, and keeps it for the next start.
     session.call("CONFIG", "REWRITE");
     if (!state.isMaster()) {

@@ -218,7 +218,7 @@ public final class RedisDecide {
                 RedisSteps.replicate(
                     server,
                     source,
-                    useTls,
+                    situation,
                     "%s must replicate from %s".formatted(server.name(), source.name()))));
       }
     }

@@ -68,7 +68,7 @@ public final class RedisLogins {
   public static RedisSession sessionAt(
       Node node, Endpoint address, Credential credential, Duration timeout) throws RedisFailure {
     boolean required = requiredTlsPort(node).isPresent();
-    boolean unreported = node.managed() && node.attendant().isEmpty() && isUnreported(node);
+    boolean unreported = node.managed() && isUnreported(node);
     return session(
         address,
         required || unreported

@@ -177,7 +177,11 @@ public final class RedisObserve {
   private Reading<SentinelState> readSentinel(Node node, SentinelTarget watch) {
     return reading(
         () -> RedisLogins.sessionAt(node, watch.at(), credential, SENTINEL_REPLY_TIMEOUT),
-        session -> SentinelState.read(session, watch, SentinelUser.desiredFor(nodes.all())),
+        session -> {
+          SentinelState state =
+              SentinelState.read(session, watch, SentinelUser.desiredFor(nodes.all()));
+          return session.tlsAccess().required() ? state.withTls(authorities(node)) : state;
+        },
         _ -> {});
   }
 

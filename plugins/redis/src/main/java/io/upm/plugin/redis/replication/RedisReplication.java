@@ -104,7 +104,12 @@ public final class RedisReplication
             SecretRef.of(set),
             AesKeyRef.of(set),
             new Source(
-                source.name(), source.host(), source.port(), Optional.empty(), Optional.empty()),
+                source.name(),
+                source.host(),
+                source.port(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()),
             Stream.concat(
                     set.units().stream()
                         .filter(unit -> !unit.name().equals(source.name()))
@@ -138,6 +143,7 @@ public final class RedisReplication
                 replica.port(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 /* isolated= */ true,
                 replica.lost(),
                 replica.isIsolatedByUser() ? Optional.empty() : Optional.of(true)));
@@ -164,6 +170,7 @@ public final class RedisReplication
         unit.name(),
         unit.host(),
         unit.port(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         existing.filter(Replica::isIsolatedByUser).isPresent(),

@@ -91,7 +91,9 @@ public record RedisReplicationSpec(
       @JsonPropertyDescription("Host at which replicas connect to it. Defaults to host.")
           Optional<String> announceHost,
       @JsonPropertyDescription("Port at which replicas connect to it. Defaults to port.")
-          Optional<Integer> announcePort) {}
+          Optional<Integer> announcePort,
+      @JsonPropertyDescription("Port of announceHost that leads to its TLS port. Defaults to that.")
+          Optional<Integer> announceTlsPort) {}
 
   /** A server that replicates from the source. */
   public record Replica(
@@ -105,6 +107,8 @@ public record RedisReplicationSpec(
       @JsonPropertyDescription(
               "Port at which replicas connect to it when it is the source. Defaults to port.")
           Optional<Integer> announcePort,
+      @JsonPropertyDescription("Port of announceHost that leads to its TLS port. Defaults to that.")
+          Optional<Integer> announceTlsPort,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
               "Isolates the server: it stays read-only, doesn't replicate, and gets no"
@@ -149,11 +153,22 @@ public record RedisReplicationSpec(
    * @param lost whether the user accepts losing writes that only this server has
    */
   public record Member(
-      String name, String host, int port, Address at, boolean isolated, boolean lost)
+      String name,
+      String host,
+      int port,
+      Address at,
+      Optional<Integer> announceTlsPort,
+      boolean isolated,
+      boolean lost)
       implements Participant {
     @Override
     public boolean belongs() {
       return !isolated;
+    }
+
+    /** Whether its TLS port can be reached at the host that it announces. */
+    public boolean announcesTls() {
+      return announceTlsPort.isPresent() || at.port() == port;
     }
   }
 
@@ -164,12 +179,27 @@ public record RedisReplicationSpec(
         new Address(
             source.announceHost().orElse(source.host()),
             source.announcePort().orElse(source.port()));
-    members.add(new Member(source.name(), source.host(), source.port(), at, false, false));
+    members.add(
+        new Member(
+            source.name(),
+            source.host(),
+            source.port(),
+            at,
+            source.announceTlsPort(),
+            false,
+            false));
     for (Replica one : replica) {
       Address there =
           new Address(one.announceHost().orElse(one.host()), one.announcePort().orElse(one.port()));
       members.add(
-          new Member(one.name(), one.host(), one.port(), there, one.isolated(), one.lost()));
+          new Member(
+              one.name(),
+              one.host(),
+              one.port(),
+              there,
+              one.announceTlsPort(),
+              one.isolated(),
+              one.lost()));
     }
     return members;
   }

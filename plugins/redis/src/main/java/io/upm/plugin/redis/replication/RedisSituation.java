@@ -6,6 +6,7 @@ import io.upm.plugin.kit.topology.Survey;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.BusyReply;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Member;
+import io.upm.plugin.redis.replication.sentinel.SentinelProtocol;
 import io.upm.plugin.redis.replication.sentinel.SentinelState;
 import io.upm.plugin.redis.replication.sentinel.SentinelTarget;
 import io.upm.plugin.redis.replication.sentinel.Sentinels;
@@ -90,7 +91,39 @@ public final class RedisSituation
    */
   public boolean isAnnounced(ReachableServer server) {
     Address value = observation.announced().get(server.name());
-    return !hasSentinelUnits || value == null || value.equals(server.member().at());
+    if (!hasSentinelUnits || value == null || sentinelProtocol() == SentinelProtocol.UNDECIDED) {
+      return true;
+    }
+    boolean tls = sentinelProtocol() == SentinelProtocol.TLS;
+    return value.equals(address(server.member(), tls))
+        && (!server.state().isMaster() || server.state().tls().used() == tls);
+  }
+
+  /** Returns the protocol of the Sentinels that are Units of their own. */
+  public SentinelProtocol sentinelProtocol() {
+    return SentinelProtocol.of(this);
+  }
+
+  /** Returns the address at which replicas and Sentinels reach a server with or without TLS. */
+  public Address address(Member server, boolean tls) {
+    return tls
+        ? new Address(server.at().host(), server.announceTlsPort().orElseGet(() -> tlsPort(server)))
+        : server.at();
+  }
+
+  /** The units of a set have the same ports, so any server can stand in for an unreachable one. */
+  private int tlsPort(Member server) {
+    return Stream.concat(known(server.name()).stream(), where(_ -> true).stream())
+        .map(one -> one.state().tls().port())
+        .filter(port -> port > 0)
+        .findFirst()
+        .orElse(RedisEngine.TLS.number());
+  }
+
+  /** Whether the address leads to the server's TLS port. */
+  public boolean isTlsAddress(Address address, Member server) {
+    return address.equals(address(server, /* tls= */ true))
+        || address.isEndpointOf(server, tlsPort(server));
   }
 
   /** Whether Sentinels that UPM configures are responsible for failover. */
@@ -99,13 +132,13 @@ public final class RedisSituation
   }
 
   /**
-   * Maps a server's own address to its address in the spec. A newly started server announces its
-   * own address until UPM changes that, so Sentinels may know it by either.
+   * Maps a server's own address and its TLS address to its address in the spec. A newly started
+   * server announces its own address until UPM changes that, so Sentinels may know it by either.
    */
-  Address canonicalAddress(Address address) {
+  public Address canonicalAddress(Address address) {
     return standaloneSentinels || !observation.removedSentinels().isEmpty()
         ? members().stream()
-            .filter(address::isEndpointOf)
+            .filter(one -> address.isEndpointOf(one, one.port()) || isTlsAddress(address, one))
             .map(Member::at)
             .findFirst()
             .orElse(address)
@@ -156,25 +189,34 @@ public final class RedisSituation
 
   /** Whether the replica replicates from the source, on its plain port or its TLS port. */
   public boolean replicatesFrom(ReachableServer replica, Member source) {
-    Optional<Address> upstream = replica.state().upstream().map(this::canonicalAddress);
+    Optional<Address> upstream = replica.state().upstream();
     if (!replica.state().tls().used()) {
-      return upstream.filter(source.at()::equals).isPresent();
+      return upstream
+          .filter(address -> !isTlsAddress(address, source) || address.equals(source.at()))
+          .map(this::canonicalAddress)
+          .filter(source.at()::equals)
+          .isPresent();
+    }
+    if (standaloneSentinels && upstream.filter(one -> isTlsAddress(one, source)).isPresent()) {
+      return true;
     }
     return upstream.filter(address -> address.host().equals(source.at().host())).isPresent()
         && known(source.name())
-            .map(one -> new Address(source.at().host(), one.state().tls().port()))
+            .map(one -> address(source, /* tls= */ true))
             .map(address -> upstream.filter(address::equals).isPresent())
             .orElse(true);
   }
 
   /**
-   * Whether the replica should replicate over TLS. Unless the source requires that, it doesn't with
-   * Sentinels or an announced port, because those lead to the plain port.
+   * Whether the replica should replicate over TLS. Unless the source requires that, it follows the
+   * Sentinels, which give replicas the port that they use themselves.
    */
   public boolean shouldUseTls(ReachableServer replica, ReachableServer source) {
     return source.state().tls().required()
-        || (!hasManagedSentinels()
-            && source.member().at().port() == source.member().port()
+        || sentinelProtocol() == SentinelProtocol.TLS
+        || (spec.monitor().isEmpty()
+            && sentinelProtocol() == SentinelProtocol.UNDECIDED
+            && source.member().announcesTls()
             && source.state().tls().port() > 0
             && replica.state().tls().port() > 0
             && canVerify(replica, source));
@@ -184,7 +226,7 @@ public final class RedisSituation
    * Each UnitSet has its own CA by default, so a replica may not trust the source of another set. A
    * working plain link stays while an agent's report is missing.
    */
-  private static boolean canVerify(ReachableServer replica, ReachableServer source) {
+  public static boolean canVerify(ReachableServer replica, ReachableServer source) {
     RedisServerState.Tls own = replica.state().tls();
     Set<String> others = source.state().tls().authorities();
     if (!own.authorities().isEmpty() && !others.isEmpty()) {
@@ -294,6 +336,9 @@ public final class RedisSituation
 
     /** Prefix of the name of a Sentinel Unit that UPM may have configured. */
     private static final String SENTINEL = "sentinel.";
+
+    /** Present while the Sentinel Units, and so the servers, use TLS. */
+    private static final String SENTINEL_TLS = "sentinelTls";
 
     private static final String LEAVING = "leaving";
     private static final String LEFT = "left";
@@ -438,6 +483,14 @@ public final class RedisSituation
           .map(name -> name.substring(SENTINEL.length()))
           .sorted()
           .toList();
+    }
+
+    public boolean sentinelsUseTls() {
+      return values().containsKey(SENTINEL_TLS);
+    }
+
+    public Facts withSentinelTls(boolean used) {
+      return used ? with(SENTINEL_TLS, "true") : without(SENTINEL_TLS);
     }
 
     boolean hasSentinel(String unit) {

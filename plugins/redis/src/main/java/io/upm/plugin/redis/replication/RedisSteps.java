@@ -110,8 +110,9 @@ public final class RedisSteps {
   }
 
   public static Step replicate(
-      ReachableServer replica, ReachableServer source, boolean encrypted, String reason) {
-    int port = encrypted ? source.state().tls().port() : source.member().at().port();
+      ReachableServer replica, ReachableServer source, RedisSituation situation, String reason) {
+    boolean encrypted = situation.shouldUseTls(replica, source);
+    int port = situation.address(source.member(), encrypted).port();
     boolean mayHaveWriters =
         replica.state().isMaster()
             || replica.state().isDetached()
@@ -156,7 +157,7 @@ public final class RedisSteps {
    * @param sentinels the names of their nodes
    */
   public static Step configureSentinels(
-      List<String> sentinels, ReachableServer source, int quorum, String reason) {
+      List<String> sentinels, Address source, int quorum, String reason) {
     return new Step(
         CONFIGURE_SENTINELS,
         sentinels.getFirst(),
@@ -164,12 +165,9 @@ public final class RedisSteps {
             REPLICAS,
             String.join(",", sentinels),
             HOST,
-            source.member().at().host(),
+            source.host(),
             PORT,
-            String.valueOf(
-                source.state().tls().required()
-                    ? source.state().tls().port()
-                    : source.member().at().port()),
+            String.valueOf(source.port()),
             QUORUM,
             String.valueOf(quorum)),
         reason);
@@ -187,10 +185,14 @@ public final class RedisSteps {
     return new Step(RELEASE_SENTINEL, sentinel, Map.of(), reason);
   }
 
-  public static Step announce(ReachableServer server, String reason) {
-    Address at = server.member().at();
+  public static Step announce(
+      ReachableServer server, Address at, boolean encrypted, String reason) {
     return SERVER.step(
-        ANNOUNCE, server, Map.of(HOST, at.host(), PORT, String.valueOf(at.port())), reason);
+        ANNOUNCE,
+        server,
+        Map.of(
+            HOST, at.host(), PORT, String.valueOf(at.port()), ENCRYPTED, String.valueOf(encrypted)),
+        reason);
   }
 
   public static Step setPriority(ReachableServer server, int priority, String reason) {

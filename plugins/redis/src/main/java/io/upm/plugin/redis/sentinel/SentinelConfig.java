@@ -40,11 +40,6 @@ public final class SentinelConfig implements ConfigRenderer {
             "",
             "the name of the RedisReplication whose spec.sentinel lists these units")
         .require(name.matches(NAME), "spec.env." + SentinelEngine.MASTER, name, NAME_REQUIREMENT)
-        .require(
-            !RequiredTls.isOn(input.parameters(), PeerTls.PARAMETER),
-            "spec.parameters." + PeerTls.PARAMETER,
-            input.parameters().getOrDefault(PeerTls.PARAMETER, ""),
-            "off, because only the Sentinels of a Redis UnitSet in the mode sentinel can use TLS")
         .problems();
   }
 
@@ -53,10 +48,16 @@ public final class SentinelConfig implements ConfigRenderer {
     var values = new TreeMap<>(SentinelParameters.options(input.parameters()));
     String level = "loglevel";
     values.put(level, input.parameters().getOrDefault(level, "notice"));
-    if (input.parameters().containsKey(PeerTls.PARAMETER)) {
-      values.put(PeerTls.PARAMETER, "no");
+    boolean usesTls = RequiredTls.isOn(input.parameters(), PeerTls.PARAMETER);
+    if (usesTls) {
+      values.put(PeerTls.PARAMETER, "yes");
     }
     var text = new StringBuilder();
+    // As a comment, declining TLS changes no setting, and so needs no restart.
+    if (!usesTls && input.parameters().containsKey(PeerTls.PARAMETER)) {
+      text.append(
+          "# %s is %s\n".formatted(PeerTls.PARAMETER, input.parameters().get(PeerTls.PARAMETER)));
+    }
     values.forEach((name, value) -> text.append(name).append(' ').append(value).append('\n'));
     return List.of(
         new ConfigFile(RedisDataLayout.FILE, text.toString(), false),

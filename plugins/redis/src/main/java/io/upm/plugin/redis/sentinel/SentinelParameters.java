@@ -2,7 +2,6 @@ package io.upm.plugin.redis.sentinel;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.NormalValues;
-import io.upm.plugin.redis.config.PeerTls;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -18,10 +17,9 @@ public final class SentinelParameters {
 
   private SentinelParameters() {}
 
-  /** Whether a parameter is for {@code SENTINEL SET}. Only the agent reads {@code peer_tls}. */
+  /** Whether a parameter is for {@code SENTINEL SET}. */
   static boolean isOption(String name) {
-    return !name.equals(PeerTls.PARAMETER)
-        && ALL.find(name).filter(parameter -> parameter.impact() == Impact.DYNAMIC).isPresent();
+    return ALL.find(name).filter(parameter -> parameter.impact() == Impact.DYNAMIC).isPresent();
   }
 
   /** All options for {@code SENTINEL SET}, in the form that a Sentinel reports them. */

@@ -6,9 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisImages;
 import io.upm.spi.Password;
-import io.upm.spi.config.Impact;
 import io.upm.spi.instance.Accounts;
-import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.testkit.DataSafety;
@@ -74,7 +72,6 @@ final class SentinelIT {
         awaitAcquainted(sentinels);
         assertThat(sentinels.getLast().sentinel("SENTINEL", "MASTER", "db"))
             .contains("down-after-milliseconds, 2500");
-        warnsOfMissingTlsUntilItIsAccepted(sentinels.getLast());
 
         replace(loop, sentinels);
         keepsAnnouncement(loop, units.getLast());
@@ -95,17 +92,6 @@ final class SentinelIT {
     } finally {
       Stream.concat(sentinels.stream(), units.stream()).forEach(RedisUnit::close);
     }
-  }
-
-  private static void warnsOfMissingTlsUntilItIsAccepted(RedisUnit sentinel) {
-    String warning = Health.ADVICE + "peerTls";
-    assertThat(sentinel.probe().ready()).isTrue();
-    assertThat(sentinel.probe().facts().get(warning)).contains("unencrypted", "mode sentinel");
-
-    assertThat(sentinel.reconfigure(Map.of("peer_tls", "off")))
-        .allMatch(change -> change.impact() == Impact.DYNAMIC);
-
-    assertThat(sentinel.probe().facts()).doesNotContainKey(warning);
   }
 
   private static void awaitAcquainted(List<RedisUnit> sentinels) {

@@ -59,7 +59,7 @@ public final class RedisModel {
     return new RedisReplicationSpec(
         new SecretRef("secret", "admin"),
         Optional.empty(),
-        new Source(source, source, 6379, Optional.empty(), Optional.empty()),
+        new Source(source, source, 6379, Optional.empty(), Optional.empty(), Optional.empty()),
         servers.keySet().stream()
             .filter(name -> !name.equals(source))
             .map(name ->
@@ -67,6 +67,7 @@ public final class RedisModel {
                     name,
                     name,
                     6379,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     false,
@@ -92,6 +93,7 @@ public final class RedisModel {
                     one.port(),
                     one.announceHost(),
                     one.announcePort(),
+                    Optional.empty(),
                     one.name().equals(name),
                     false,
                     Optional.empty()))

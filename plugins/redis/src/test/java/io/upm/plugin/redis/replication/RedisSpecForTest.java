@@ -51,6 +51,7 @@ class RedisSpecForTest {
             6379,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             true,
             false,
             Optional.empty());

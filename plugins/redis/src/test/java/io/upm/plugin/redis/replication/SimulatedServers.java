@@ -100,7 +100,7 @@ final class SimulatedServers
     return new RedisReplicationSpec(
         new SecretRef("secret", "admin"),
         Optional.empty(),
-        new Source(wish, wish, port, Optional.empty(), Optional.empty()),
+        new Source(wish, wish, port, Optional.empty(), Optional.empty(), Optional.empty()),
         servers.keySet().stream()
             .filter(name -> !name.equals(wish))
             .map(name ->
@@ -108,6 +108,7 @@ final class SimulatedServers
                     name,
                     name,
                     port,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     isolated.contains(name),

@@ -25,15 +25,13 @@ class SentinelConfigTest {
   }
 
   @Test
-  void peerTlsCanOnlyBeOff() {
+  void peerTlsIsRenderedOnlyIfItIsOn() {
     var instance =
         RedisInstances.anInstance().settings(Map.of("REDIS_REPLICATION_NAME", "db")).build();
     var config = new SentinelConfig();
 
-    assertThat(config.check(new ConfigInput(instance, Map.of("peer_tls", "off")))).isEmpty();
-    assertThat(config.check(new ConfigInput(instance, Map.of("peer_tls", "ON"))))
-        .extracting(Problem::field)
-        .containsExactly("spec.parameters.peer_tls");
+    assertThat(config.render(new ConfigInput(instance, Map.of("peer_tls", "ON"))))
+        .anyMatch(file -> file.content().contains("peer_tls yes"));
     assertThat(config.render(new ConfigInput(instance, Map.of())))
         .as("the files of an existing set don't change")
         .noneMatch(file -> file.content().contains("peer_tls"));

@@ -31,6 +31,7 @@ public final class ManagedSentinels {
 
   private final RedisSituation situation;
   private final StandaloneSentinels standalone;
+  private final SentinelTls tls;
   private final Sentinels sentinels;
   private final SentinelVerdict verdict;
   private final RedisDecide common;
@@ -38,6 +39,7 @@ public final class ManagedSentinels {
   private ManagedSentinels(RedisSituation situation) {
     this.situation = situation;
     this.standalone = new StandaloneSentinels(situation);
+    this.tls = new SentinelTls(situation);
     this.sentinels = situation.sentinels();
     this.verdict = new SentinelVerdict(situation, sentinels);
     this.common = new RedisDecide(situation);
@@ -174,14 +176,16 @@ public final class ManagedSentinels {
             () -> verdict.recordAgreement(source),
             () -> verdict.releaseOutdatedSentinel(source),
             () -> common.recordReplicationId(source),
+            tls::recordProtocol,
+            tls::releaseOtherProtocol,
+            () -> tls.switchReplica(source),
             standalone::announceAddress,
             () -> attachReplicas(source),
             reattachDelay::redirectClients,
-            () -> standalone.disableReplicationTls(source),
             () -> common.reconcileRequiredAcks(source),
             () -> new InSyncReplicas(situation, source).admit(),
             reattachDelay::next,
-            () -> standalone.awaitPlainPort(source),
+            () -> tls.awaitMatchingServers(source),
             standalone::registerSentinels,
             () -> configureSentinels(source),
             () -> resetStaleSentinel(source),
@@ -230,15 +234,21 @@ public final class ManagedSentinels {
                 RedisSteps.replicate(
                     one,
                     source,
-                    situation.shouldUseTls(one, source),
+                    situation,
                     "%s must replicate from %s".formatted(one.name(), source.name()))));
   }
 
   private Optional<Decision> configureSentinels(ReachableServer source) {
     int quorum = sentinels.quorum();
     List<String> due =
-        sentinels.where(
-            one -> one.source().isEmpty() || one.quorum() != quorum || !one.hasOptions());
+        sentinels.where(one ->
+            tls.hasServersProtocol(one)
+                && (one.source().isEmpty() || one.quorum() != quorum || !one.hasOptions()));
+    Address at =
+        situation.address(
+            source.member(),
+            source.state().tls().required()
+                || situation.sentinelProtocol() == SentinelProtocol.TLS);
     boolean tooEarly = !sentinels.anyMonitoring() && !standalone.unannouncedServers().isEmpty();
     return due.isEmpty() || tooEarly
         ? Optional.empty()
@@ -246,7 +256,7 @@ public final class ManagedSentinels {
             new Perform(
                 RedisSteps.configureSentinels(
                     due,
-                    source,
+                    at,
                     quorum,
                     "%s must be monitored by %d Sentinels"
                         .formatted(source.name(), sentinels.readings().size()))));

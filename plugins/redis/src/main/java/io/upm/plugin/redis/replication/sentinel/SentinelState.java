@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
  *     reconfigured
  * @param preferred the replicas that it would promote first
  * @param servers the addresses of the replicas that it knows
+ * @param usesTls whether it uses TLS, which it does for all its connections or for none
+ * @param authorities the digests of the CAs that it trusts, if its agent has reported them
  */
 public record SentinelState(
     Optional<Address> source,
@@ -33,7 +35,34 @@ public record SentinelState(
     int replicas,
     boolean failingOver,
     Set<Address> preferred,
-    List<Address> servers) {
+    List<Address> servers,
+    boolean usesTls,
+    Set<String> authorities) {
+  /** Creates the state of a Sentinel without TLS. */
+  public SentinelState(
+      Optional<Address> source,
+      long epoch,
+      int quorum,
+      boolean hasOptions,
+      int otherSentinels,
+      int replicas,
+      boolean failingOver,
+      Set<Address> preferred,
+      List<Address> servers) {
+    this(
+        source,
+        epoch,
+        quorum,
+        hasOptions,
+        otherSentinels,
+        replicas,
+        failingOver,
+        preferred,
+        servers,
+        /* usesTls= */ false,
+        Set.of());
+  }
+
   /** The {@code replica-priority} of a switchover target. Sentinels promote the lowest. */
   static final int PREFERRED = 1;
 
@@ -93,7 +122,25 @@ public record SentinelState(
         replicas,
         failingOver,
         preferred.stream().map(canonical).collect(Collectors.toSet()),
-        servers.stream().map(canonical).toList());
+        servers.stream().map(canonical).toList(),
+        usesTls,
+        authorities);
+  }
+
+  /** Returns the state of this Sentinel with TLS. */
+  public SentinelState withTls(Set<String> trusted) {
+    return new SentinelState(
+        source,
+        epoch,
+        quorum,
+        hasOptions,
+        otherSentinels,
+        replicas,
+        failingOver,
+        preferred,
+        servers,
+        /* usesTls= */ true,
+        trusted);
   }
 
   /**

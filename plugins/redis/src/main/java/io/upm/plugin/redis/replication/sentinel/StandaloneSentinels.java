@@ -103,7 +103,7 @@ public final class StandaloneSentinels {
    * removed from the spec.
    */
   Optional<Decision> registerSentinels() {
-    if (!situation.hasStandaloneSentinels()) {
+    if (situation.sentinelProtocol() == SentinelProtocol.UNDECIDED) {
       return Optional.empty();
     }
     Facts all = situation.facts();
@@ -127,12 +127,16 @@ public final class StandaloneSentinels {
         .filter(server -> !server.state().isLoading() && !server.state().syncing())
         .filter(server -> !server.state().isLinkUp() || allReplicasConnected())
         .findFirst()
-        .map(server ->
-            new Perform(
-                RedisSteps.announce(
-                    server,
-                    "%s must announce %s to the Sentinels"
-                        .formatted(server.name(), server.member().at()))));
+        .map(server -> {
+          boolean tls = situation.sentinelProtocol() == SentinelProtocol.TLS;
+          Address at = situation.address(server.member(), tls);
+          return new Perform(
+              RedisSteps.announce(
+                  server,
+                  at,
+                  tls,
+                  "%s must announce %s to the Sentinels".formatted(server.name(), at)));
+        });
   }
 
   /** The servers that Sentinels would discover under an address other than the spec's. */
@@ -140,40 +144,9 @@ public final class StandaloneSentinels {
     return situation.where(server -> server.belongs() && !situation.isAnnounced(server));
   }
 
-  private boolean allReplicasConnected() {
+  boolean allReplicasConnected() {
     return !situation.any(
         server -> server.belongs() && !server.state().isMaster() && !server.state().isLinkUp());
-  }
-
-  /**
-   * Sentinels know only a server's plain port, and would point a replica that uses TLS at that
-   * port.
-   */
-  Optional<Decision> disableReplicationTls(ReachableServer source) {
-    return situation
-        .first(server ->
-            !source.state().tls().required()
-                && server.state().tls().used()
-                && ((situation.replicatesFrom(server, source.member()) && allReplicasConnected())
-                    || server.state().upstream().equals(Optional.of(source.member().at()))))
-        .map(server ->
-            new Perform(
-                RedisSteps.replicate(
-                    server,
-                    source,
-                    false,
-                    "%s must replicate without TLS, because Sentinels use the plain port"
-                        .formatted(server.name()))));
-  }
-
-  /** Sentinels of their own UnitSet can't use TLS. */
-  Optional<Decision> awaitPlainPort(ReachableServer source) {
-    return situation.hasStandaloneSentinels() && source.state().tls().required()
-        ? Optional.of(
-            situation.waitFor(
-                "%s accepts the Sentinels, which connect without TLS".formatted(source.name()),
-                "remove require_tls and peer_tls from the servers' parameters; or remove spec.sentinel, and use the mode sentinel instead"))
-        : Optional.empty();
   }
 
   /** Reports problems that only the user can fix. */
@@ -225,6 +198,12 @@ public final class StandaloneSentinels {
     String unit = sentinel.getKey();
     Reading<SentinelState> reading = sentinel.getValue();
     Optional<Address> source = reading.value().flatMap(SentinelState::source);
+    if (situation.sentinelProtocol() != SentinelProtocol.UNDECIDED
+        && reading.value().filter(one -> !situation.sentinelProtocol().isUsedBy(one)).isPresent()) {
+      return Optional.of(
+          "Sentinel %s and the servers don't agree on TLS. Stop and start the Sentinels' UnitSet"
+              .formatted(unit));
+    }
     if (source.isEmpty()) {
       return Optional.of(
           reading.known()

@@ -260,6 +260,7 @@ class ManagedSentinelsTest {
             6379,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             true,
             false,
             Optional.empty());

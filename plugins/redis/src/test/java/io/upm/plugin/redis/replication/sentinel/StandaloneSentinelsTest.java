@@ -14,6 +14,7 @@ import io.upm.plugin.redis.replication.RedisReplicationSpec.Replica;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.SecretRef;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Source;
 import io.upm.plugin.redis.replication.RedisServerState;
+import io.upm.plugin.redis.replication.RedisSituation;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;
@@ -43,6 +44,8 @@ class StandaloneSentinelsTest {
   private List<String> named = UNITS;
   private String starts = "run-";
   private boolean isolated;
+  private RedisServerState.Tls tls = RedisServerState.Tls.NONE;
+  private boolean announcesTls;
   private Memory memory = Memory.EMPTY;
 
   private static Address at(int server) {
@@ -76,7 +79,7 @@ class StandaloneSentinelsTest {
             new RedisServerState.MinReplicas(1, FencingDelay.MAX_LAG),
             2,
             100,
-            RedisServerState.Tls.NONE);
+            tls);
     servers.put("db-" + number, Reading.of(state, NOW));
     announced.putIfAbsent("db-" + number, at(number));
   }
@@ -94,23 +97,43 @@ class StandaloneSentinelsTest {
         new SecretRef("secret", "default"),
         Optional.empty(),
         new Source(
-            "db-0", "db-0.db-headless-svc.shop", 6379, Optional.of(NODE), Optional.of(30_000)),
+            "db-0",
+            "db-0.db-headless-svc.shop",
+            6379,
+            Optional.of(NODE),
+            Optional.of(30_000),
+            tlsPort(0)),
         List.of(replica(1, false), replica(2, isolated)),
         new ClientServices("ClusterIP"),
         named,
         Optional.empty());
   }
 
-  private static Replica replica(int number, boolean out) {
+  private Replica replica(int number, boolean out) {
     return new Replica(
         "db-" + number,
         "db-%d.db-headless-svc.shop".formatted(number),
         6379,
         Optional.of(NODE),
         Optional.of(at(number).port()),
+        tlsPort(number),
         out,
         false,
         Optional.empty());
+  }
+
+  private Optional<Integer> tlsPort(int server) {
+    return Optional.of(tlsAt(server).port()).filter(_ -> announcesTls);
+  }
+
+  private static Address tlsAt(int server) {
+    return new Address(NODE, 31_000 + server);
+  }
+
+  /** Gives a server a certificate of the CA "ca". */
+  private void certified(int number, Optional<Address> upstream, boolean usesTls) {
+    tls = new RedisServerState.Tls(6380, true, usesTls, false, Set.of("ca"));
+    server(number, upstream, 0);
   }
 
   private RedisObservation seen() {
@@ -325,5 +348,61 @@ class StandaloneSentinelsTest {
     assertThat(manager.specFor(two, Optional.of(spec()), memory).orElseThrow().replica())
         .extracting(Replica::name)
         .containsExactly("db-1");
+  }
+
+  @Test
+  void serversSwitchToTlsOneAtATimeOnceTheSentinelsCanVerifyThem() {
+    all(IDLE.withTls(Set.of("own")));
+    assertThat(next()).startsWith("db-0 has a certificate");
+    certified(0, Optional.empty(), false);
+    certified(1, Optional.of(at(0)), false);
+    certified(2, Optional.of(at(0)), false);
+    assertThat(next()).startsWith("db-0 has an announceTlsPort");
+    announcesTls = true;
+    assertThat(next()).startsWith("Sentinel s-0 trusts the CA of db-0");
+
+    all(IDLE.withTls(Set.of("own", "ca")));
+    for (int replica : List.of(1, 2)) {
+      assertThat(next()).isEqualTo("follow db-" + replica);
+      certified(replica, Optional.of(tlsAt(0)), true);
+    }
+    for (int server = 0; server < 3; server++) {
+      assertThat(next()).isEqualTo("announce db-" + server);
+      announced.put("db-" + server, tlsAt(server));
+      certified(0, Optional.empty(), true);
+    }
+
+    assertThat(((Decision.Perform) settle()).step().arguments())
+        .containsEntry("sourcePort", "31000");
+    all(watching(tlsAt(0), 0).withTls(Set.of("own", "ca")));
+    assertThat(next()).isEqualTo("nothing");
+    assertThat(manager.report(spec(), seen(), memory).ready()).isTrue();
+  }
+
+  @Test
+  void aSentinelWithTheOtherProtocolMonitorsNothing() {
+    sentinels.put("s-2", Reading.of(watching(at(0), 0).withTls(Set.of()), NOW));
+    assertThat(next()).isEqualTo("dismiss-sentinel s-2");
+
+    sentinels.put("s-2", Reading.of(IDLE.withTls(Set.of()), NOW));
+
+    assertThat(next()).contains("s-2 and the servers don't agree on TLS");
+  }
+
+  @Test
+  void replicationStaysEncryptedWhileNewSentinelsStart() {
+    memory =
+        new RedisSituation.Facts(memory)
+            .withoutSentinel("s-0")
+            .withoutSentinel("s-1")
+            .withoutSentinel("s-2")
+            .memory();
+    announcesTls = true;
+    certified(0, Optional.empty(), false);
+    certified(1, Optional.of(tlsAt(0)), true);
+    certified(2, Optional.of(tlsAt(0)), true);
+    UNITS.forEach(unit -> sentinels.put(unit, Reading.unknown(NOW, "it is starting")));
+
+    assertThat(settle()).isNotInstanceOf(Decision.Perform.class);
   }
 }
