@@ -203,19 +203,21 @@ public final class Redaction {
    */
   public static JsonNode inParameters(JsonNode object) {
     JsonNode copy = object.deepCopy();
-    for (JsonNode parameters : copy.findValues("parameters")) {
-      for (Map.Entry<String, JsonNode> parameter : parameters.properties()) {
-        if (parameter.getValue().isTextual()) {
-          parameter.setValue(TextNode.valueOf(inValue(parameter.getValue().textValue())));
-        }
+    copy.findValues("parameters").forEach(Redaction::maskParameters);
+    return copy;
+  }
+
+  private static void maskParameters(JsonNode parameters) {
+    for (Map.Entry<String, JsonNode> parameter : parameters.properties()) {
+      if (parameter.getValue().isTextual()) {
+        parameter.setValue(TextNode.valueOf(inValue(parameter.getValue().textValue())));
       }
     }
-    return copy;
   }
 
   /** Masks the secrets within the value of a parameter. */
   public static String inValue(String value) {
-    return new Redaction(List.of()).text(value);
+    return new Redaction(List.of()).text(ScriptValues.mask(value));
   }
 
   private static void mask(JsonNode data) {
@@ -239,6 +241,7 @@ public final class Redaction {
   }
 
   private JsonNode redactFields(ObjectNode fields) {
+    maskParameters(fields.path("parameters"));
     boolean secretVariable =
         fields.path("value").isTextual()
             && SECRET_FIELD_NAME.matcher(fields.path("name").asText()).matches();

@@ -214,11 +214,11 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
             .map(UnitSetStatus::primary)
             .filter(set::hasUnit)
             .orElse(Names.unit(set.name(), 0));
-    var redaction = new Redaction(List.of());
+    
     var values = new HashMap<String, String>();
     ActivityRoutes.runningParameters(set, unit)
         .forEachEntry(
-            (name, value) -> values.put(parameterKey(name), redaction.text(value.asText())));
+            (name, value) -> values.put(parameterKey(name), Redaction.inValue(value.asText())));
     return values;
   }
 }
