@@ -25,7 +25,19 @@ enum MessageSyntax implements TextSyntax {
         | (?=\\b(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|CALL|SET|CREATE|ALTER)\\s)
         | (?<=^|:\\s)(?=(?i:select|insert|update|delete|replace|call|set|create|alter|with)\\s) )
       # Dumps of records and memory, and errors that a stored program has signalled.
-      | \\bargv\\[\\d++]:\\s | ;\\shex\\s | \\)\\s->\\s | ^(?:RAX|X18): | :\\s164[234],\\s | \\bEvent\\sScheduler:\\s\\[[^]]*+]\\[[^]]*+]\\s
+      | \\bargv\\[\\d++]:\\s | ;\\shex\\s | \\)\\s->\\s | ^(?:RAX|X18): | :\\s164[234],\\s
+      # An event can signal any text too, so only what begins like the server's own errors is shown.
+      | \\bEvent\\sScheduler:\\s\\[[^]]*+]\\[[^]]*+]\\s
+        (?! (?:Table|Column|Field|Duplicate\\sentry|Unknown\\s(?:column|table|database|system\\svariable)
+              |(?:Data\\s(?:too\\slong|truncated)|Out\\sof\\srange\\svalue)\\sfor\\scolumn|Check\\sconstraint|The\\stable
+              |(?:Incorrect|Truncated\\sincorrect)\\s\\w++\\svalue:|(?:Access|\\w++\\scommand)\\sdenied\\s(?:for|to)\\suser)\\s'
+          | (?:PROCEDURE|FUNCTION)\\s[\\w.]++\\sdoes\\snot\\sexist$ | Division\\sby\\s0$ | event\\sexecution\\sfailed\\.$
+          | Deadlock\\sfound\\swhen\\s | Lock\\swait\\stimeout\\sexceeded; | Query\\sexecution\\swas\\sinterrupted
+          | Cannot\\s(?:add\\sor\\supdate\\sa\\schild|delete\\sor\\supdate\\sa\\sparent)\\srow:
+          | (?:Subquery\\sreturns|Result\\sconsisted\\sof)\\smore\\sthan\\s(?:1|one)\\srow$
+          | Column\\scount\\sdoesn't\\smatch\\s | The\\suser\\sspecified\\sas\\sa\\sdefiner\\s
+          | The\\s\\w++\\sserver\\sis\\srunning\\swith\\sthe\\s | You\\shave\\san\\serror\\sin\\syour\\sSQL\\ssyntax;
+          | Access\\sdenied;\\syou\\sneed\\s )
       | \\b(?:requirepass|masterauth|primaryauth)\\s | (?=["'`{])
       """),
 

@@ -45,6 +45,20 @@ class LogLiteralsTest {
   }
 
   @Test
+  void aFailedMysqlEventKeepsItsCause() {
+    assertMasked(
+        "2026-11-22T20:15:04.120000Z 9 [ERROR] [MY-010045] [Server] Event Scheduler: [app@%][shop.purge] ",
+        """
+        @Table 'shop.gone' doesn't exist
+        @Duplicate entry «'4711' for key 'cards.PRIMARY'»
+        @Data too long for column 'number' at row 1
+        @Lock wait timeout exceeded; try restarting transaction
+        @PROCEDURE shop.clean does not exist
+        @«Table 4711 is taken»
+        """);
+  }
+
+  @Test
   void postgresMessagesWithoutAValueAreShown() {
     assertMasked(
         SESSION,
