@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql;
 
+import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
 import java.util.Map;
@@ -25,8 +26,19 @@ final class PostgresConnection {
             ConnectionProfile.URI,
             uri,
             ConnectionProfile.JDBC_URL,
-            "jdbc:" + uri),
+            "jdbc:" + uri + (bindsChannel(request) ? "&channelBinding=require" : "")),
         /* requiresLogin= */ true,
         request.isEnabled("require_tls"));
+  }
+
+  /**
+   * With channel binding, the server proves that it knows the password and that it is the end of
+   * the TLS connection, so a client needs no CA. It works only with SCRAM, which the user's own
+   * rules may replace. The URI can't have it, because some drivers send it on as a setting.
+   */
+  private static boolean bindsChannel(ConnectionRequest request) {
+    return request.hasCertificate()
+        && request.isEnabled("require_tls")
+        && request.parameters().getOrDefault(PostgresParameters.HOST_RULES, "").isBlank();
   }
 }

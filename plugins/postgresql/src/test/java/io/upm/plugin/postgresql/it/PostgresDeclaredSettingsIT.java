@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.activity.AffectedClients.Client;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresPlugin;
 import io.upm.plugin.postgresql.activity.PostgresPlainClients;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -13,6 +14,7 @@ import io.upm.plugin.postgresql.client.Unlogged;
 import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.spi.PluginException;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
@@ -177,6 +179,22 @@ class PostgresDeclaredSettingsIT {
       unit.applyParameters();
       await().until(() -> login(unit, "user=other sslmode=require").succeeded());
       assertThat(login(unit, "user=other sslmode=disable").output()).contains("rejects connection");
+
+      unit.parameters().remove("pg_hba");
+      unit.applyParameters();
+      var request =
+          new ConnectionRequest(
+              unit.box().address(),
+              Map.of(PostgresEngine.PORT.name(), unit.box().port()),
+              "",
+              Map.of("require_tls", "on"),
+              /* hasCertificate= */ true,
+              "other",
+              "");
+      String published =
+          new PostgresPlugin().connectionProfile(request).orElseThrow().entries().get("jdbc-url");
+      assertThat(published).contains("channelBinding=require");
+      new Driver().connect(published + "&user=other&password=app", new Properties()).close();
     }
   }
 
