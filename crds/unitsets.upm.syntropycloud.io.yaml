@@ -3248,6 +3248,27 @@ spec:
               inUpdate:
                 description: "Units that are being updated, separated by commas, or \"false\" if there are none."
                 type: string
+              lackingDefaults:
+                description: The defaults that the conditions UnsafeDefaults and OutdatedDefaults name.
+                items:
+                  properties:
+                    adopted:
+                      description: "Whether the set has adopted it, and it has yet to take effect."
+                      type: boolean
+                    message:
+                      description: "The risk, and what the default changes."
+                      type: string
+                    name:
+                      description: "Name of the default, as in the annotation upm.io/adopt-defaults."
+                      type: string
+                    takesEffectWith:
+                      description: "What makes it take effect: Adoption, Restart or StopAndStart."
+                      type: string
+                    unsafe:
+                      description: "Whether it prevents a wrong result, a loss or a leak."
+                      type: boolean
+                  type: object
+                type: array
               observedGeneration:
                 description: Generation of the spec that this status describes.
                 type: integer

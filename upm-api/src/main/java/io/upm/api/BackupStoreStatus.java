@@ -23,16 +23,13 @@ public record BackupStoreStatus(
   public static final String AUTHENTICATED = "Authenticated";
   public static final String KEY_SAVED = "KeySaved";
 
-  /** The reason why backups lack a protection that no spec has declined. */
-  public static final String NOT_CHOSEN = "NotChosen";
-
   public BackupStoreStatus {
     conditions = Lists.copy(conditions);
   }
 
   /** Returns the conditions that ask the user to state a choice in the spec. */
   public List<Condition> openChoices() {
-    return conditions.stream().filter(one -> NOT_CHOSEN.equals(one.getReason())).toList();
+    return conditions.stream().filter(one -> Reasons.NOT_CHOSEN.equals(one.getReason())).toList();
   }
 
   /** Returns the messages of those of these conditions that are false, in the given order. */

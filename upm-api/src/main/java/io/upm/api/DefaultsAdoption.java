@@ -40,10 +40,11 @@ public final class DefaultsAdoption {
     return namesIn(set, ConditionTypes.UNSAFE_DEFAULTS);
   }
 
-  /** Returns the names of all defaults that the set lacks. The result ignores case. */
+  /** Returns the names of the defaults that the set has yet to adopt. The result ignores case. */
   public static SortedSet<String> lacking(UnitSet set) {
     SortedSet<String> names = outdated(set);
     names.addAll(unsafe(set));
+    names.removeAll(pending(set));
     return names;
   }
 
@@ -67,6 +68,18 @@ public final class DefaultsAdoption {
   public static SortedSet<String> adoptable(UnitSet set) {
     SortedSet<String> names = lacking(set);
     names.addAll(optional(set));
+    return names;
+  }
+
+  /** Returns the lacking defaults with their details. */
+  public static List<LackingDefault> rows(UnitSet set) {
+    return set.getStatus() == null ? List.of() : set.getStatus().lackingDefaults();
+  }
+
+  /** Returns the names of the adopted defaults that are not in effect. The result ignores case. */
+  public static SortedSet<String> pending(UnitSet set) {
+    SortedSet<String> names = parse("");
+    rows(set).stream().filter(LackingDefault::adopted).forEach(row -> names.add(row.name()));
     return names;
   }
 

@@ -41,8 +41,8 @@ public final class Reasons {
   /** {@link ConditionTypes#AGENT_CONNECTED}: the Pod's node says that it can't get the image. */
   public static final String IMAGE_UNAVAILABLE = "ImageUnavailable";
 
-  /** The unsafe default that a restart ends, and that no annotation adopts. */
-  public static final String PRIVATE_LOGS = "PrivateLogs";
+  /** An object lacks a protection that its spec has not declined. Waiting doesn't change that. */
+  public static final String NOT_CHOSEN = "NotChosen";
 
   private Reasons() {}
 

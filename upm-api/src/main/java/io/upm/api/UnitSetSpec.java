@@ -306,4 +306,9 @@ public record UnitSetSpec(
         .filter(value -> value != null && !value.isEmpty())
         .findFirst();
   }
+
+  /** Whether the set is the proxy of another. */
+  public boolean hasBackend() {
+    return topology != null && topology.backend() != null;
+  }
 }

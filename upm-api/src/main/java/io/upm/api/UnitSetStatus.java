@@ -59,6 +59,9 @@ public record UnitSetStatus(
             "The last check that the annotation upm.io/check-upgrade has requested.")
         @Nullable UpgradeStatus upgradeCheck,
     @JsonPropertyDescription(
+            "The defaults that the conditions UnsafeDefaults and OutdatedDefaults name.")
+        List<LackingDefault> lackingDefaults,
+    @JsonPropertyDescription(
             "Ready: all units and their topology are ready. Progressing: changes are"
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"
@@ -83,12 +86,18 @@ public record UnitSetStatus(
 
   public UnitSetStatus {
     dataClaims = Lists.copy(dataClaims);
+    lackingDefaults = Lists.copy(lackingDefaults);
     conditions = Lists.copy(conditions);
   }
 
   /** Returns a copy with another connection Secret. */
   public UnitSetStatus withBinding(@Nullable BindingStatus other) {
-    return with(other, upgrade, upgradeCheck, conditions);
+    return with(other, upgrade, upgradeCheck, lackingDefaults, conditions);
+  }
+
+  /** Returns a copy that lists these defaults. */
+  public UnitSetStatus withLackingDefaults(List<LackingDefault> rows) {
+    return with(binding, upgrade, upgradeCheck, rows, conditions);
   }
 
   /** Returns a copy in which this condition replaces the one of its type. */
@@ -97,6 +106,7 @@ public record UnitSetStatus(
         binding,
         upgrade,
         upgradeCheck,
+        lackingDefaults,
         Stream.concat(
                 conditions.stream().filter(one -> !one.getType().equals(next.getType())),
                 Stream.of(next))
@@ -106,13 +116,14 @@ public record UnitSetStatus(
   /** Returns a copy with other states of the spec's upgrade and of the requested check. */
   public UnitSetStatus withUpgrade(
       @Nullable UpgradeStatus ofSpec, @Nullable UpgradeStatus requested) {
-    return with(binding, ofSpec, requested, conditions);
+    return with(binding, ofSpec, requested, lackingDefaults, conditions);
   }
 
   private UnitSetStatus with(
       @Nullable BindingStatus otherBinding,
       @Nullable UpgradeStatus otherUpgrade,
       @Nullable UpgradeStatus otherCheck,
+      List<LackingDefault> rows,
       List<Condition> otherConditions) {
     return new UnitSetStatus(
         observedGeneration,
@@ -134,6 +145,7 @@ public record UnitSetStatus(
         dataClaims,
         otherUpgrade,
         otherCheck,
+        rows,
         otherConditions);
   }
 }

@@ -124,6 +124,18 @@ class AdoptDefaultsIT extends WithControllers {
   }
 
   @Test
+  void aDefaultThatNeedsAnOutageSaysSoBeforeItsAdoption() {
+    create("db");
+    upgradePlugin(SAFE_LINKS.afterStopAndStart());
+
+    assertThat(upm("adopt-defaults", "db", "--yes", "--timeout", "1m").expect(0).out())
+        .contains("only after upm stop and upm start")
+        .doesNotContain("upm restart");
+
+    assertThat(hasLinks("db")).isTrue();
+  }
+
+  @Test
   void aSelectorChoosesTheSetsOfAllNamespaces() {
     String label = "run=" + cluster.namespace();
     create("a", "metadata/labels={run: %s}".formatted(cluster.namespace()));

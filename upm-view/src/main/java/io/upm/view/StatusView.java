@@ -1,9 +1,9 @@
 package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.ProxySpec;
+import io.upm.api.Reasons;
 import io.upm.view.catalog.RecoveryWindow;
 import java.time.Instant;
 import java.util.List;
@@ -116,7 +116,7 @@ public record StatusView(
 
   /**
    * @param address the address inside the cluster, such as {@code 10.0.0.1:3306}, followed by the
-   *     node port and external address if there are any
+   *     node port, the TLS port and the external address if there are any
    * @param dnsAddress the same with the DNS name instead of the cluster IP
    * @param unit the unit of a per-unit Service; otherwise empty
    * @param endpoints the names of its current ready endpoints
@@ -311,6 +311,6 @@ public record StatusView(
         && concerns.stream()
             .allMatch(one ->
                 one.condition().equals(ConditionTypes.HEALTHY + "=False")
-                    || one.reason().equals(BackupStoreStatus.NOT_CHOSEN));
+                    || one.reason().equals(Reasons.NOT_CHOSEN));
   }
 }

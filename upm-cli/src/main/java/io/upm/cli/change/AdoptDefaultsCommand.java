@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
-import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
@@ -15,6 +14,7 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Printable;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.ViewException;
+import io.upm.view.advice.PendingDefaults;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.planner.DefaultsPlanner;
 import io.upm.view.planner.NamespaceReader;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt-defaults",
     description = {
-      "Gives older UnitSets and their proxies the defaults of new ones. It shows what changes and which connected clients are affected, asks, and waits until that is in effect. It says so if a parameter needs a restart."
+      "Gives older UnitSets and their proxies the defaults of new ones. It shows what changes and which connected clients are affected, asks, and waits until that is in effect. It says so if a default needs a restart or an outage."
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -97,7 +97,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
                 ? "None of the %d selected UnitSets has a default to adopt."
                     .formatted(databases.size())
                 : first + " has no default to adopt.");
-        printPendingRestarts(databases);
+        printPendingSteps(databases, List.of());
         return ExitCodes.OK;
       }
       Map<DatabaseAdoption, OperationPlan> plans = review(adoptions);
@@ -106,7 +106,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
         confirmation.requireYes("Go ahead?");
         exitCode = carryOut(plans);
       }
-      printPendingRestarts(databases);
+      printPendingSteps(databases, dryRun ? List.of() : adoptions);
       return exitCode;
     }
   }
@@ -115,26 +115,16 @@ public final class AdoptDefaultsCommand extends BaseCommand {
    * A restart is the user's decision. The sets are read again, because an adoption may have
    * replaced their Pods.
    */
-  private void printPendingRestarts(List<DefaultsPlanner> databases) {
+  private void printPendingSteps(List<DefaultsPlanner> databases, List<DatabaseAdoption> done) {
     for (DefaultsPlanner planner : databases) {
+      boolean changed = done.stream().map(DatabaseAdoption::planner).anyMatch(planner::equals);
       planner.sets().stream()
-          .filter(AdoptDefaultsCommand::lacksPrivateLogs)
-          .map(set -> set.getMetadata().getName())
-          .filter(name ->
-              planner
-                  .cluster()
-                  .find(UnitSet.class, name)
-                  .filter(AdoptDefaultsCommand::lacksPrivateLogs)
-                  .isPresent())
-          .forEach(name ->
-              print(
-                  "%1$s needs a restart for %2$s, which hides passwords and values in its log. Run: upm restart %1$s -n %3$s"
-                      .formatted(name, Reasons.PRIVATE_LOGS, planner.cluster().namespace())));
+          .filter(set -> changed || !DefaultsAdoption.pending(set).isEmpty())
+          .flatMap(
+              set -> planner.cluster().find(UnitSet.class, set.getMetadata().getName()).stream())
+          .flatMap(set -> new PendingDefaults(set).advice().stream())
+          .forEach(this::print);
     }
-  }
-
-  private static boolean lacksPrivateLogs(UnitSet set) {
-    return DefaultsAdoption.unsafe(set).contains(Reasons.PRIVATE_LOGS);
   }
 
   private boolean selectsMany() {
@@ -176,7 +166,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
     for (DefaultsPlanner planner : all) {
       Set<String> names = selected.isEmpty() ? planner.lacking() : planner.adoptable();
       names.removeIf(name -> !selected.isEmpty() && !selected.contains(name));
-      names.remove(Reasons.PRIVATE_LOGS);
+
       if (!names.isEmpty()) {
         adoptions.add(
             new DatabaseAdoption(planner, changeIn(client, planner.cluster().namespace()), names));
@@ -188,13 +178,14 @@ public final class AdoptDefaultsCommand extends BaseCommand {
   /** A name that is adopted already is no mistake, so that a script can be run again. */
   private static void requireKnown(Set<String> selected, List<DefaultsPlanner> all) {
     Set<String> lacking = DefaultsAdoption.parse("");
-    Set<String> adopted = DefaultsAdoption.parse(Reasons.PRIVATE_LOGS);
+    Set<String> adopted = DefaultsAdoption.parse("");
     for (DefaultsPlanner planner : all) {
       lacking.addAll(planner.adoptable());
       planner
           .sets()
           .forEach(set -> {
             adopted.addAll(DefaultsAdoption.requested(set));
+            adopted.addAll(DefaultsAdoption.pending(set));
             adopted.addAll(set.recordedDefaults().orElse(DefaultsStatus.NONE).safety());
           });
     }

@@ -1,16 +1,20 @@
 package io.upm.cli.change;
 
 import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.DefaultsAdoption;
-import io.upm.api.DefaultsStatus;
+import io.upm.api.LackingDefault;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
 import io.upm.cli.support.Printable;
 import io.upm.view.Snapshot;
-import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.planner.DefaultsPlanner;
 import io.upm.view.planner.OperationPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -29,15 +33,19 @@ record DatabaseAdoption(DefaultsPlanner planner, SetChange change, Set<String> n
       }
       lines.add(
           "%s/%s adopts:".formatted(set.getMetadata().getNamespace(), set.getMetadata().getName()));
-      List<String> unsafe = rows(set, ConditionTypes.UNSAFE_DEFAULTS).toList();
-      if (!unsafe.isEmpty()) {
-        ClientSurvey survey = ClientSurvey.of(planner.cluster().client(), set);
-        for (String row : unsafe) {
-          lines.add("  " + row);
-          survey.describe(nameIn(row)).forEach(line -> lines.add("    " + line));
-        }
+      List<LackingDefault> rows = selectedRows(set).filter(row -> !row.adopted()).toList();
+      Optional<ClientSurvey> survey =
+          rows.stream()
+              .filter(LackingDefault::unsafe)
+              .findAny()
+              .map(_ -> ClientSurvey.of(planner.cluster().client(), set));
+      for (LackingDefault row : rows) {
+        lines.add("  %s: %s".formatted(row.name(), row.message()));
+        survey
+            .filter(_ -> row.unsafe())
+            .ifPresent(
+                found -> found.describe(row.name()).forEach(line -> lines.add("    " + line)));
       }
-      rows(set, ConditionTypes.OUTDATED_DEFAULTS).forEach(row -> lines.add("  " + row));
       DefaultsAdoption.optional(set).stream()
           .filter(names::contains)
           .forEach(name ->
@@ -53,34 +61,43 @@ record DatabaseAdoption(DefaultsPlanner planner, SetChange change, Set<String> n
   /** An annotation changes no generation, so only the conditions show that it was seen. */
   void await() throws InterruptedException {
     for (UnitSet set : planner.sets()) {
-      if (DefaultsAdoption.adoptable(set).stream().anyMatch(names::contains)) {
-        change.awaitSetUnlessHeld(set.getMetadata().getName(), this::isAdopted);
+      String name = set.getMetadata().getName();
+      if (selectedRows(set).anyMatch(DatabaseAdoption::needsOutage)) {
+        change.awaitUnlessHeld(name, this::awaitsOnlyTheUser);
+      } else if (DefaultsAdoption.adoptable(set).stream().anyMatch(names::contains)) {
+        change.awaitSetUnlessHeld(name, this::isAdopted);
       }
     }
   }
 
+  private static boolean needsOutage(LackingDefault row) {
+    return LackingDefault.STOP_AND_START.equals(row.takesEffectWith());
+  }
+
+  /** Running units may refuse a default that needs an outage, which is no failure. */
+  private boolean awaitsOnlyTheUser(Snapshot snapshot) {
+    return isAdopted(snapshot)
+        && (snapshot.set().stream()
+                .flatMap(this::selectedRows)
+                .anyMatch(DatabaseAdoption::needsOutage)
+            || snapshot.units().stream().allMatch(DatabaseAdoption::hasAppliedItsSpec));
+  }
+
+  private static boolean hasAppliedItsSpec(Unit unit) {
+    UnitStatus status = unit.getStatus();
+    return status != null
+        && Objects.equals(status.observedGeneration(), unit.getMetadata().getGeneration())
+        && Conditions.isTrue(status.conditions(), ConditionTypes.CONFIG_APPLIED);
+  }
+
   /** The restart that a default may need is the user's decision. */
   private boolean isAdopted(Snapshot snapshot) {
-    boolean awaitsRestart = SetChangeProgress.restartNotice(snapshot).isPresent();
     return snapshot.set().stream()
-        .allMatch(set ->
-            DefaultsAdoption.adoptable(set).stream()
-                .filter(names::contains)
-                .allMatch(name ->
-                    awaitsRestart
-                        && set.recordedDefaults()
-                            .orElse(DefaultsStatus.NONE)
-                            .safety()
-                            .contains(name)));
+        .flatMap(set -> DefaultsAdoption.adoptable(set).stream())
+        .noneMatch(names::contains);
   }
 
-  private Stream<String> rows(UnitSet set, String type) {
-    return DefaultsAdoption.condition(set, type).stream()
-        .flatMap(condition -> condition.getMessage().lines())
-        .filter(row -> names.contains(nameIn(row)));
-  }
-
-  private static String nameIn(String row) {
-    return row.split(":", 2)[0];
+  private Stream<LackingDefault> selectedRows(UnitSet set) {
+    return DefaultsAdoption.rows(set).stream().filter(row -> names.contains(row.name()));
   }
 }

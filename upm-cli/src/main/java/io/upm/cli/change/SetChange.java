@@ -105,6 +105,13 @@ final class SetChange {
     }
   }
 
+  /** Waits for a condition, although the units may not apply the change while they run. */
+  void awaitUnlessHeld(String name, Predicate<Snapshot> isDone) throws InterruptedException {
+    if (shouldAwait(name)) {
+      await(name, isDone);
+    }
+  }
+
   /** Whether the user waits, and the set doesn't hold changes back. */
   private boolean shouldAwait(String name) {
     Snapshot now = new ClusterReader(client).read(namespace, name);

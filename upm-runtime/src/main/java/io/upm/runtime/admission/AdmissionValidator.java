@@ -10,7 +10,6 @@ import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupSpec;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
-import io.upm.api.DefaultsStatus;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
@@ -22,7 +21,6 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
-import io.upm.runtime.backup.SetBackupRules;
 import io.upm.runtime.call.CallRules;
 import io.upm.runtime.call.StoreCalls;
 import io.upm.runtime.engine.Engine;
@@ -32,20 +30,8 @@ import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.plugin.PluginRules;
 import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
-import io.upm.runtime.unit.MinimumMemory;
 import io.upm.runtime.unit.UnitRules;
-import io.upm.runtime.unitset.DefaultsTable;
-import io.upm.runtime.unitset.JoiningSet;
-import io.upm.runtime.unitset.OriginalSet;
-import io.upm.runtime.unitset.ProxyPlan;
-import io.upm.runtime.unitset.SafetyDefaults;
-import io.upm.runtime.unitset.SetDefaulting;
-import io.upm.runtime.unitset.SetValidation;
-import io.upm.runtime.validation.EndOfLife;
-import io.upm.runtime.validation.IgnoredSettings;
-import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.PodRules;
-import io.upm.runtime.validation.SetSubject;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.spi.Problem;
 import java.time.Instant;
@@ -54,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -68,22 +53,13 @@ import java.util.stream.Stream;
  * rejected, so that the metadata of an object that violates a newer rule can still be edited.
  */
 public final class AdmissionValidator {
-  /** The UnitSet fields whose allowed values depend on the units' existing data. */
-  private static final List<String> DATA_DEPENDENT_FIELDS =
-      List.of(
-          "version",
-          "edition",
-          "storages",
-          "storageSize",
-          "storageClassName",
-          "parameters",
-          "topology");
 
   private final KubernetesSerialization serialization;
   private final EngineRegistry engines;
   private final BiFunction<String, Map<String, Object>, Optional<List<Problem>>> topologies;
   private final Supplier<Set<String>> catchUp;
   private final SetLookup sets;
+  private final UnitSetAdmission unitSets;
 
   /**
    * The result of validating an object.
@@ -120,6 +96,7 @@ public final class AdmissionValidator {
       Supplier<Set<String>> catchUp,
       SetLookup sets) {
     this.sets = sets;
+    this.unitSets = new UnitSetAdmission(serialization, engines, sets);
     this.serialization = serialization;
     this.engines = engines;
     this.topologies = topologies;
@@ -136,10 +113,7 @@ public final class AdmissionValidator {
     if (request.path("operation").asText().equals("DELETE")
         && request.at("/kind/kind").asText().equals("UnitSet")
         && request.at("/oldObject/spec").isObject()) {
-      UnitSet set = effective(request, request.path("oldObject"));
-      return sets.reviewDeletion(
-          new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()),
-          joining(set).isPresent());
+      return unitSets.reviewDeletion(request);
     }
     Optional<ObjectLimits.Excess> excess =
         ObjectLimits.firstExcess(request.path("object"))
@@ -199,62 +173,19 @@ public final class AdmissionValidator {
   }
 
   private List<String> warnings(JsonNode request) {
-    if (!needsValidation(request)) {
-      return List.of();
+    String kind = request.at("/kind/kind").asText();
+    var warnings = new ArrayList<String>();
+    if (kind.equals("UnitSet")) {
+      unitSets.adoptionWarning(request).ifPresent(warnings::add);
     }
-    return switch (request.path("kind").path("kind").asText()) {
-      case "UnitSet" -> setWarnings(request);
-      case "Scale" -> scaleWarnings(request);
-      default -> List.of();
-    };
-  }
-
-  private List<String> setWarnings(JsonNode request) {
-    UnitSet set = effective(request, request.path("object"));
-    var warnings = new ArrayList<>(IgnoredSettings.of(set));
-    if (set.getSpec().restoreFrom() != null
-        && request.at("/oldObject/spec/restoreFrom").isMissingNode()
-        && sets.hasVolumes(
-            new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()))) {
-      warnings.add(
-          "spec.restoreFrom restores only empty volumes, and this set has PVCs already, whose data stay: to restore, use another name");
+    if (needsValidation(request)) {
+      switch (kind) {
+        case "UnitSet" -> warnings.addAll(unitSets.setWarnings(request));
+        case "Scale" -> warnings.addAll(unitSets.scaleWarnings(request));
+        default -> {}
+      }
     }
-    if (!LegacyOperator.manages(set, List.of())
-        && validateSet(request, set, request.path("oldObject"))
-            instanceof SetValidation.Verdict.Valid fine) {
-      warnings.addAll(SetValidation.warnings(fine.plan()));
-      EndOfLife.warning(set.getSpec(), fine.plan().engine(), Instant.now())
-          .ifPresent(warnings::add);
-      joining(set)
-          .flatMap(one -> one.warning(findEffective(one.bootstrapSet())))
-          .ifPresent(warnings::add);
-    }
-    if (request.path("oldObject").isObject()
-        && !request.at("/object/spec/resources").equals(request.at("/oldObject/spec/resources"))) {
-      var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
-      MinimumMemory.check(set.getSpec(), sets.units(ref))
-          .map(Problem::toString)
-          .ifPresent(warnings::add);
-    }
-    independentUnits(set, set.getSpec().units()).forEach(warnings::add);
     return warnings;
-  }
-
-  /** {@code kubectl scale} sends only the number of units, so the set is read. */
-  private List<String> scaleWarnings(JsonNode request) {
-    int units = request.path("object").path("spec").path("replicas").asInt();
-    return findEffective(
-            new SetRef(request.path("namespace").asText(), request.path("name").asText()))
-        .stream()
-        .flatMap(set -> independentUnits(set, units))
-        .toList();
-  }
-
-  private Stream<String> independentUnits(UnitSet set, int units) {
-    return engines
-        .find(set.getSpec().type())
-        .flatMap(engine -> IndependentUnits.warning(set, units, engine))
-        .stream();
   }
 
   private static boolean needsValidation(JsonNode request) {
@@ -277,8 +208,8 @@ public final class AdmissionValidator {
       return unreadable;
     }
     return switch (kind) {
-      case "UnitSet" -> checkUnitSet(request, object, old);
-      case "Scale" -> checkScale(request, object, old);
+      case "UnitSet" -> unitSets.checkUnitSet(request, object, old);
+      case "Scale" -> unitSets.checkScale(request, object, old);
       case "Unit" -> checkUnit(request, object);
       case "Project" -> checkProject(request, object);
       case "GrpcCall" -> checkCall(request, object, old);
@@ -305,157 +236,6 @@ public final class AdmissionValidator {
 
   private static JsonNode nodeMap(JsonNode object) {
     return object.path("metadata").path("annotations").path(Names.ANNOTATION_NODE_MAP);
-  }
-
-  private List<Problem> checkUnitSet(JsonNode request, JsonNode object, JsonNode old) {
-    UnitSet written = serialization.convertValue(object, UnitSet.class);
-    if (LegacyOperator.manages(written, List.of())) {
-      return List.of();
-    }
-    List<Problem> masked = MaskedValueRules.check(object, old);
-    if (!masked.isEmpty()) {
-      return masked;
-    }
-    List<Problem> typos = UnknownFieldRules.typosInStorage(written, old);
-    if (!typos.isEmpty()) {
-      return typos;
-    }
-    DefaultsStatus defaults = defaults(request, written);
-    UnitSet set = withDefaults(request, written, defaults);
-    return switch (validateSet(request, set, old)) {
-      case SetValidation.Verdict.Invalid wrong ->
-          SetDefaulting.asWritten(wrong.problems(), defaults);
-      case SetValidation.Verdict.Valid fine
-          when !SetBackupRules.check(set.getSpec(), fine.plan().engine()).isEmpty() ->
-          SetBackupRules.check(set.getSpec(), fine.plan().engine());
-      case SetValidation.Verdict.Valid _
-          when !checkIndependentUnits(set, set.getSpec().units(), old.at("/spec/units"))
-              .isEmpty() ->
-          checkIndependentUnits(set, set.getSpec().units(), old.at("/spec/units"));
-      case SetValidation.Verdict.Valid fine ->
-          old.isObject()
-              ? JoiningSet.changeOfCluster(effective(request, old), set, fine.plan().engine())
-                  .stream()
-                  .toList()
-              : Stream.concat(
-                      SetValidation.problemsOfNewSet(fine.plan()).stream(),
-                      joining(set).flatMap(this::joinProblem).stream())
-                  .toList();
-    };
-  }
-
-  private List<Problem> checkScale(JsonNode request, JsonNode object, JsonNode old) {
-    return findEffective(
-            new SetRef(request.path("namespace").asText(), request.path("name").asText()))
-        .map(set ->
-            checkIndependentUnits(
-                set, object.at("/spec/replicas").asInt(), old.at("/spec/replicas")))
-        .orElse(List.of());
-  }
-
-  /**
-   * A set that has such units already keeps them, also on retained volumes.
-   *
-   * @param before the previous number of units; missing for a new set
-   */
-  private List<Problem> checkIndependentUnits(UnitSet set, int units, JsonNode before) {
-    var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
-    return engineOf(set)
-        .flatMap(engine -> IndependentUnits.refusal(set, units, engine))
-        .filter(_ -> before.isMissingNode() ? !sets.hasVolumes(ref) : before.asInt() < 2)
-        .stream()
-        .toList();
-  }
-
-  private UnitSet effective(JsonNode request, JsonNode object) {
-    UnitSet written = serialization.convertValue(object, UnitSet.class);
-    return withDefaults(request, written, defaults(request, written));
-  }
-
-  /**
-   * Only the reconciler finds a new set's original, so such a set is checked without its choices.
-   */
-  private UnitSet withDefaults(JsonNode request, UnitSet written, DefaultsStatus defaults) {
-    UnitSet set = SetDefaulting.apply(written, defaults);
-    Optional<Engine> engine = engineOf(written);
-    var ref = new SetRef(written.getMetadata().getNamespace(), written.getMetadata().getName());
-    Supplier<Optional<OriginalSet>> original =
-        () ->
-            OriginalSet.namedBy(written)
-                .or(() ->
-                    Optional.of(OriginalSet.UNKNOWN)
-                        .filter(_ ->
-                            request.path("oldObject").isObject()
-                                || continuesBackup(written)
-                                || sets.hasVolumes(ref)));
-    return engine
-        .map(one ->
-            DefaultsTable.withSafetyParameters(
-                set,
-                one,
-                SafetyDefaults.choose(written, defaults, engine, List.of(), List.of(), original)))
-        .orElse(set);
-  }
-
-  private static boolean continuesBackup(UnitSet set) {
-    return set.getSpec().restoreFrom() != null || set.getSpec().standbyOf() != null;
-  }
-
-  /** The object of an update has the stored status, and so the recorded defaults. */
-  private DefaultsStatus defaults(JsonNode request, UnitSet set) {
-    fillNameAndNamespace(set.getMetadata(), request);
-    return SetDefaulting.choose(set, engineOf(set), List.of(), Optional.empty(), Optional::empty);
-  }
-
-  private Optional<UnitSet> findEffective(SetRef ref) {
-    return sets.find(ref).map(set -> SetDefaulting.effective(set, engineOf(set)));
-  }
-
-  private Optional<Engine> engineOf(UnitSet set) {
-    return engines.findOrActive(
-        set.getSpec().type(),
-        set.getSpec().pluginVersion(),
-        new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()));
-  }
-
-  private Optional<JoiningSet> joining(UnitSet set) {
-    return engines.find(set.getSpec().type()).flatMap(engine -> JoiningSet.of(set, engine));
-  }
-
-  private Optional<Problem> joinProblem(JoiningSet set) {
-    return findEffective(set.bootstrapSet())
-        .flatMap(founder ->
-            engines.find(founder.getSpec().type()).flatMap(engine -> set.problem(founder, engine)));
-  }
-
-  private SetValidation.Verdict validateSet(JsonNode request, UnitSet set, JsonNode old) {
-    Map<String, String> annotations = set.getMetadata().getAnnotations();
-    var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
-    JsonNode spec = request.path("object").path("spec");
-    boolean changes =
-        old.isObject()
-            && DATA_DEPENDENT_FIELDS.stream()
-                .anyMatch(one -> !spec.path(one).equals(old.path("spec").path(one)));
-    var subject =
-        new SetSubject(
-            set.getMetadata().getName(),
-            annotations == null ? Map.of() : annotations,
-            set.getSpec(),
-            engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
-            engineOf(set),
-            changes ? sets.existingState(ref) : Surroundings.UNKNOWN);
-    SetValidation.Verdict verdict = SetValidation.validate(set, subject, new TreeMap<>());
-    // An unchanged proxy whose plugin was removed must not block changes of the database.
-    if (verdict instanceof SetValidation.Verdict.Valid
-        && set.getSpec().proxy() != null
-        && Stream.of("proxy", "topology")
-            .anyMatch(one -> !spec.path(one).equals(old.path("spec").path(one)))
-        && ProxyPlan.plan(
-                set, engines, sets.find(new SetRef(ref.namespace(), ProxyPlan.nameFor(set))))
-            instanceof SetValidation.Verdict.Invalid wrong) {
-      return wrong;
-    }
-    return verdict;
   }
 
   private List<Problem> checkUnit(JsonNode request, JsonNode object) {
@@ -515,7 +295,7 @@ public final class AdmissionValidator {
   private <T extends HasMetadata> List<Problem> checkProvisioned(
       JsonNode request, Class<T> type, JsonNode old, BiFunction<T, Engine, List<Problem>> rules) {
     return referencedSet(request)
-        .flatMap(this::engineOf)
+        .flatMap(unitSets::engineOf)
         .map(engine ->
             newProblems(
                 request.path("object"),
@@ -551,7 +331,7 @@ public final class AdmissionValidator {
   }
 
   /** A name that the API server derives from {@code generateName} is not in the object yet. */
-  private static void fillNameAndNamespace(ObjectMeta metadata, JsonNode request) {
+  static void fillNameAndNamespace(ObjectMeta metadata, JsonNode request) {
     if (metadata.getName() == null) {
       String name = request.path("name").asText();
       String generate = metadata.getGenerateName();

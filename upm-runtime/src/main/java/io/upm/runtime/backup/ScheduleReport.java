@@ -8,6 +8,7 @@ import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Reasons;
 import io.upm.spi.Problem;
 import io.upm.view.backup.Retention;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class ScheduleReport {
         .map(problem ->
             DesiredCondition.not(
                 BackupStoreStatus.ENCRYPTED,
-                BackupStoreStatus.NOT_CHOSEN,
+                Reasons.NOT_CHOSEN,
                 "Backups are not encrypted, because %s is missing: %s."
                     .formatted(problem.field(), problem.allowed())))
         .ifPresent(wanted::add);

@@ -38,11 +38,6 @@ public record ClientEndpoint(
         set.recordedDefaults().filter(DefaultsStatus::sharesService).isPresent());
   }
 
-  /** Whether the set is the proxy of another. */
-  public boolean isProxy() {
-    return set.getSpec().topology() != null && set.getSpec().topology().backend() != null;
-  }
-
   /**
    * Returns the host that accepts writes. The units of a set without a topology are independent, so
    * it is the first one, unless they share a Service.
@@ -54,7 +49,9 @@ public record ClientEndpoint(
     if (independent && !sharedService) {
       return unitHost(0);
     }
-    return (independent || isProxy() ? Names.service(name) : Names.readWriteService(name))
+    return (independent || set.getSpec().hasBackend()
+            ? Names.service(name)
+            : Names.readWriteService(name))
         + "."
         + namespace
         + ".svc";

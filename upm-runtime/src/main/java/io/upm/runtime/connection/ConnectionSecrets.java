@@ -51,7 +51,7 @@ public final class ConnectionSecrets {
       ClientEndpoint endpoint, Optional<String> groupCa, Optional<String> knownCa) {
     UnitSet set = endpoint.set();
     Map<String, String> labels = set.getMetadata().getLabels();
-    if (endpoint.isProxy() || (labels != null && labels.containsKey(Names.LABEL_TRIAL))) {
+    if (set.getSpec().hasBackend() || (labels != null && labels.containsKey(Names.LABEL_TRIAL))) {
       return Optional.empty();
     }
     String user =

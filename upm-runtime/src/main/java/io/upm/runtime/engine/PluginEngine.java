@@ -46,6 +46,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +65,9 @@ public final class PluginEngine implements Engine {
 
   /** Cached, because each reconciliation of a Unit or UnitSet needs the catalog several times. */
   private final Map<EngineVersion, ParameterCatalog> catalogs = new ConcurrentHashMap<>();
+
+  /** Cached, because each reconciliation of a UnitSet asks all engines. It has at most one. */
+  private volatile @Nullable List<ProxyDescriptor> proxies;
 
   PluginEngine(
       PluginArchive archive,
@@ -253,7 +257,13 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Optional<ProxyDescriptor> proxy() {
-    return callPlugin("proxy", plugin -> Objects.requireNonNull(plugin.proxy()))
+    List<ProxyDescriptor> known = proxies;
+    if (known == null) {
+      known = callPlugin("proxy", plugin -> plugin.proxy().stream().toList());
+      proxies = known;
+    }
+    return known.stream()
+        .findFirst()
         .map(proxy -> images.defaultVersions().applyTo(descriptor().engine(), proxy));
   }
 

@@ -3,7 +3,7 @@ package io.upm.runtime.store;
 import static io.upm.api.BackupStoreStatus.AUTHENTICATED;
 import static io.upm.api.BackupStoreStatus.ENCRYPTED;
 import static io.upm.api.BackupStoreStatus.KEY_SAVED;
-import static io.upm.api.BackupStoreStatus.NOT_CHOSEN;
+import static io.upm.api.Reasons.NOT_CHOSEN;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -31,6 +31,7 @@ public record DefaultsTable(
   static final String ZONE_SPREAD = "ZoneSpread";
   static final String CERTIFICATE = "Certificate";
   static final String INTERNAL_PORTS = "InternalPorts";
+  static final String PRIVATE_LOGS = "PrivateLogs";
 
   /** All sets have this one. It is known so that an annotation with it is no mistake. */
   private static final String VERIFY_PEERS = "VerifyPeers";
@@ -79,10 +80,16 @@ public record DefaultsTable(
   }
 
   /** An unknown name doesn't halt the set, because its plugin may have been rolled back. */
-  Optional<String> unknownNamesNote() {
+  public Optional<String> unknownNamesNote() {
     List<String> known =
         Stream.of(
-                Stream.of(BACKUP_METHOD, ZONE_SPREAD, VERIFY_PEERS, CERTIFICATE, INTERNAL_PORTS),
+                Stream.of(
+                    BACKUP_METHOD,
+                    ZONE_SPREAD,
+                    VERIFY_PEERS,
+                    CERTIFICATE,
+                    INTERNAL_PORTS,
+                    PRIVATE_LOGS),
                 offered().map(RevisedDefault::name),
                 defaults.safety().stream())
             .flatMap(names -> names)

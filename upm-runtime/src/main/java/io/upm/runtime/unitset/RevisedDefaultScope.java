@@ -66,6 +66,15 @@ record RevisedDefaultScope(UnitSet set, Engine engine, List<Unit> units) {
 
   /** Whether these parameters of a spec have all values of the default. */
   boolean areStated(RevisedDefault row, Map<String, JsonNode> parameters) {
+    return areStated(row.parameters(), parameters);
+  }
+
+  /** Whether the set's spec has other values that make the default unnecessary. */
+  boolean isImplied(RevisedDefault row) {
+    return !row.impliedBy().isEmpty() && areStated(row.impliedBy(), set.getSpec().parameters());
+  }
+
+  private boolean areStated(Map<String, String> values, Map<String, JsonNode> parameters) {
     ParameterCatalog catalog = parameters.isEmpty() ? null : catalog().orElse(null);
     if (catalog == null) {
       return false;
@@ -73,7 +82,7 @@ record RevisedDefaultScope(UnitSet set, Engine engine, List<Unit> units) {
     var stated = new TreeMap<String, String>();
     ParameterValues.text(parameters, catalog)
         .forEach((name, value) -> stated.put(comparableName(catalog, name), value));
-    return row.parameters().entrySet().stream()
+    return values.entrySet().stream()
         .allMatch(wanted -> {
           String value = stated.get(comparableName(catalog, wanted.getKey()));
           return value != null

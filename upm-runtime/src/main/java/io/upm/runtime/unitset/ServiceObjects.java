@@ -66,9 +66,7 @@ final class ServiceObjects {
    * of a single proxy have no other to go to.
    */
   private static boolean isOnlyProxy(SetPlan plan) {
-    return plan.spec().units() == 1
-        && plan.spec().topology() != null
-        && plan.spec().topology().backend() != null;
+    return plan.spec().units() == 1 && plan.spec().hasBackend();
   }
 
   /**

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.DefaultsAdoption;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
-import io.upm.api.SetTopologySpec;
 import io.upm.api.SslMode;
 import io.upm.api.TlsSpec;
 import io.upm.api.Unit;
@@ -348,10 +347,9 @@ public final class SetDefaulting {
 
   /** Both get their certificate from the database that they belong to. */
   static boolean isProxyOrTestRestore(UnitSet set) {
-    SetTopologySpec topology = set.getSpec().topology();
     return Objects.requireNonNullElse(set.getMetadata().getLabels(), Map.of())
             .containsKey(Names.LABEL_TRIAL)
-        || (topology != null && topology.backend() != null);
+        || set.getSpec().hasBackend();
   }
 
   private @Nullable Boolean tls(DefaultsStatus recorded) {

@@ -36,7 +36,7 @@ final class SetFault {
             ? set.getStatus()
             : new UnitSetStatus(
                 null, 0, 0, null, null, null, null, null, null, null, null, null, null, null, null,
-                null, Map.of(), null, null, List.of());
+                null, Map.of(), null, null, List.of(), List.of());
     var conditions = new ArrayList<Condition>(last.conditions());
     conditions.removeIf(one -> SetConditions.DEGRADED.equals(one.getType()));
     conditions.addAll(
@@ -65,6 +65,7 @@ final class SetFault {
         last.dataClaims(),
         last.upgrade(),
         last.upgradeCheck(),
+        last.lackingDefaults(),
         conditions);
   }
 }

@@ -43,6 +43,9 @@ final class SetNetworkPolicies {
 
   private static final Duration CLUSTER_CHECK_INTERVAL = Duration.ofMinutes(5);
 
+  /** The index of the policies that may close client ports, by namespace. */
+  private static final String CLOSING_CLIENT_PORTS = "closing-client-ports";
+
   private final KubernetesClient client;
   private final String runtimeNamespace;
   private final Applier applier;
@@ -66,6 +69,10 @@ final class SetNetworkPolicies {
                     policy -> DisruptionBudgetSource.affectedSets(sets, policy))
                 .build(),
             context);
+    source.addIndexer(
+        CLOSING_CLIENT_PORTS,
+        policy ->
+            mayCloseClientPorts(policy) ? List.of(policy.getMetadata().getNamespace()) : List.of());
   }
 
   InformerEventSource<NetworkPolicy, UnitSet> source() {
@@ -120,10 +127,7 @@ final class SetNetworkPolicies {
   }
 
   private boolean allowsDefault(ObservedSet view) {
-    return source
-            .list(view.set().getMetadata().getNamespace(), SetNetworkPolicies::mayCloseClientPorts)
-            .findAny()
-            .isEmpty()
+    return source.byIndex(CLOSING_CLIENT_PORTS, view.set().getMetadata().getNamespace()).isEmpty()
         && clusterAllowsDefault(view.now());
   }
 

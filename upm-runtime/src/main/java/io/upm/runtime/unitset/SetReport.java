@@ -96,6 +96,7 @@ final class SetReport {
         RememberedData.next(view, decision),
         last == null ? null : last.upgrade(),
         last == null ? null : last.upgradeCheck(),
+        /* lackingDefaults= */ List.of(),
         conditions);
   }
 

@@ -429,7 +429,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
             .flatMap(Optional::stream)
             .reduce(latest, BinaryOperator.minBy(Comparator.naturalOrder()));
     UnitSetStatus status = sharedTemplates.report(view, SetReport.status(view, decision, failures));
-    for (DesiredCondition lacking : LackingDefaults.conditions(DefaultsTable.of(view))) {
+    status = status.withLackingDefaults(LackingDefaults.of(DefaultsTable.of(view)));
+    for (DesiredCondition lacking : LackingDefaults.conditions(status.lackingDefaults())) {
       status = SetReport.withCondition(view, status, lacking);
     }
     status = status.withUpgrade(upgrade.upgrade().orElse(null), upgrade.requested().orElse(null));

@@ -75,6 +75,20 @@ class ReviewWarningsTest {
   }
 
   @Test
+  void warnsOfAnUnknownDefaultAlsoIfOnlyTheAnnotationChanges() {
+    engine.revise(new RevisedDefault("Links", "It is on.", Map.of("max_links", "7")));
+    String adopt = "metadata/annotations={upm.io/adopt-defaults: '%s'}";
+    ObjectNode update = creation("spec/units=1", adopt.formatted("links,Lnks"));
+    update.set("oldObject", TestManifests.tree(TestManifests.SET, "spec/units=1"));
+
+    assertThat(review.validate(update).warnings())
+        .singleElement()
+        .asString()
+        .contains("\"Lnks\"", "Links");
+    assertThat(warnings("spec/units=1", adopt.formatted("links"))).isEmpty();
+  }
+
+  @Test
   void acceptsAnEndedSeriesWithAWarning() {
     engine.endsOn(LocalDate.EPOCH);
 

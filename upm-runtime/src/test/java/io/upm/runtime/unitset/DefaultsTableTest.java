@@ -128,7 +128,7 @@ class DefaultsTableTest {
   }
 
   private Optional<DesiredCondition> outdated() {
-    return LackingDefaults.conditions(DefaultsTable.of(world.view())).stream()
+    return LackingDefaults.conditions(LackingDefaults.of(DefaultsTable.of(world.view()))).stream()
         .filter(one -> one.type().equals(ConditionTypes.OUTDATED_DEFAULTS))
         .findFirst();
   }

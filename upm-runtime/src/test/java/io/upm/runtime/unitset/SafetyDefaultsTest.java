@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.LackingDefault;
 import io.upm.api.Names;
 import io.upm.api.NetworkPolicySpec;
 import io.upm.runtime.kube.CanonicalJson;
@@ -188,13 +189,41 @@ class SafetyDefaultsTest {
     assertThat(unsafe()).isEmpty();
   }
 
+  @Test
+  void anotherValueCanMakeItUnnecessary() {
+    world.edit("spec/parameters={buffer: 2M}").run();
+
+    world.engine.revise(LIMIT.impliedBy(Map.of("buffer", "2M")));
+
+    assertThat(unsafe()).isEmpty();
+    world.edit("spec/parameters={buffer: 4M}").run();
+    assertThat(unsafe()).isPresent();
+  }
+
+  @Test
+  void aRefusedDefaultThatNeedsAnOutageIsAdoptedAndWaitsForIt() {
+    world.run();
+    world.engine.revise(
+        new RevisedDefault("Buffer", "It is safer.", Map.of("buffer", "2M"))
+            .preventing("It leaks.")
+            .afterStopAndStart());
+    assertThat(unsafe().orElseThrow().message()).contains("upm stop").doesNotContain("a restart");
+    world.refusing.add("db-1");
+
+    annotate(Names.ANNOTATION_ADOPT_DEFAULTS, "Buffer");
+
+    assertThat(LackingDefaults.of(DefaultsTable.of(world.view())))
+        .singleElement()
+        .matches(row -> row.awaits(LackingDefault.STOP_AND_START));
+  }
+
   private void annotate(String key, String names) {
     world.set.getMetadata().setAnnotations(Map.of(key, names));
     world.run();
   }
 
   private Optional<DesiredCondition> unsafe() {
-    return LackingDefaults.conditions(DefaultsTable.of(world.view())).stream()
+    return LackingDefaults.conditions(LackingDefaults.of(DefaultsTable.of(world.view()))).stream()
         .filter(one -> one.type().equals(ConditionTypes.UNSAFE_DEFAULTS))
         .findFirst();
   }

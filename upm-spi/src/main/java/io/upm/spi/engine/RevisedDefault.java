@@ -17,6 +17,9 @@ import java.util.Set;
  *     the values; otherwise empty
  * @param modes the modes of the sets that it is for; empty for all sets
  * @param needsCertificate whether the values apply only while the set has a certificate
+ * @param needsStopAndStart whether the values take effect only after all units were stopped
+ *     together. Otherwise the parameters' impact says whether they need a restart
+ * @param impliedBy other values with which a set is as safe, and so doesn't lack this default
  */
 public record RevisedDefault(
     String name,
@@ -25,7 +28,9 @@ public record RevisedDefault(
     Kind kind,
     String risk,
     Set<String> modes,
-    boolean needsCertificate) {
+    boolean needsCertificate,
+    boolean needsStopAndStart,
+    Map<String, String> impliedBy) {
   /**
    * The name of the action that finds the clients which an adoption would affect. It has no
    * parameters, and changes nothing. Its result has a value for each default about which the server
@@ -62,11 +67,12 @@ public record RevisedDefault(
     }
     parameters = Map.copyOf(parameters);
     modes = Set.copyOf(modes);
+    impliedBy = Map.copyOf(impliedBy);
   }
 
   /** Creates a {@link Kind#RECOMMENDED} default for all modes. */
   public RevisedDefault(String name, String description, Map<String, String> parameters) {
-    this(name, description, parameters, Kind.RECOMMENDED, "", Set.of(), false);
+    this(name, description, parameters, Kind.RECOMMENDED, "", Set.of(), false, false, Map.of());
   }
 
   /** Returns this default as one of the kind {@link Kind#SAFETY}. */
@@ -87,16 +93,53 @@ public record RevisedDefault(
   /** Returns this default for sets in one of these modes. */
   public RevisedDefault inModes(String... names) {
     return new RevisedDefault(
-        name, description, parameters, kind, risk, Set.of(names), needsCertificate);
+        name,
+        description,
+        parameters,
+        kind,
+        risk,
+        Set.of(names),
+        needsCertificate,
+        needsStopAndStart,
+        impliedBy);
   }
 
   /** Returns this default for sets that have a certificate. */
   public RevisedDefault withCertificate() {
-    return new RevisedDefault(name, description, parameters, kind, risk, modes, true);
+    return new RevisedDefault(
+        name, description, parameters, kind, risk, modes, true, needsStopAndStart, impliedBy);
+  }
+
+  /** Returns this default as one that a rolling restart doesn't apply. */
+  public RevisedDefault afterStopAndStart() {
+    return new RevisedDefault(
+        name, description, parameters, kind, risk, modes, needsCertificate, true, impliedBy);
+  }
+
+  /** Returns this default as one that a set with these values doesn't need. */
+  public RevisedDefault impliedBy(Map<String, String> values) {
+    return new RevisedDefault(
+        name,
+        description,
+        parameters,
+        kind,
+        risk,
+        modes,
+        needsCertificate,
+        needsStopAndStart,
+        values);
   }
 
   private RevisedDefault withKind(Kind newKind, String newRisk) {
     return new RevisedDefault(
-        name, description, parameters, newKind, newRisk, modes, needsCertificate);
+        name,
+        description,
+        parameters,
+        newKind,
+        newRisk,
+        modes,
+        needsCertificate,
+        needsStopAndStart,
+        impliedBy);
   }
 }

@@ -106,8 +106,11 @@ public enum Hint {
       "The set lacks these newer defaults: NAME. To review and adopt them, run: upm adopt-defaults SELF -n NAMESPACE"),
   ADOPT_SAFE_DEFAULTS(
       "To keep an old value, write its parameter into the spec. To see the affected clients and adopt the safe values, run: upm adopt-defaults SELF NAME -n NAMESPACE"),
-  PRIVATE_LOGS(
-      "Restart the set when convenient, and change the passwords that your collected logs contain. To keep values in the log, set UPM_LOG_VALUES=show in spec.env."),
+  RESTART_FOR_DEFAULTS(
+      "SELF needs a restart for NAME. At a convenient time, run: upm restart SELF -n NAMESPACE"),
+  STOP_AND_START(
+      "SELF needs an outage for NAME, because a rolling restart doesn't apply that. At a convenient"
+          + " time, run: upm stop SELF -n NAMESPACE && upm start SELF -n NAMESPACE"),
   KEEP_INDEPENDENT(
       "If the servers are meant to be independent, say so: WHERE label unitset SELF upm.api/service.arch.mode=standalone"),
   PARAMETERS("Fix spec.parameters: EDIT"),

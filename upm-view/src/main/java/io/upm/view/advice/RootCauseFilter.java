@@ -52,8 +52,8 @@ public final class RootCauseFilter {
   }
 
   /**
-   * Returns the root causes. A waiting topology is always kept, because only its plugin knows why
-   * it waits.
+   * Returns the root causes. A waiting topology is kept, because only its plugin knows why it
+   * waits, unless the missing units have lost their data.
    */
   public static List<Concern> rootCauses(List<Concern> all, SetState set) {
     var filter = new RootCauseFilter(all, set);
@@ -139,9 +139,21 @@ public final class RootCauseFilter {
       case "TopologyReady=False" ->
           SUMMARY_REASONS.contains(one.reason())
               && (hasOtherProblem(one) || !unitsWithProblems.isEmpty());
+      case Concern.WAITING -> one.since() != null && one.deadline() == null && onlyDataIsLost();
       case "" -> one.node() != null && unitsWithProblems.contains(one.node());
       default -> false;
     };
+  }
+
+  /** A topology doesn't know why these units are down, and would advise to bring them back. */
+  private boolean onlyDataIsLost() {
+    return !set.unready().isEmpty()
+        && set.unready().stream()
+            .allMatch(unit ->
+                all.stream()
+                    .anyMatch(one ->
+                        one.about().equals("Unit " + unit)
+                            && one.reason().equals(Reasons.DATA_LOST)));
   }
 
   private boolean hasOtherProblem(Concern one) {

@@ -20,6 +20,7 @@ import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.ViewException;
+import io.upm.view.advice.PendingDefaults;
 import io.upm.view.status.StatusAssembly;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,8 +108,11 @@ public final class SetChangeProgress {
         .set()
         .filter(_ -> needed)
         .map(set ->
-            "Some parameters take effect only after a restart. At a convenient time, run: upm restart %s -n %s"
-                .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace()));
+            new PendingDefaults(set)
+                .stopAndStart()
+                .orElseGet(() ->
+                    "Some parameters take effect only after a restart. At a convenient time, run: upm restart %s -n %s"
+                        .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace())));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.upm.view.operation;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Reasons;
@@ -47,7 +46,7 @@ public final class WaitMessages {
     // An open choice delays nothing.
     List<Concern> concerns =
         view.concerns().stream()
-            .filter(concern -> !concern.reason().equals(BackupStoreStatus.NOT_CHOSEN))
+            .filter(concern -> !concern.reason().equals(Reasons.NOT_CHOSEN))
             .toList();
     Optional<String> imageProgress =
         concerns.stream()

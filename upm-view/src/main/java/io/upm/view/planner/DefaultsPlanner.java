@@ -58,7 +58,10 @@ public record DefaultsPlanner(NamespaceReader cluster, UnitSet database, Optiona
     var plan = new OperationPlan();
     Set<String> ofDatabase = DefaultsAdoption.adoptable(database);
     // A proxy gets these from its database, so that a restore or a move keeps them.
-    proxy.map(DefaultsAdoption::unsafe).ifPresent(ofDatabase::addAll);
+    proxy.ifPresent(one ->
+        DefaultsAdoption.unsafe(one).stream()
+            .filter(DefaultsAdoption.lacking(one)::contains)
+            .forEach(ofDatabase::add));
     annotate(plan, database, ofDatabase.stream().filter(names::contains).toList());
     proxy.ifPresent(one ->
         annotate(

@@ -1,7 +1,7 @@
 package io.upm.view.status;
 
-import io.upm.api.BackupStoreStatus;
 import io.upm.api.Names;
+import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.view.Snapshot;
@@ -46,7 +46,7 @@ final class OmittedRowsConcern {
         new Concern(
             Subject.of(set).displayName(),
             /* condition= */ "",
-            BackupStoreStatus.NOT_CHOSEN,
+            Reasons.NOT_CHOSEN,
             "A restore of the newest backup, %s, would lack %s."
                 .formatted(newest.id(), rows.describe()),
             /* since= */ null,

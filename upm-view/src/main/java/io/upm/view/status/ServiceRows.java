@@ -97,7 +97,8 @@ public final class ServiceRows {
     var parts =
         Stream.concat(
             ports.stream().limit(1).map(port -> clusterAddress + ":" + port.getPort()),
-            Stream.concat(nodePorts(ports), loadBalancers(service)));
+            Stream.of(nodePorts(ports), tlsPort(ports), loadBalancers(service))
+                .flatMap(each -> each));
     return parts.collect(Collectors.joining(", "));
   }
 
@@ -106,6 +107,18 @@ public final class ServiceRows {
         .limit(1)
         .filter(port -> port.getNodePort() != null)
         .map(port -> "node port " + port.getNodePort());
+  }
+
+  /** An engine with a separate port for TLS names it after the plain one. */
+  private static Stream<String> tlsPort(List<ServicePort> ports) {
+    return ports.stream()
+        .filter(port -> (ports.getFirst().getName() + "-tls").equals(port.getName()))
+        .map(port ->
+            "TLS port "
+                + port.getPort()
+                + (port.getNodePort() == null
+                    ? ""
+                    : " (node port %d)".formatted(port.getNodePort())));
   }
 
   private static Stream<String> loadBalancers(Service service) {

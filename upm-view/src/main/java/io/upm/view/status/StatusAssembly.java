@@ -26,6 +26,7 @@ import io.upm.view.StatusView.TopologyRow;
 import io.upm.view.StatusView.UnitRow;
 import io.upm.view.advice.FirstBackupHint;
 import io.upm.view.advice.Hint;
+import io.upm.view.advice.PendingDefaults;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
@@ -194,6 +195,10 @@ public final class StatusAssembly {
               false)
           .forEach(concern -> concerns.add(firstBackup.withHintToWait(unit, concern)));
     }
+    snapshot
+        .set()
+        .map(PendingDefaults::new)
+        .ifPresent(pending -> concerns.replaceAll(pending::withStopAndStart));
     var starting = new StartingUnits(snapshot);
     for (GenericKubernetesResource topology : snapshot.topologies()) {
       concernsOf(topology).stream().map(starting::withoutDataLossHint).forEach(concerns::add);

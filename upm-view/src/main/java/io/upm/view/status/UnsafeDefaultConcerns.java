@@ -1,7 +1,6 @@
 package io.upm.view.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.api.BackupStoreStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.DefaultsAdoption;
 import io.upm.api.Reasons;
@@ -10,6 +9,7 @@ import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.advice.Hint;
+import io.upm.view.advice.PendingDefaults;
 import io.upm.view.advice.ProblemFinder.Subject;
 import java.util.Map;
 import java.util.Set;
@@ -32,10 +32,12 @@ final class UnsafeDefaultConcerns {
 
   private static Stream<Concern> lackingDefaults(UnitSet set) {
     Set<String> adoptable = DefaultsAdoption.unsafe(set);
-    adoptable.remove(Reasons.PRIVATE_LOGS);
+    adoptable.removeAll(DefaultsAdoption.pending(set));
     String advice =
         adoptable.isEmpty()
-            ? Hint.PRIVATE_LOGS.render(Subject.of(set))
+            ? new PendingDefaults(set)
+                .advice()
+                .orElseGet(() -> Hint.PARAMETERS.render(Subject.of(set)))
             : Hint.ADOPT_SAFE_DEFAULTS.render(
                 Subject.of(set), Map.of("NAME", String.join(" ", adoptable)));
     return DefaultsAdoption.condition(set, ConditionTypes.UNSAFE_DEFAULTS).stream()
@@ -51,7 +53,7 @@ final class UnsafeDefaultConcerns {
     return new Concern(
         Subject.of(set).displayName(),
         condition.getType() + "=" + condition.getStatus(),
-        BackupStoreStatus.NOT_CHOSEN,
+        Reasons.NOT_CHOSEN,
         Fields.text(condition.getMessage()),
         Fields.time(condition.getLastTransitionTime()),
         null,

@@ -107,6 +107,14 @@ class RootCauseFilterTest {
   }
 
   @Test
+  void aTopologyGivesNoAdviceAboutUnitsThatHaveLostTheirData() {
+    Concern lost = concern("Unit a-1", "EngineRunning=False", "DataLost", "empty", "Restore.");
+    Concern waits = new Concern("Cluster a", "waiting", "x", "", Instant.EPOCH, null, "Start it.");
+
+    assertThat(causes(lost, waits)).containsExactly(lost);
+  }
+
+  @Test
   void aHaltedRollOutIsReportedBesideTheUnitThatHaltsIt() {
     Concern slow = concern("UnitSet a", "Degraded=True", "UnitNotReady", "any words", "");
     var rollingOut = new RootCauseFilter.SetState(Set.of("a-1"), "a-1", true);

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.Conditions;
+import io.upm.api.LackingDefault;
+import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.view.Fields;
 import io.upm.view.RelatedObjects;
@@ -19,6 +24,7 @@ import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.ServiceRow;
 import io.upm.view.StatusView.UnitRow;
+import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.TopologyProgress;
 import io.upm.view.planner.TopologyPlanner;
 import java.time.Instant;
@@ -432,5 +438,55 @@ class StatusAssemblyTest {
 
     assertThat(StatusAssembly.assemble(Snapshots.attachedWith(List.of(store))).warnings())
         .containsExactly("BackupStore s3: It is write-once.");
+  }
+
+  @Test
+  void aServiceShowsItsTlsPort() {
+    Snapshot snapshot = Snapshots.healthy();
+    for (Service service : snapshot.services()) {
+      service
+          .getSpec()
+          .setPorts(
+              List.of(
+                  new ServicePortBuilder().withName("db").withPort(6379).build(),
+                  new ServicePortBuilder().withName("db-tls").withPort(6380).build()));
+    }
+
+    assertThat(StatusAssembly.assemble(snapshot).services().getFirst().dnsAddress())
+        .endsWith(":6379, TLS port 6380");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Restart, upm restart orders, upm stop",
+    "StopAndStart, upm stop orders, upm restart"
+  })
+  void anAdoptedDefaultAsksOnlyForItsRemainingStep(String step, String right, String wrong) {
+    Snapshot snapshot = Snapshots.healthy();
+    UnitSet set = snapshot.set().orElseThrow();
+    set.setStatus(
+        set.getStatus()
+            .withLackingDefaults(List.of(new LackingDefault("NodeTls", true, true, step, "x")))
+            .withCondition(
+                new ConditionBuilder()
+                    .withType("UnsafeDefaults")
+                    .withStatus("True")
+                    .withReason("NodeTls")
+                    .withMessage("NodeTls: x")
+                    .build()));
+    snapshot
+        .units()
+        .getLast()
+        .setStatus(
+            Serialization.unmarshal(
+                "conditions: [{type: ConfigApplied, status: 'False', reason: RestartNeeded, message: x}]",
+                UnitStatus.class));
+
+    assertThat(StatusAssembly.assemble(snapshot).concerns())
+        .filteredOn(concern -> concern.condition().matches("(UnsafeDefaults|ConfigApplied)=.*"))
+        .hasSize(2)
+        .allSatisfy(concern -> assertThat(concern.advice()).doesNotContain(wrong, "adopt-defaults"))
+        .anySatisfy(concern -> assertThat(concern.advice()).contains(right));
+    assertThat(SetChangeProgress.restartNotice(snapshot).orElseThrow()).contains(right);
   }
 }

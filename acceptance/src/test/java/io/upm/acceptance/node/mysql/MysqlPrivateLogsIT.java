@@ -34,7 +34,10 @@ class MysqlPrivateLogsIT {
       assertThat(set.awaitPodLog("Event Scheduler: "))
           .doesNotContain("MARK")
           .contains(
-              "ready for connections", "[shop.again] Duplicate entry <redacted>", "INSERT INTO cards VALUES (<redacted>", "Query_time: ");
+              "ready for connections",
+              "[shop.again] Duplicate entry <redacted>",
+              "INSERT INTO cards VALUES (<redacted>",
+              "Query_time: ");
       assertThat(set.fullLog("slow")).contains("MARK-second-line");
       assertThat(set.fullLog("engine")).contains("Duplicate entry 'MARK-value'");
     }

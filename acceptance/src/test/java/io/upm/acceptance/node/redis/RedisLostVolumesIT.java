@@ -165,7 +165,9 @@ class RedisLostVolumesIT {
                   .isPresent());
       assertThat(cluster.pidOf(unit, "redis", "redis-server")).isEmpty();
     }
-    assertThat(upm.runInProcess("status", SET).expect(1).out()).contains("--accept-data-loss");
+    assertThat(upm.runInProcess("status", SET).expect(1).out())
+        .contains("--accept-data-loss")
+        .doesNotContain("isolated: true");
   }
 
   private static void restore(Cluster cluster, String unit) {

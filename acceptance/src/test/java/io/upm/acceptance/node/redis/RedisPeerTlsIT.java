@@ -1,13 +1,13 @@
 package io.upm.acceptance.node.redis;
 
-import java.util.Map;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.Tool;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +87,10 @@ class RedisPeerTlsIT {
       cluster.awaitReady("watch", 2);
       assertThat(upm.connect("CONFIG GET tls-replication\n", "cart-1").out()).contains("\"no\"");
 
-      assertThat(upm.runInProcess("adopt-defaults", "watch", "--yes", "--timeout", "1m").expect(0).out())
+      assertThat(
+              upm.runInProcess("adopt-defaults", "watch", "--yes", "--timeout", "1m")
+                  .expect(0)
+                  .out())
           .contains("upm stop watch")
           .doesNotContain("upm restart");
       upm.runInProcess("stop", "watch").expect(0);
@@ -98,9 +101,11 @@ class RedisPeerTlsIT {
       assertThat(cluster.is("UnitSet", "watch", "UnsafeDefaults")).isFalse();
 
       // The Sentinels load a new certificate, and then perform the failover over TLS.
-      
+
       cluster.edit("UnitSet", "watch", spec -> spec.put("tls", Map.of("hosts", List.of("a.test"))));
-      cluster.await("the new certificate", () -> hasRestarted(cluster, "watch-0") && hasRestarted(cluster, "watch-1"));
+      cluster.await(
+          "the new certificate",
+          () -> hasRestarted(cluster, "watch-0") && hasRestarted(cluster, "watch-1"));
       awaitSeparateSentinels(cluster);
       upm.runInProcess("switchover", SET, "--to", "cart-1").expect(0);
       cluster.awaitReady(SET, 2);
@@ -110,7 +115,10 @@ class RedisPeerTlsIT {
   }
 
   private static boolean hasRestarted(Cluster cluster, String unit) {
-    return cluster.find("Unit", unit).map(one -> Cluster.at(one, "status", "engineStarts")).orElse(0)
+    return cluster
+                .find("Unit", unit)
+                .map(one -> Cluster.at(one, "status", "engineStarts"))
+                .orElse(0)
             instanceof Integer starts
         && starts >= 3;
   }

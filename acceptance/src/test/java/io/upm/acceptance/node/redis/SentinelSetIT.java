@@ -1,23 +1,23 @@
 package io.upm.acceptance.node.redis;
 
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLContext;
-import java.security.GeneralSecurityException;
-import java.io.IOException;
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateFactory;
-import java.security.KeyStore;
-import java.util.Base64;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.TeamProject;
 import io.upm.testkit.DataSafety;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -165,7 +165,17 @@ class SentinelSetIT {
             .mapToObj(number -> {
               HostAndPort at = outside(cluster, "cache-%d-svc".formatted(number));
               return "{name: cache-%d, host: cache-%<d.cache-headless-svc.%s, port: 6379, announceHost: %s, announcePort: %d, announceTlsPort: %d}"
-                  .formatted(number, cluster.namespace, at.getHost(), cluster.service("cache-%d-svc".formatted(number)).getSpec().getPorts().getFirst().getNodePort(), at.getPort());
+                  .formatted(
+                      number,
+                      cluster.namespace,
+                      at.getHost(),
+                      cluster
+                          .service("cache-%d-svc".formatted(number))
+                          .getSpec()
+                          .getPorts()
+                          .getFirst()
+                          .getNodePort(),
+                      at.getPort());
             })
             .toList();
     return """
@@ -275,7 +285,9 @@ class SentinelSetIT {
     try {
       KeyStore cas = KeyStore.getInstance("PKCS12");
       cas.load(null, null);
-      for (var ca : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))) {
+      for (var ca :
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem))) {
         cas.setCertificateEntry("ca" + cas.size(), ca);
       }
       var trust = TrustManagerFactory.getInstance("PKIX");

@@ -33,10 +33,10 @@ class FollowedAdviceTest {
 
   /** AdoptDefaultsIT follows these on a control plane, where a plugin can get new defaults. */
   private static final Set<String> FOLLOWED_WITHOUT_NODE =
-      Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS", "KEEP_INDEPENDENT");
+      Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS", "KEEP_INDEPENDENT", "RESTART_FOR_DEFAULTS");
 
-  /** hack/upm/check-upgrade follows this one, because it needs a server that 0.4.0 has started. */
-  private static final String FOLLOWED_AFTER_UPGRADE = "PRIVATE_LOGS";
+  /** RedisPeerTlsIT follows this one, as the adoption prints it. */
+  private static final String FOLLOWED_AFTER_ADOPTION = "STOP_AND_START";
 
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
@@ -53,7 +53,7 @@ class FollowedAdviceTest {
   void eachHintIsFollowedOrListedHere() throws IOException {
     var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
     followed.addAll(FOLLOWED_WITHOUT_NODE);
-    followed.add(FOLLOWED_AFTER_UPGRADE);
+    followed.add(FOLLOWED_AFTER_ADOPTION);
     for (JavaClass test : new ClassFileImporter().importPackages("io.upm.acceptance.node")) {
       List<String> hints = declaredHints(test.reflect());
       if (!hints.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.upm.plugin.kafka;
 
-import io.upm.spi.engine.PeerServers;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
@@ -24,6 +23,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.PeerServers;
 import io.upm.spi.engine.RevisedDefault;
 import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;

@@ -1,6 +1,7 @@
 package io.upm.plugin.redis;
 
 import io.upm.plugin.redis.config.PeerTls;
+import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,15 @@ final class RedisRevisedDefaults {
         new RevisedDefault(
                 PEER_TLS,
                 "Replicas, Sentinels, the cluster bus and UPM use TLS, and so must clients that ask"
-                    + " Sentinels. It needs an outage: run upm stop before you adopt it, and upm"
-                    + " start afterwards.",
+                    + " Sentinels.",
                 Map.of(PeerTls.PARAMETER, "ON"))
             .preventing(
-                "Unless the set has require_tls, passwords and data travel between its units"
+                "Passwords and data travel between its units"
                     + " unencrypted, and any server that reaches the bus can join a cluster.")
             .inModes(RedisEngine.SENTINEL_MODE, RedisEngine.CLUSTER_MODE)
-            .withCertificate());
+            .withCertificate()
+            .impliedBy(Map.of(RequiredTls.PARAMETER, "ON"))
+            .afterStopAndStart());
   }
 
   static List<RevisedDefault> ofSentinels() {
@@ -34,6 +36,7 @@ final class RedisRevisedDefaults {
                     + " that ask the Sentinels. A server with announcePort needs announceTlsPort.",
                 Map.of(PeerTls.PARAMETER, "ON"))
             .preventing("Passwords and the servers' data cross the network unencrypted.")
-            .withCertificate());
+            .withCertificate()
+            .afterStopAndStart());
   }
 }

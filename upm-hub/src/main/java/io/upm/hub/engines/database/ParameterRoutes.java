@@ -214,7 +214,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
             .map(UnitSetStatus::primary)
             .filter(set::hasUnit)
             .orElse(Names.unit(set.name(), 0));
-    
+
     var values = new HashMap<String, String>();
     ActivityRoutes.runningParameters(set, unit)
         .forEachEntry(

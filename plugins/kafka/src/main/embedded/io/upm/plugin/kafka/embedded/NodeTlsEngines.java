@@ -144,7 +144,7 @@ public final class NodeTlsEngines implements SslEngineFactory {
 
   /** Verifies the nodes that this one connects to. Nodes that connect to it log in with SCRAM. */
   private static final class Peers extends X509ExtendedTrustManager {
-    
+
     private final PublicKey own;
     private final X509ExtendedTrustManager authorities;
 
@@ -156,7 +156,7 @@ public final class NodeTlsEngines implements SslEngineFactory {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
         throws CertificateException {
-      if ( !chain[0].getPublicKey().equals(own)) {
+      if (!chain[0].getPublicKey().equals(own)) {
         authorities.checkServerTrusted(chain, type, engine);
       }
     }

@@ -1,7 +1,5 @@
 package io.upm.plugin.kafka.client;
 
-import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.PropertiesFile;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Path;

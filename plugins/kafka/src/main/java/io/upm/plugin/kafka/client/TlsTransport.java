@@ -40,8 +40,6 @@ public final class TlsTransport extends X509ExtendedTrustManager implements Tran
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
-  
-
   private final Predicate<String> fingerprints;
   private final List<X509Certificate> authorities;
 

@@ -30,11 +30,13 @@ public final class KafkaRevisedDefaults {
             TIMEOUTS),
         new RevisedDefault(
                 "NodeTls",
-                "Nodes and UPM connect to the nodes with TLS. Running nodes can't switch one by one, so this takes effect only after upm stop and upm start, which interrupt clients.",
+                "Nodes and UPM connect to the nodes with TLS. ",
                 Map.of(KafkaSettings.NODE_TLS, "true"))
             .preventing("Records and metadata cross the network between the nodes unencrypted.")
             .inModes(KafkaEngine.COMBINED, KafkaEngine.CONTROLLERS, KafkaEngine.BROKERS)
-            .withCertificate());
+            .withCertificate()
+            .impliedBy(Map.of(KafkaSettings.REQUIRE_TLS, "true"))
+            .afterStopAndStart());
   }
 
   /** Whether these settings, by Kafka's names, are all UPM's own defaults. */

@@ -91,7 +91,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     FileWork.run(
         UNWRITABLE, () -> Files.writeString(security, "networkaddress.cache.negative.ttl=1\n"));
     arguments.add("-Djava.security.properties=" + security);
-    
+
     arguments.add("io.upm.plugin.kafka.embedded.KafkaLauncher");
     arguments.add(properties.toString());
     return java(arguments.toArray(String[]::new));

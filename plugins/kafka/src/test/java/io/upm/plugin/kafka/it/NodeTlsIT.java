@@ -1,12 +1,7 @@
 package io.upm.plugin.kafka.it;
 
-import static org.awaitility.Awaitility.await;
-import java.time.Duration;
-import java.time.Instant;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.clients.KafkaClients;
@@ -14,7 +9,12 @@ import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.spi.topology.Decision;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
