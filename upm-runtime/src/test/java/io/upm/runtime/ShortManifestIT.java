@@ -92,14 +92,14 @@ class ShortManifestIT extends WithControllers {
 
   @Test
   void aSetTrustsTheCaOfItsPeerServersAndKeepsItsCertificate() {
-    cluster.apply("watch", SHORT, "spec/env=[{name: PEERS, value: later}]");
+    cluster.apply("watch", SHORT, "spec/env/+={name: PEERS, value: later}");
     scene.awaitReady("watch", 1);
     Map<String, String> before = values("watch-server-tls");
 
     cluster.apply("later", SHORT);
     scene.awaitReady("later", 1);
     cluster.apply(
-        "watch", SHORT, "spec/env=[{name: PEERS, value: later}]", "spec/networkPolicy={}");
+        "watch", SHORT, "spec/env/+={name: PEERS, value: later}", "spec/networkPolicy={}");
 
     String both = before.get("ca.crt") + values("later-ca-cert").get("ca.crt");
     await()
