@@ -24,6 +24,10 @@ export interface ChangeDialogProps {
   incomplete?: string | false;
   /** Called for the dry run, and again for the change: `(options) => createBackup({ path, body, ...options })`. */
   request: ChangeRequest;
+  /** A part of the review that is not in the dry run. It is mounted anew for each review. */
+  review?: ReactNode;
+  /** Why that part does not allow the change yet. */
+  reviewObstacle?: string | false;
   /** Called after onClose if the change was made. If it became a ticket, the dialog opens that instead. */
   onDone?: (change: Change) => void;
   /** Only links to a new ticket, because the page behind the dialog has unsaved input. */
@@ -41,6 +45,8 @@ export function ChangeDialog({
   danger,
   incomplete,
   request,
+  review,
+  reviewObstacle,
   onDone,
   staysOnPage,
   onClose,
@@ -77,7 +83,7 @@ export function ChangeDialog({
   const busy = onSubmit.isPending || onOpen.isFetching || apply.isPending;
   const obstacle = planned && findObstacle(planned, typed, justification);
   const disabledReason = planned
-    ? obstacle && t(obstacle, { text: planned.confirmation, tool: planned.managedBy })
+    ? reviewObstacle || (obstacle && t(obstacle, { text: planned.confirmation, tool: planned.managedBy }))
     : incomplete;
   const risky = danger || planned?.mayLoseData || isEmergency(planned?.approval, justification);
   const requesting = requestLabel(planned?.approval, justification);
@@ -131,6 +137,7 @@ export function ChangeDialog({
       {!planned && !hasForm && !error && <Loading />}
       {planned && (
         <ChangePreview change={planned}>
+          {review}
           {planned.approval && !planned.managedBy && (
             <ApprovalFields needs={planned.approval} form={justificationForm} />
           )}

@@ -1368,6 +1368,45 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Rollout'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/upgrade-check:
+    get:
+      operationId: getUpgradeCheck
+      tags: [Databases]
+      summary: Returns the progress or the result of the last upgrade check.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LastUpgradeCheck'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: checkUpgrade
+      tags: [Databases]
+      summary: Starts the check of an upgrade, and leaves the spec as it is.
+      description: Its action for approval rules and the audit log is operation.check-upgrade.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewUpgradeCheck'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/standbys:
     get:
       operationId: getStandbyTopology
@@ -3539,11 +3578,36 @@ components:
       required: [done, failed, held, message, generation, version]
       properties:
         done: {type: boolean, description: 'Nothing is left to do, apart from what is held.'}
-        failed: {type: boolean, description: The spec was refused or a restore has failed.}
+        failed: {type: boolean, description: 'The spec was refused, a restore has failed, or the rollout has stopped until the user acts.'}
         held: {type: boolean, description: 'A pause, stopped units or the update strategy keep changes from some units.'}
         message: {type: string}
         generation: {type: integer, format: int64}
         version: {type: string, description: The engine version of the spec.}
+      additionalProperties: false
+    NewUpgradeCheck:
+      type: object
+      description: An upgrade to check.
+      required: [version]
+      properties:
+        version: {type: string, description: The new version of the engine.}
+      additionalProperties: false
+    LastUpgradeCheck:
+      type: object
+      description: It is empty if no check was requested.
+      properties:
+        check: {$ref: '#/components/schemas/UpgradeCheck'}
+      additionalProperties: false
+    UpgradeCheck:
+      type: object
+      description: The check of a version's image, configuration and data, while the previous version serves.
+      required: [version, state, message, irreversible, needsConsent]
+      properties:
+        version: {type: string}
+        image: {type: string, description: The image of a check that upm upgrade has requested.}
+        state: {type: string, enum: [pending, checking, failed, passed], description: It is pending until the runtime has seen the request.}
+        message: {type: string, description: 'What is awaited, why it has failed, or what it has noticed. It is masked for a viewer.'}
+        irreversible: {type: boolean, description: The previous version can't open the data afterwards.}
+        needsConsent: {type: boolean, description: 'It is irreversible, and the set has no backups. The operation upgrade then needs the parameter withoutBackup.'}
       additionalProperties: false
     StandbyTopology:
       type: object

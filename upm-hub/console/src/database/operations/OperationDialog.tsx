@@ -12,6 +12,7 @@ import { Dialog } from '../../shared/Dialog';
 import { databasePath } from '../../shared/paths';
 import { useDatabase, useOperations } from '../context';
 import { ACTION_PREFIX, useOfferText } from './offers';
+import { useUpgradeReview } from './useUpgradeReview';
 
 interface Props {
   preset?: Values;
@@ -47,6 +48,7 @@ function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer
     const successor = withProperty({}, 'to', schema.properties?.to?.default);
     return { ...initialValues(schema), ...successor, ...preset };
   });
+  const upgrade = useUpgradeReview(parameters);
   const isAction = offer.id.startsWith(ACTION_PREFIX);
   const showProgress = ({ created }: Change) => {
     if (created?.kind !== 'GrpcCall') return;
@@ -79,7 +81,11 @@ function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer
       submitLabel={isAction ? t('operations.run') : titleOf(offer)}
       danger={offer.mayLoseData}
       incomplete={useIncomplete(schema, parameters)}
-      request={(options) => startOperation({ path, body: { operation: offer.id, parameters }, ...options })}
+      request={(options) => {
+        const body = { operation: offer.id, parameters: upgrade.withConsent(parameters, options.query.dryRun) };
+        return startOperation({ path, body, ...options });
+      }}
+      {...(offer.id === 'upgrade' && { review: upgrade.content, reviewObstacle: upgrade.obstacle })}
       onDone={showProgress}
       onClose={onClose}
     >

@@ -84,9 +84,10 @@ steps:
     path: /clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}/operations
     body:
       operation: upgrade
-      parameters: {version: "${parameters.version}", image: "${parameters.image}"}
+      # The run has taken its own backup by now, or was asked to take none.
+      parameters: {version: "${parameters.version}", image: "${parameters.image}", withoutBackup: true}
     remains: >-
-      The rolling update continues without this run, and stops at a unit that doesn't become ready. To go back, if the engine allows it, open
+      The rolling update continues without this run, and stops at a failed check or at a unit that can't start. To go back, if the engine allows it, open
       ${parameters.name} of cluster ${parameters.cluster} in the console, and choose the operation Upgrade with the version ${steps.check.value.version}.
   - name: upgraded
     kind: await

@@ -217,6 +217,12 @@ record ApiProbe(
     String topology = "PATCH shop/postgresreplications/orders";
     String reader = ORDERS + "/database-users/orders-reader";
     return List.of(
+        read(Right.VIEW, ORDERS + "/upgrade-check", "GET shop/unitsets/orders"),
+        write(
+            Right.OWN,
+            "POST " + ORDERS + "/upgrade-check",
+            "{'version':'17.11'}",
+            "PATCH shop/unitsets/orders"),
         read(Right.VIEW, ORDERS + "/accidents", "GET shop/grpccalls"),
         write(Right.OPERATE, "POST " + ORDERS + "/accidents/search", "{}", "POST shop/grpccalls"),
         write(

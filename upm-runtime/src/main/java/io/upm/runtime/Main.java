@@ -292,7 +292,7 @@ public final class Main {
             installed::catchUp,
             SetLookup.using(client));
     var server = new WebhookServer(config.webhookPort(), certificate.context(), validator);
-    server.reviewEvictions(topologies::refuseEviction);
+    server.reviewEvictions(topologies::reviewEviction);
     var activity = new AgentActivity(client, authority, clock);
     var plans =
         new PlanRequests(

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
 import io.upm.cli.command.ClusterEngines;
+import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
@@ -91,10 +92,15 @@ final class SetChange {
   int apply(String name, Consumer<SetEdit> change, String summary) throws InterruptedException {
     String edited = patch(name, change);
     print(summary);
-    if (shouldAwait(edited)) {
-      awaitWithProxy(edited, _ -> true).forEach(this::printResult);
-    }
+    awaitAndReport(edited);
     return ExitCodes.OK;
+  }
+
+  /** Waits until a change of a set and its proxy is in effect, unless it is held back. */
+  void awaitAndReport(String name) throws InterruptedException {
+    if (shouldAwait(name)) {
+      awaitWithProxy(name, _ -> true).forEach(this::printResult);
+    }
   }
 
   /** Waits until a change of one set is in effect, and a further condition holds. */
@@ -154,6 +160,15 @@ final class SetChange {
   <T> T await(String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
     return runner.await(
         Duration.between(Instant.now(), start.plus(waiting.timeout())), checkCommand, check);
+  }
+
+  /** Polls until the check is done or the command's timeout expires, and returns the last state. */
+  <T> T awaitUntilTimeout(Supplier<Poller.Result<T>> check) throws InterruptedException {
+    try (var changes = new ChangeSignal(client, namespace)) {
+      return new Poller(changes, command.getErr())
+          .pollUntilDone(Duration.between(Instant.now(), start.plus(waiting.timeout())), check)
+          .value();
+    }
   }
 
   void printResult(Snapshot snapshot) {

@@ -1,6 +1,7 @@
 package io.upm.cli.change;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.RefusalOverride;
@@ -19,18 +20,20 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description = {
-      "Changes the engine's version in a rolling update, with the primary last. A version that can't read the data is refused."
+      "Changes the engine's version in a rolling update, with the primary last. First it checks the new image, the configuration and the data while the previous version serves, and changes nothing if that fails. An irreversible upgrade starts with a backup. For a set without spec.backup, it asks instead."
     },
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
-      "1:the spec was refused, or the change was not finished within --timeout",
+      "1:the spec was refused, the check failed, a unit could not start, or the change was not finished within --timeout",
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NOT_FOUND,
-      ExitCodes.HELP_NO_CLUSTER
+      ExitCodes.HELP_NO_CLUSTER,
+      "5:--check has passed, but the upgrade is irreversible, and needs spec.backup or --yes"
     },
     footerHeading = "%nExample:%n",
     footer = {
+      "  upm upgrade demo --to 1.2.4 --check",
       "  upm upgrade demo --to 1.2.4",
       "  upm upgrade demo --to 1.2.4 --image registry.example.com/mine:1.2.4"
     })
@@ -65,21 +68,32 @@ public final class UpgradeCommand implements Callable<Integer> {
       description = "Image with that version, for a set that has its own image.")
   private @Nullable String image;
 
+  @Option(
+      names = "--check",
+      description =
+          "Only checks the upgrade, and says whether it is irreversible. The spec stays as it is.")
+  private boolean checkOnly;
+
   @Override
   public Integer call() throws InterruptedException {
-    String target = version.strip();
+    if (checkOnly && !waiting.waits()) {
+      throw new CliException(
+          ExitCodes.USAGE, "--check waits for its result, so it can't be used with --wait=false");
+    }
     try (KubernetesClient client = connection.open()) {
       var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
-      String current = change.read(name).effectiveSpec().version();
-      return change.apply(
-          name,
-          edit -> {
-            Optional.ofNullable(image).map(String::strip).ifPresent(edit::image);
-            edit.version(target);
-          },
-          current.equals(target)
-              ? "%s already has version %s in its spec".formatted(name, target)
-              : "upgrading %s from %s to %s".formatted(name, current, target));
+      var upgrade =
+          new UpgradeAction(
+              change, name, version.strip(), Optional.ofNullable(image).map(String::strip));
+      if (checkOnly) {
+        return upgrade.checkOnly(override.isGiven());
+      }
+      if (waiting.waits()) {
+        upgrade.checkAndUpgrade();
+      } else {
+        upgrade.start(override.isGiven());
+      }
+      return ExitCodes.OK;
     }
   }
 }

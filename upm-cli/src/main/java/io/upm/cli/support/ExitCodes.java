@@ -25,6 +25,9 @@ public final class ExitCodes {
   /** {@code upm plan} found that something would change. */
   public static final int CHANGES = 2;
 
+  /** {@code upm upgrade --check} has passed, but the upgrade needs a backup or consent. */
+  public static final int NEEDS_CONSENT = 5;
+
   public static final String HEADING = "%nExit codes:%n";
   public static final String HELP_OK = "0:done";
   public static final String HELP_TIMEOUT = "1:started, but not finished within --timeout";

@@ -16,6 +16,7 @@ import io.upm.view.planner.OperationPlan;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -118,6 +119,16 @@ public final class PlanRunner {
       case EDIT -> patch(write, patch.withPatchType(PatchType.JSON).withFieldValidation("Strict"));
       case DELETE -> delete(write);
     }
+  }
+
+  /** Has the API server and its webhooks validate a merge patch, without storing it. */
+  public void sendAsDryRun(ObjectWrite write) {
+    patch(
+        write,
+        new PatchContext.Builder()
+            .withFieldManager(Patches.FIELD_MANAGER)
+            .withPatchType(PatchType.JSON_MERGE)
+            .withDryRun(List.of("All")));
   }
 
   /** Sends a merge patch with fields that an older CRD would drop silently. */

@@ -10,6 +10,9 @@ public final class RefusalOverride {
       names = {"-y", "--yes"},
       description =
           "Goes ahead without asking, also after a refusal. Without a terminal, a command that would ask fails unless this is given.")
-  @SuppressWarnings("UnusedVariable") // PlanRunner reads it from the parsed command line.
   private boolean yes;
+
+  public boolean isGiven() {
+    return yes;
+  }
 }

@@ -13,6 +13,7 @@ import io.upm.hub.engines.database.ParameterRoutes;
 import io.upm.hub.engines.database.ProvisionRoutes;
 import io.upm.hub.engines.database.RestoreRequest;
 import io.upm.hub.engines.database.UnitSetRoutes;
+import io.upm.hub.engines.database.UpgradeCheckRoutes;
 import io.upm.hub.engines.move.MoveSourceRoutes;
 import io.upm.hub.engines.move.MoveTargetRoutes;
 import io.upm.hub.engines.set.RequestedSet;
@@ -58,6 +59,7 @@ public final class DatabaseFeatures implements AutoCloseable {
     new FleetListRoutes(sets.fleet(), statuses).addTo(routes);
     new UnitSetRoutes(sets, statuses).addTo(routes);
     new OperationRoutes(sets, statuses).addTo(routes);
+    new UpgradeCheckRoutes(sets).addTo(routes);
     new TimelineRoutes(sets, statuses, audit).addTo(routes);
     new ParameterRoutes(sets).addTo(routes);
     new ConnectionRoutes(sets, statuses, audit).addTo(routes);

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
+import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -141,6 +142,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
           .valueStream()
           // A hibernated unit has no Pod, and only remembers its last node.
           .filter(unit -> !unit.at("/spec/hibernate").asBoolean())
+          .filter(unit -> !unit.at("/metadata/labels").has(Names.LABEL_CHECK_OF))
           .forEach(unit -> counts.merge(unit.at("/status/nodeName").asText(), 1L, Long::sum));
       next = page.at("/metadata/continue").asText();
     } while (!next.isEmpty());

@@ -152,6 +152,7 @@ public final class ObjectFacts {
     String type = condition.path("type").asText();
     return !condition.isMissingNode()
         && !type.equals(ConditionTypes.PROGRESSING)
+        && !type.equals(ConditionTypes.START_FAILED)
         && !condition.path("reason").asText().equals("NotByPlugin")
         && type.equals(ConditionTypes.DEGRADED) == isTrue(condition);
   }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.upm.api.ApiServerJsonFactory;
+import io.upm.runtime.kube.EvictionReview;
 import io.upm.spi.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
@@ -57,17 +57,11 @@ public final class WebhookServer implements AutoCloseable {
     server.createContext("/validate", exchange -> serve(exchange, this::validate));
   }
 
-  /**
-   * Also handles Pod evictions.
-   *
-   * @param evictionBlocker returns why a Pod, given by namespace and name, can't be evicted yet;
-   *     empty if it can
-   */
-  public void reviewEvictions(BiFunction<String, String, Optional<String>> evictionBlocker) {
+  /** Also handles Pod evictions. */
+  public void reviewEvictions(EvictionReview evictions) {
     server.createContext(
         "/evict",
-        exchange ->
-            serve(exchange, (request, response) -> evict(request, response, evictionBlocker)));
+        exchange -> serve(exchange, (request, response) -> evict(request, response, evictions)));
   }
 
   /** Also serves a path that is not a webhook. */
@@ -162,18 +156,14 @@ public final class WebhookServer implements AutoCloseable {
    * A dry run is always allowed. It must not trigger a switchover, and would otherwise wait for one
    * forever.
    */
-  private static void evict(
-      JsonNode request,
-      ObjectNode response,
-      BiFunction<String, String, Optional<String>> evictionBlocker) {
+  private static void evict(JsonNode request, ObjectNode response, EvictionReview evictions) {
     boolean dryRun =
         request.path("dryRun").asBoolean(false)
             || !request.path("object").path("deleteOptions").path("dryRun").isEmpty();
-    Optional<String> reason =
-        dryRun
-            ? Optional.empty()
-            : evictionBlocker.apply(
-                request.path("namespace").asText(), request.path("name").asText());
+    EvictionReview.Answer answer =
+        evictions.review(request.path("namespace").asText(), request.path("name").asText(), dryRun);
+    answer.warning().ifPresent(warning -> response.putArray("warnings").add(warning));
+    Optional<String> reason = answer.refusal().filter(_ -> !dryRun);
     response.put("allowed", reason.isEmpty());
     reason.ifPresent(message ->
         response

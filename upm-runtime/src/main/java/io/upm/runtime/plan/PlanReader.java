@@ -33,6 +33,7 @@ import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
+import io.upm.view.operation.BlockedCommits;
 import io.upm.view.status.ClusterReader;
 import java.time.Instant;
 import java.util.List;
@@ -169,7 +170,8 @@ public final class PlanReader {
     return new TopologyState(
         Boolean.TRUE.equals(Fields.at(object, "status", "ready")),
         Fields.text(Fields.at(object, "status", "message")),
-        Fields.text(Fields.at(object, "status", "source")));
+        Fields.text(Fields.at(object, "status", "source")),
+        BlockedCommits.of(object));
   }
 
   private Map<String, UnitView.Children> children(String namespace, String set, List<Unit> units) {

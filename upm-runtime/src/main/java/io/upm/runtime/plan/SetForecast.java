@@ -16,6 +16,7 @@ import io.upm.runtime.unit.UnitDecision;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitView;
 import io.upm.runtime.unitset.Forecast;
+import io.upm.runtime.unitset.UpgradeForecast;
 import io.upm.runtime.validation.EndOfLife;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.Sizes;
@@ -115,6 +116,15 @@ public final class SetForecast {
     if (!outcome.refusal().isEmpty()) {
       notes.add(outcome.refusal());
     }
+    notes.addAll(UpgradeForecast.steps(input.view()));
+    List<String> replaced =
+        units().stream().filter(unit -> unit.fate() == Fate.REPLACED).map(UnitPlan::name).toList();
+    input
+        .view()
+        .topology()
+        .state()
+        .flatMap(state -> state.blockedCommits().warning(replaced, state.source()))
+        .ifPresent(notes::add);
     Set<String> existing =
         input.services().stream()
             .map(service -> service.getMetadata().getName())

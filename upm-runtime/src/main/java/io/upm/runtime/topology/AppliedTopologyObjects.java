@@ -23,6 +23,7 @@ import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.SetView;
+import io.upm.view.operation.BlockedCommits;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -352,7 +353,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
         pending,
         object.neededNodes(),
         StandbyRole.of(MemoryFields.read(status), status),
-        isObserved(object) && restarted.isEmpty() && cache.hasObserved(kind, object.key()));
+        isObserved(object) && restarted.isEmpty() && cache.hasObserved(kind, object.key()),
+        BlockedCommits.of(object.raw()));
   }
 
   private static Optional<String> successor(ManagedObject managed, ObjectKey key, String node) {

@@ -20,11 +20,13 @@ import io.upm.api.UnitSet;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.kube.EvictionDeadline;
+import io.upm.runtime.kube.EvictionReview;
 import io.upm.runtime.topology.DecideEviction.Verdict;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.runtime.topology.catalog.TopologyKind;
 import io.upm.runtime.topology.routing.PodPatch;
+import io.upm.view.operation.BlockedCommits;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * knows. It changes the spec of the set's topology object, and the leader's reconciler does the
  * switchover.
  */
-final class Evictions {
+final class Evictions implements EvictionReview {
   private static final Logger LOG = LoggerFactory.getLogger(Evictions.class);
 
   private final KubernetesClient client;
@@ -60,16 +62,36 @@ final class Evictions {
     this.clock = clock;
   }
 
-  /** Returns why a Pod must not be evicted yet, or empty if it may be. */
-  Optional<String> refusal(String namespace, String name) {
+  @Override
+  public Answer review(String namespace, String name, boolean dryRun) {
     Pod pod = client.pods().inNamespace(namespace).withName(name).get();
-    return pod == null
-        ? Optional.empty()
-        : refusalForTerminatingPvc(pod)
-            .or(() ->
-                findTopology(pod)
-                    .filter(topology -> DecideEviction.mayDelay(topology.object(), name))
-                    .flatMap(topology -> refusal(topology, pod)));
+    if (pod == null) {
+      return Answer.ALLOWED;
+    }
+    Optional<String> lostVolume = dryRun ? Optional.empty() : refusalForTerminatingPvc(pod);
+    if (lostVolume.isPresent()) {
+      return new Answer(lostVolume, Optional.empty());
+    }
+    Optional<SetTopology> topology = findTopology(pod);
+    Optional<String> warning = topology.flatMap(one -> blockedCommitsWarning(one.object(), name));
+    if (dryRun) {
+      return new Answer(Optional.empty(), warning);
+    }
+    Optional<String> refusal =
+        topology
+            .filter(one -> DecideEviction.mayDelay(one.object(), name))
+            .flatMap(one -> refusal(one, pod));
+    // A drain repeats a refused eviction every few seconds, which must not cause an Event each.
+    if (warning.isPresent() && refusal.isEmpty() && !isRefusedByBudget(pod)) {
+      var note = new Note(true, "EvictionBlocksCommits", warning.get());
+      events.publish(topology.orElseThrow().object().raw(), List.of(note), clock.instant());
+    }
+    return new Answer(refusal, warning);
+  }
+
+  private static Optional<String> blockedCommitsWarning(TopologyResource topology, String pod) {
+    return BlockedCommits.of(topology.raw())
+        .warning(List.of(pod), topology.status().path("source").asText(""));
   }
 
   /** A deleted PVC, and its data, last only as long as the Pod that uses it. */

@@ -6,6 +6,7 @@ import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.kube.EvictionReview;
 import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.topology.catalog.ObjectKey;
@@ -153,11 +154,9 @@ public final class TopologyLoops implements AutoCloseable {
   /**
    * Checks the eviction of a unit's Pod, for the admission webhook. If the Pod is the primary, this
    * requests a switchover.
-   *
-   * @return why the Pod must not be evicted yet, or empty if it may be
    */
-  public Optional<String> refuseEviction(String namespace, String pod) {
-    return evictions.refusal(namespace, pod);
+  public EvictionReview.Answer reviewEviction(String namespace, String pod, boolean dryRun) {
+    return evictions.review(namespace, pod, dryRun);
   }
 
   private TopologyDependencies createDependencies() {

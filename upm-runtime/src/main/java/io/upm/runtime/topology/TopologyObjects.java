@@ -5,6 +5,7 @@ import io.upm.api.ServiceSpec;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
+import io.upm.view.operation.BlockedCommits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,7 @@ public interface TopologyObjects {
    * @param needed each node's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, if it has one
    * @param current whether the status describes the current spec and engine processes. It doesn't
    *     until this runtime has observed them, or while its observations fail
+   * @param blockedCommits the replicas without which commits wait
    */
   record TopologyState(
       boolean ready,
@@ -83,7 +85,8 @@ public interface TopologyObjects {
       Set<String> pending,
       Map<String, String> needed,
       StandbyRole standby,
-      boolean current) {
+      boolean current,
+      BlockedCommits blockedCommits) {
     /** Creates a current state. */
     public TopologyState(
         boolean ready,
@@ -93,7 +96,16 @@ public interface TopologyObjects {
         Set<String> pending,
         Map<String, String> needed,
         StandbyRole standby) {
-      this(ready, message, source, nodes, pending, needed, standby, /* current= */ true);
+      this(
+          ready,
+          message,
+          source,
+          nodes,
+          pending,
+          needed,
+          standby,
+          /* current= */ true,
+          BlockedCommits.NONE);
     }
 
     /** Creates the state of a set that has nothing to do with other clusters. */
@@ -117,6 +129,20 @@ public interface TopologyObjects {
     public TopologyState(
         boolean ready, String message, String source, Set<String> nodes, Set<String> pending) {
       this(ready, message, source, nodes, pending, Map.of());
+    }
+
+    /** Creates the state that a plan needs. */
+    public TopologyState(boolean ready, String message, String source, BlockedCommits blocked) {
+      this(
+          ready,
+          message,
+          source,
+          Set.of(),
+          Set.of(),
+          Map.of(),
+          StandbyRole.NONE,
+          /* current= */ true,
+          blocked);
     }
 
     /** Creates the state of a topology whose nodes are unknown. */

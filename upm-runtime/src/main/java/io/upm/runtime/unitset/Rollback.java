@@ -74,9 +74,16 @@ final class Rollback {
    * @param version the version that failed
    * @param unit the unit whose start failed
    * @param dataVersion that of the annotated Unit when it went back
+   * @param restart the set's last restart request, so that a client can tell whether its retry has
+   *     failed too
    */
   record Failure(
-      String inputs, String version, String unit, String cause, @Nullable String dataVersion) {
+      String inputs,
+      String version,
+      String unit,
+      String cause,
+      @Nullable String dataVersion,
+      @Nullable String restart) {
     static Optional<Failure> of(Unit unit) {
       return JsonAnnotations.read(unit, Names.ANNOTATION_FAILED_TEMPLATE, Failure.class);
     }
@@ -158,7 +165,8 @@ final class Rollback {
                             failure.version(),
                             failure.unit(),
                             "%s. Engine log: %s".formatted(failure.cause(), log),
-                            failure.dataVersion())))
+                            failure.dataVersion(),
+                            failure.restart())))
             .ifPresent(failure -> annotate(unit, Names.ANNOTATION_FAILED_TEMPLATE, failure));
       }
     }
@@ -261,7 +269,8 @@ final class Rollback {
         UnitObjects.version(cause),
         nameOf(cause),
         startFailure(cause).orElseThrow().getMessage(),
-        annotated.getStatus().dataVersion());
+        annotated.getStatus().dataVersion(),
+        plan.restartRequestedAt());
   }
 
   private String describeStuck(Unit unit) {

@@ -7,6 +7,7 @@ import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.connection.ExposureWarning;
@@ -186,10 +187,11 @@ final class SetConditions {
           PROGRESSING,
           rollout.deferred() ? Reasons.DEFERRED : "RollingOut",
           "%s %s for %s"
-              .formatted(
-                  String.join(", ", rollout.remaining()),
-                  rollout.remaining().size() == 1 ? "waits" : "wait",
-                  rollout.waitingFor()));
+                  .formatted(
+                      String.join(", ", rollout.remaining()),
+                      rollout.remaining().size() == 1 ? "waits" : "wait",
+                      rollout.waitingFor())
+              + blockedCommitsWarning().map(warning -> ". " + warning).orElse(""));
     }
     List<Unit> unsettled =
         view.units().stream().filter(unit -> !UnitState.isSettled(unit)).toList();
@@ -216,6 +218,20 @@ final class SetConditions {
                     .stream())
             .findFirst()
             .orElse("all units match the spec"));
+  }
+
+  private Optional<String> blockedCommitsWarning() {
+    var rollout = decision.rollout();
+    List<String> restarting =
+        view.units().stream()
+            .filter(unit ->
+                rollout.remaining().contains(nameOf(unit))
+                    || rollout.updateNow().contains(UnitLabels.ordinal(unit)))
+            .map(unit -> nameOf(unit))
+            .toList();
+    return view.topology()
+        .state()
+        .flatMap(state -> state.blockedCommits().warning(restarting, state.source()));
   }
 
   private DesiredCondition degraded(List<String> failures) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.upm.api.TestManifests;
 import io.upm.api.VersionSkewModule;
+import io.upm.runtime.kube.EvictionReview;
 import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.testing.AcmeEngine;
@@ -50,6 +51,8 @@ class WebhookTest {
   private Supplier<Set<String>> catchUp = Set::of;
   private BiFunction<String, String, Optional<String>> eviction = (space, pod) -> Optional.empty();
 
+  private Optional<String> evictionWarning = Optional.empty();
+
   private WebhookServer bound() {
     var certificate = new ServingCertificate(authority, Clock.systemUTC(), "localhost");
     var review =
@@ -78,7 +81,8 @@ class WebhookTest {
                     List.of(),
                     List.of()));
     var bound = new WebhookServer(0, certificate.context(), review);
-    bound.reviewEvictions((space, pod) -> eviction.apply(space, pod));
+    bound.reviewEvictions(
+        (space, pod, _) -> new EvictionReview.Answer(eviction.apply(space, pod), evictionWarning));
     return bound;
   }
 
@@ -422,6 +426,17 @@ class WebhookTest {
     assertThat(ask("/evict", dry).path("allowed").asBoolean()).isTrue();
     assertThat(ask("/evict", eviction("{dryRun: [All]}")).path("allowed").asBoolean()).isTrue();
     assertThat(ask("/evict", eviction("{dryRun: []}")).path("allowed").asBoolean()).isFalse();
+  }
+
+  @Test
+  void warnsOfAnEvictionAndOfItsDryRun() throws Exception {
+    evictionWarning = Optional.of("commits wait");
+
+    for (String options : List.of("{}", "{dryRun: [All]}")) {
+      JsonNode response = ask("/evict", eviction(options));
+      assertThat(response.path("allowed").asBoolean()).isTrue();
+      assertThat(response.at("/warnings/0").asText()).isEqualTo("commits wait");
+    }
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.upm.runtime.unitset.AddOnDecision;
 import io.upm.runtime.unitset.Forecast;
 import io.upm.runtime.unitset.ObservedSet;
 import io.upm.spi.config.ConfigFile;
+import io.upm.view.operation.BlockedCommits;
 import io.upm.view.plan.FieldChanges;
 import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.Verb;
@@ -38,6 +39,8 @@ public final class Forecasts {
 
   private final AcmeEngine engine = new AcmeEngine();
   private final UnitSet before = TestManifests.set(TOPOLOGY);
+
+  BlockedCommits blockedCommits = BlockedCommits.NONE;
 
   public ObjectPlan newVersionAndParameter() {
     return plan(
@@ -117,7 +120,8 @@ public final class Forecasts {
         AddOnDecision.View.NONE,
         new ObservedSet.References(
             Map.of("db-secret", Set.of("boss", "replication")), new TreeMap<>(), false),
-        new ObservedSet.Topology(Optional.of(new TopologyState(true, "", "db-1")), false),
+        new ObservedSet.Topology(
+            Optional.of(new TopologyState(true, "", "db-1", blockedCommits)), false),
         NOW);
   }
 }

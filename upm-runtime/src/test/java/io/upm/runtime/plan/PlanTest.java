@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.upm.api.TestManifests;
+import io.upm.view.operation.BlockedCommits;
 import io.upm.view.plan.FieldChanges;
 import io.upm.view.plan.PlanView.Fate;
 import io.upm.view.plan.PlanView.FieldChange;
@@ -30,6 +31,16 @@ class PlanTest {
             org.assertj.core.groups.Tuple.tuple("db-0", Fate.REPLACED, 2),
             org.assertj.core.groups.Tuple.tuple("db-1", Fate.REPLACED, 3),
             org.assertj.core.groups.Tuple.tuple("db-2", Fate.REPLACED, 1));
+  }
+
+  @Test
+  void warnsIfCommitsWaitForAReplacedPod() {
+    forecasts.blockedCommits = new BlockedCommits(List.of("db-0"));
+
+    assertThat(forecasts.newVersionAndParameter().notes())
+        .anyMatch(note -> note.startsWith("Commits wait while db-0 or db-1"));
+    assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/parameters={max_links: 7}").notes())
+        .noneMatch(note -> note.startsWith("Commits"));
   }
 
   @Test

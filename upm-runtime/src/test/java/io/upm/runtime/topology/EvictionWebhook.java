@@ -7,6 +7,7 @@ import io.upm.api.TestManifests;
 import io.upm.runtime.admission.AdmissionValidator;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.WebhookServer;
+import io.upm.runtime.kube.EvictionReview;
 import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.testing.AcmeEngine;
@@ -15,7 +16,6 @@ import java.time.Clock;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /**
  * Runs the eviction webhook in this process, for one namespace of a real API server. It fails
@@ -26,7 +26,7 @@ final class EvictionWebhook implements AutoCloseable {
   private final WebhookServer server;
   private final CertificateAuthority authority = CaFixture.create(Clock.systemUTC());
 
-  EvictionWebhook(ApiServer api, BiFunction<String, String, Optional<String>> refusal) {
+  EvictionWebhook(ApiServer api, EvictionReview evictions) {
     this.api = api;
     var certificate = new ServingCertificate(authority, Clock.systemUTC(), "localhost");
     var review =
@@ -36,7 +36,7 @@ final class EvictionWebhook implements AutoCloseable {
             (kind, spec) -> Optional.empty(),
             Set::of);
     server = new WebhookServer(0, certificate.context(), review);
-    server.reviewEvictions(refusal);
+    server.reviewEvictions(evictions);
     server.start();
     api.client().resource(registration()).create();
   }

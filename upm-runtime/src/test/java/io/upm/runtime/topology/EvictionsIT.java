@@ -17,6 +17,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.TestManifests;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.kube.EvictionReview;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.SetView;
@@ -60,8 +61,10 @@ final class EvictionsIT extends TopologyScene {
     webhook =
         new EvictionWebhook(
             api,
-            (namespace, pod) ->
-                pod.equals(NOBODY) ? Optional.of(ASKED) : evictions.refusal(namespace, pod));
+            (namespace, pod, dryRun) ->
+                pod.equals(NOBODY)
+                    ? new EvictionReview.Answer(Optional.of(ASKED), Optional.empty())
+                    : evictions.review(namespace, pod, dryRun));
     // This client doesn't retry. A default client would retry a refused eviction by itself.
     once =
         new KubernetesClientBuilder()

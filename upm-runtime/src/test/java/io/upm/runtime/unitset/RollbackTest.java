@@ -68,6 +68,19 @@ class RollbackTest {
   }
 
   @Test
+  void aClientNoticesThatItsRetryHasFailedToo() {
+    world.broken.add("acme:2.0.0");
+    world.edit(MAJOR).run();
+
+    world.edit(MAJOR, "metadata/annotations={upm.io/restartedAt: now}").run();
+
+    assertThat(world.units.values())
+        .flatMap(unit -> Rollback.Failure.of(unit).stream().toList())
+        .extracting(Rollback.Failure::restart)
+        .containsExactly("now");
+  }
+
+  @Test
   void noUnitIsCreatedWithTheTemplateThatHasFailed() {
     world.broken.add("acme:2.0.0");
     world.edit(MAJOR).run();

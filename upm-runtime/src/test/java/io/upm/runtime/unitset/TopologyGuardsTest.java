@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.Conditions;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.standby.StandbyRole;
+import io.upm.view.operation.BlockedCommits;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,6 +59,20 @@ class TopologyGuardsTest {
     outdate();
 
     assertThat(SetConditions.nextRecheck(world.view())).contains(Duration.ofSeconds(10));
+  }
+
+  @Test
+  void aRolloutSaysThatCommitsWillWait() {
+    world.topology =
+        Optional.of(new TopologyState(true, "", "db-0", new BlockedCommits(List.of("db-1"))));
+
+    world.edit(TOPOLOGY, NEW_VERSION).step();
+
+    assertThat(
+            Conditions.find(world.set.getStatus().conditions(), "Progressing")
+                .orElseThrow()
+                .getMessage())
+        .contains("Commits wait while db-0 or db-1 is down");
   }
 
   @Test
@@ -195,7 +211,8 @@ class TopologyGuardsTest {
                 last.pending(),
                 last.needed(),
                 StandbyRole.NONE,
-                /* current= */ false));
+                /* current= */ false,
+                last.blockedCommits()));
   }
 
   private int minAvailable() {

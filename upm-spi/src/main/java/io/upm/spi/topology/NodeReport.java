@@ -44,6 +44,13 @@ public record NodeReport(
    */
   public static final String UNREPLICATED = "unreplicated";
 
+  /**
+   * The detail of a replica without which the primary's commits wait, such as the only synchronous
+   * one. It is {@code true} or absent. Unlike {@link #NEEDED}, it delays nothing: UPM only warns
+   * before a restart or an eviction.
+   */
+  public static final String BLOCKS_COMMITS = "blocksCommits";
+
   /** The Service that routes to a node. */
   public enum Route {
     READWRITE,

@@ -87,6 +87,9 @@ public enum Hint {
   SPEC("Correct the field named above: EDIT"),
   REFUSED("UPM keeps retrying. If the spec causes the error, fix it: EDIT"),
   REVERT("If the last change caused this, revert it: EDIT"),
+  UPGRADE(
+      "To check again and continue, run: upm upgrade SELF --to VERSION -n NAMESPACE. To give up the"
+          + " upgrade, revert spec.version and spec.image: EDIT"),
   POD(
       "Provide what the Pod needs, or revert the last change. For details, run:"
           + " WHERE describe pod SELF"),

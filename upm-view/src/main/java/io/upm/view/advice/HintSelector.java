@@ -51,9 +51,18 @@ final class HintSelector {
               Map.of(
                   "NAME",
                   subject.secret().isEmpty() ? "get secrets" : "edit secret " + subject.secret()));
+      case UPGRADE -> hint.render(subject, Map.of("VERSION", subject.facts().version()));
       case ROLLBACK -> hint.render(subject, Map.of("NAME", pluginId(subject, message)));
       default -> hint.render(subject);
     };
+  }
+
+  /** Whether the condition describes a state that a sound start passes through. */
+  static boolean advisesToWait(String condition, String reason) {
+    Hint hint = select(condition, reason);
+    return !condition.equals(ConditionTypes.HEALTHY)
+        && !condition.equals(ConditionTypes.VOLUMES_KEPT)
+        && (hint == Hint.WAIT || hint == Hint.WAIT_FOR_ENGINE);
   }
 
   private static Optional<Hint> select(FailureCause cause, String condition) {
@@ -81,6 +90,7 @@ final class HintSelector {
           reason.equals("PluginFault") ? Hint.ROLLBACK : Hint.INSTALL;
       case ConditionTypes.ENGINE_RUNNING -> forEngineRunning(reason);
       case ConditionTypes.DEGRADED -> forDegraded(reason);
+      case ConditionTypes.START_FAILED -> Hint.LOGS;
       case ConditionTypes.LAST_BACKUP_SUCCEEDED -> Hint.SCHEDULE;
       case ConditionTypes.READY -> forReady(reason);
       default -> forUnitCondition(condition + " " + reason);
@@ -120,8 +130,9 @@ final class HintSelector {
   private static Hint forDegraded(String reason) {
     return switch (reason) {
       case "InvalidSpec" -> Hint.SPEC;
-      case "Failed" -> Hint.REFUSED;
-      case "UnitNotReady" -> Hint.REVERT;
+      case "Failed", Reasons.START_FAILED -> Hint.REFUSED;
+      case "UnitNotReady", Reasons.ROLLED_BACK -> Hint.REVERT;
+      case Reasons.UPGRADE_CHECK_FAILED, Reasons.IRREVERSIBLE_UPGRADE -> Hint.UPGRADE;
       case "ScaleInRefused" -> Hint.SWITCHOVER;
       case "CertManagerMissing" -> Hint.CERT_MANAGER;
       case "PluginFault" -> Hint.ROLLBACK;

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.FailureCause;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
@@ -136,7 +137,27 @@ public final class ProblemFinder {
     if (reported.isEmpty() && !explained) {
       reported = problems;
     }
-    return reported.stream().map(condition -> concern(subject, condition)).toList();
+    return withoutRetries(reported, conditions).stream()
+        .map(condition -> concern(subject, condition))
+        .toList();
+  }
+
+  /**
+   * A failed start is invisible while the next attempt runs, and waiting for that won't help.
+   * Between the attempts, another condition has the same cause.
+   */
+  private static List<Condition> withoutRetries(List<Condition> problems, List<Condition> all) {
+    Optional<Condition> failure =
+        Conditions.find(all, ConditionTypes.START_FAILED)
+            .filter(one -> Conditions.TRUE.equals(one.getStatus()));
+    if (failure.isEmpty()) {
+      return problems;
+    }
+    List<Condition> causes =
+        problems.stream()
+            .filter(one -> !HintSelector.advisesToWait(one.getType(), Fields.text(one.getReason())))
+            .toList();
+    return causes.isEmpty() ? List.of(failure.get()) : causes;
   }
 
   /** ConfigApplied already says that the default limits are too low. */

@@ -15,11 +15,15 @@ import java.util.Optional;
  * @param failureCause why a Unit's engine isn't running
  * @param deletedClaims a Unit's PVCs that are being deleted
  * @param pluginId the plugin that manages the object; empty if unknown
+ * @param version the version in a UnitSet's spec; empty for other kinds
  */
 public record StatusFacts(
-    Optional<FailureCause> failureCause, List<ClaimStatus> deletedClaims, String pluginId) {
+    Optional<FailureCause> failureCause,
+    List<ClaimStatus> deletedClaims,
+    String pluginId,
+    String version) {
 
-  public static final StatusFacts NONE = new StatusFacts(Optional.empty(), List.of(), "");
+  public static final StatusFacts NONE = new StatusFacts(Optional.empty(), List.of(), "", "");
 
   public static StatusFacts of(HasMetadata object) {
     if (object instanceof Unit unit && unit.getStatus() != null) {
@@ -28,10 +32,15 @@ public record StatusFacts(
           unit.getStatus().persistentVolumeClaim().stream()
               .filter(claim -> ClaimStatus.TERMINATING.equals(claim.phase()))
               .toList(),
+          "",
           "");
     }
     if (object instanceof UnitSet set && set.getStatus() != null) {
-      return new StatusFacts(Optional.empty(), List.of(), Fields.text(set.getStatus().pluginId()));
+      return new StatusFacts(
+          Optional.empty(),
+          List.of(),
+          Fields.text(set.getStatus().pluginId()),
+          set.getSpec() == null ? "" : set.effectiveSpec().version());
     }
     return NONE;
   }

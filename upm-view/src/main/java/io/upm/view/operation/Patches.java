@@ -1,11 +1,13 @@
 package io.upm.view.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
+import io.upm.api.UpgradeRequest;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -23,6 +25,15 @@ public final class Patches {
 
   public static ObjectNode defaultsAdoption(Set<String> names) {
     return annotation(Names.ANNOTATION_ADOPT_DEFAULTS, String.join(",", names));
+  }
+
+  public static ObjectNode upgradeCheck(UpgradeRequest request) {
+    return annotation(
+        Names.ANNOTATION_CHECK_UPGRADE, new JsonMapper().valueToTree(request).toString());
+  }
+
+  public static ObjectNode irreversibleUpgradeConsent(String version) {
+    return annotation(Names.ANNOTATION_ALLOW_IRREVERSIBLE, version);
   }
 
   public static ObjectNode unitRestart(Instant now) {

@@ -6,6 +6,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
+import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitStatus;
 import io.upm.view.ViewException;
@@ -62,7 +63,18 @@ public final class Restart {
     return !target.whole() && !target.replicasFirst().getFirst().getSpec().replacesPod();
   }
 
+  /**
+   * @throws ViewException if the rollout has stopped. A unit that went back has a new and ready Pod
+   *     too, so that alone is no success
+   */
   public Poller.Result<Target> checkProgress(Target now) {
+    Optional<UnitSet> halted =
+        now.set().filter(set -> now.whole() && HaltedRollout.lastReported(set).isPresent());
+    if (halted.isPresent()) {
+      HaltedRollout.requireNone(halted.get(), now.units());
+      return new Poller.Result<>(
+          now, /* done= */ false, "the runtime has not seen the restart yet");
+    }
     var restarted = new ArrayList<String>();
     var restarting = new ArrayList<String>();
     var waitMessages = new ArrayList<String>();
@@ -76,6 +88,8 @@ public final class Restart {
         restarted.add(name);
       } else if (pod.isEmpty() || isNewPod(pod.get(), name) || isTerminating(pod.get())) {
         restarting.add(name);
+        pod.filter(one -> !now.whole() && isNewPod(one, name))
+            .ifPresent(_ -> requireNoFailedStart(unit));
       } else {
         waitMessage(unit).ifPresent(waitMessages::add);
       }
@@ -93,6 +107,16 @@ public final class Restart {
     return waitMessages.isEmpty()
         ? new Poller.Result<>(now, done, step)
         : Poller.Result.blocked(now, step, step + "; " + String.join("; ", waitMessages));
+  }
+
+  /** The set's own status doesn't say whether it is about the restart of one unit. */
+  private static void requireNoFailedStart(Unit unit) {
+    Optional<String> failure = HaltedRollout.failedStart(unit);
+    if (failure.isPresent()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s can't start: %s".formatted(unit.getMetadata().getName(), failure.get()));
+    }
   }
 
   /** Returns why the unit's Pod has not been replaced yet, if the runtime reports it. */

@@ -14,8 +14,10 @@ import io.upm.api.StorageSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus;
 import io.upm.api.UpdateStrategySpec;
+import io.upm.api.UpgradeStatus;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
@@ -38,7 +40,8 @@ public final class SetChangeProgress {
    * Whether the units match the spec and serve. Parameters that wait for a restart count as
    * applied, because that restart is the user's decision.
    *
-   * @throws ViewException if the spec was refused, so that waiting is useless
+   * @throws ViewException if the spec was refused or its rollout has stopped, so that waiting is
+   *     useless
    */
   public static boolean isDone(Snapshot snapshot) {
     UnitSet set = snapshot.set().orElse(null);
@@ -48,6 +51,10 @@ public final class SetChangeProgress {
       return false;
     }
     List<Condition> conditions = set.getStatus().conditions();
+    if (HaltedRollout.lastReported(set).isPresent()) {
+      HaltedRollout.requireNone(set, snapshot.units());
+      return false;
+    }
     failIf(set, conditions, ConditionTypes.VALID, _ -> true);
     List<Unit> observed =
         snapshot.units().stream()
@@ -96,6 +103,16 @@ public final class SetChangeProgress {
             "The updateStrategy of %s may hold back some units. To follow the change, run: upm status %s"
                 .formatted(name, where))
         : Optional.empty();
+  }
+
+  /** Names the backup that the runtime has taken before the upgrade to the spec's version. */
+  public static Optional<String> backupNotice(UnitSet set) {
+    return Optional.ofNullable(set.getStatus())
+        .map(UnitSetStatus::upgrade)
+        .map(UpgradeStatus::backup)
+        .map(
+            "Backup %s has the data from before the upgrade. It is kept until you delete it."
+                ::formatted);
   }
 
   /** Returns what the user still has to do for parameters that need a restart. */

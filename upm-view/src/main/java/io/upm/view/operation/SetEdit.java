@@ -60,7 +60,9 @@ public final class SetEdit {
    */
   public void version(String version) {
     String image = spec.has("image") ? null : set.getSpec().image();
-    if (image != null && !image.contains("{version}")) {
+    if (image != null
+        && !image.contains("{version}")
+        && !version.equals(set.effectiveSpec().version())) {
       throw refused(
           "%s has its own image, %s. Add --image with an image that contains version %s"
               .formatted(editedSet(), image, version));

@@ -169,7 +169,7 @@ public record SetRollout(
   }
 
   /** A later restart of the unit alone overwrites the time of the set's restart. */
-  private static boolean includes(String unitRestart, String setRestart) {
+  static boolean includes(String unitRestart, String setRestart) {
     Instant ofUnit = Fields.time(unitRestart);
     Instant ofSet = Fields.time(setRestart);
     return setRestart.isEmpty()

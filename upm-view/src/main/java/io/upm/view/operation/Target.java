@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param pods their Pods
  * @param source the primary; empty if there is none or it is unknown
  * @param needed why the topology can't tolerate a restart of the requested unit
+ * @param blockedCommits the replicas without which commits wait
  */
 public record Target(
     String namespace,
@@ -39,7 +40,8 @@ public record Target(
     List<Unit> units,
     List<Pod> pods,
     String source,
-    Optional<String> needed) {
+    Optional<String> needed,
+    BlockedCommits blockedCommits) {
   public Target {
     units = List.copyOf(units);
     pods = List.copyOf(pods);
@@ -54,7 +56,7 @@ public record Target(
       List<Unit> units,
       List<Pod> pods,
       String source) {
-    this(namespace, name, set, whole, units, pods, source, Optional.empty());
+    this(namespace, name, set, whole, units, pods, source, Optional.empty(), BlockedCommits.NONE);
   }
 
   public static Target of(Snapshot snapshot, String namespace, String name, boolean whole) {
@@ -66,7 +68,8 @@ public record Target(
         snapshot.units(),
         snapshot.pods(),
         source(snapshot),
-        neededReason(snapshot, name));
+        neededReason(snapshot, name),
+        BlockedCommits.of(snapshot));
   }
 
   /** Returns the selected units in descending ordinal order, with the primary last. */

@@ -7,6 +7,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
+import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
@@ -32,6 +33,7 @@ public final class WaitMessages {
   private final ProblemTimer problems = new ProblemTimer(LASTING);
   private final Set<String> shown = new HashSet<>();
   private int mostReady;
+  private boolean blocksCommits;
 
   public WaitMessages(String name) {
     this.name = name;
@@ -42,6 +44,8 @@ public final class WaitMessages {
     if (!snapshot.found()) {
       return name + " doesn't exist yet";
     }
+    // The topology no longer reports that of a replica that is down.
+    blocksCommits |= !BlockedCommits.of(snapshot).replicas().isEmpty();
     StatusView view = StatusAssembly.assemble(snapshot);
     // An open choice delays nothing.
     List<Concern> concerns =
@@ -62,6 +66,10 @@ public final class WaitMessages {
     if (imageProgress.isPresent()) {
       return imageProgress.filter(shown::add).orElse("");
     }
+    Optional<String> preparation = snapshot.set().flatMap(WaitMessages::upgradePreparation);
+    if (preparation.isPresent()) {
+      return preparation.filter(line -> shown.add(ProblemTimer.key(line))).orElse("");
+    }
     String stage = stage(snapshot, view.subject());
     boolean newStage = shown.add(stage);
     return concerns.stream()
@@ -70,6 +78,27 @@ public final class WaitMessages {
         .filter(concern -> shown.add(ProblemTimer.key(describe(concern))))
         .map(concern -> stage + "; " + describe(concern))
         .orElse(newStage ? stage : "");
+  }
+
+  /** Returns the progress of the check or the backup that comes before an upgrade. */
+  private static Optional<String> upgradePreparation(UnitSet set) {
+    return Optional.ofNullable(set.getStatus())
+        .filter(status -> SetChangeProgress.isObserved(set, status.observedGeneration()))
+        .map(UnitSetStatus::upgrade)
+        .flatMap(upgrade ->
+            switch (upgrade.phase()) {
+              case CHECKING ->
+                  Optional.of(checking(upgrade.version(), Fields.text(upgrade.message())));
+              case BACKING_UP ->
+                  Optional.of(
+                      "the upgrade is irreversible, so a backup comes first. " + upgrade.message());
+              case FAILED, NEEDS_CONSENT, PASSED -> Optional.empty();
+            });
+  }
+
+  /** Returns the progress line of an upgrade check. */
+  public static String checking(String version, String awaited) {
+    return "checking version " + version + (awaited.isEmpty() ? "" : ": " + awaited);
   }
 
   private String stage(Snapshot snapshot, StatusView.Subject subject) {
@@ -84,7 +113,7 @@ public final class WaitMessages {
             .orElse("");
     String updating = status.map(UnitSetStatus::inUpdate).orElse("false");
     if (progressing.equals("RollingOut") && !updating.equals("false")) {
-      return "updating " + updating;
+      return "updating " + updating + (blocksCommits ? "; commits wait while it is down" : "");
     }
     if (progressing.equals("ScalingIn")) {
       return "removing a unit of %s, which has %d".formatted(name, snapshot.units().size());

@@ -27,6 +27,8 @@ public final class LifecyclePlanner {
       restart
           .units()
           .forEach(unit -> plan.warn("Writes fail or wait until %s is back.".formatted(unit)));
+    } else {
+      target.blockedCommits().warning(restart.units(), target.source()).ifPresent(plan::warn);
     }
     if (target.whole()) {
       return plan.write(ObjectWrite.merge(target.set().orElseThrow(), Patches.setRestart(now)));

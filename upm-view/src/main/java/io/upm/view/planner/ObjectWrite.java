@@ -75,6 +75,10 @@ public record ObjectWrite(
     return ResourceDefinitionContext.fromResourceType(type);
   }
 
+  ObjectWrite withBody(JsonNode other) {
+    return new ObjectWrite(verb, type, namespace, name, before, other);
+  }
+
   public String kind() {
     return type.getKind();
   }

@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.view.operation.Patches;
 import io.upm.view.plan.GitOpsTools;
 import io.upm.view.plan.ObjectRisks;
 import io.upm.view.plan.Risk;
@@ -67,6 +68,19 @@ public final class OperationPlan {
   OperationPlan write(ObjectWrite write) {
     writes.add(write);
     return this;
+  }
+
+  /** Adds a merge patch to the one for the same object, so that both take effect together. */
+  OperationPlan mergeIntoWrite(ObjectWrite patch) {
+    for (int index = 0; index < writes.size(); index++) {
+      ObjectWrite planned = writes.get(index);
+      if (planned.kind().equals(patch.kind()) && planned.name().equals(patch.name())) {
+        writes.set(
+            index, planned.withBody(Patches.mergeInto(planned.body().deepCopy(), patch.body())));
+        return this;
+      }
+    }
+    return write(patch);
   }
 
   OperationPlan losesDataOf(String setOrUnit) {

@@ -13,7 +13,9 @@ import io.upm.view.Snapshot;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.Target;
 import io.upm.view.operation.UndrainedSet;
+import io.upm.view.status.ClusterReader;
 import io.upm.view.status.UnitSetRole;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Plans a change of an existing UnitSet's spec, or its deletion. */
 public record SetPlanner(
@@ -38,8 +41,18 @@ public record SetPlanner(
     ObjectWrite write = ObjectWrite.merge(database.orElse(set), patch);
     var plan = new OperationPlan().write(write);
     String path = database.isPresent() ? "/spec/proxy" : "/spec";
-    neededRestart(patch.at(path + "/parameters")).ifPresent(plan::warn);
     JsonNode spec = write.after().at(path);
+    boolean restartsForParameters =
+        UpdateStrategySpec.orDefault(set.effectiveSpec().updateStrategy()).restartsForParameters();
+    Optional<String> restartParameters = restartParameters(patch.at(path + "/parameters"));
+    restartParameters
+        .filter(_ -> !restartsForParameters)
+        .map("These parameters take effect only after a restart: %s."::formatted)
+        .ifPresent(plan::warn);
+    if (changesPods(write.before().at(path), spec)
+        || (restartsForParameters && restartParameters.isPresent())) {
+      blockedCommitsWarning().ifPresent(plan::warn);
+    }
     if (spec.path("units").asInt(Integer.MAX_VALUE) < set.getSpec().units()) {
       if (spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled")
           .asText(whenScaled())
@@ -56,10 +69,31 @@ public record SetPlanner(
     return plan;
   }
 
-  private Optional<String> neededRestart(JsonNode parameters) {
-    if (parameters.isEmpty()
-        || UpdateStrategySpec.orDefault(set.effectiveSpec().updateStrategy())
-            .restartsForParameters()) {
+  /** These are the fields that commands change. The runtime's plan covers all others. */
+  private static boolean changesPods(JsonNode before, JsonNode after) {
+    return Stream.of("version", "image", "resources")
+        .anyMatch(field -> !before.path(field).equals(after.path(field)));
+  }
+
+  /** Returns the warning for a rolling update, if commits would wait during it. */
+  Optional<String> blockedCommitsWarning() {
+    return Optional.of(set)
+        .filter(_ -> set.getSpec().units() > 1)
+        .flatMap(_ ->
+            NamespaceReader.ifReadable(
+                () -> new ClusterReader(cluster.client()).read(cluster.namespace(), name())))
+        .map(snapshot -> Target.of(snapshot, cluster.namespace(), name(), /* whole= */ true))
+        .flatMap(target ->
+            target
+                .blockedCommits()
+                .warning(
+                    target.units().stream().map(unit -> unit.getMetadata().getName()).toList(),
+                    target.source()));
+  }
+
+  /** Lists the changed parameters that need a restart. */
+  private Optional<String> restartParameters(JsonNode parameters) {
+    if (parameters.isEmpty()) {
       return Optional.empty();
     }
     List<String> changed =
@@ -70,8 +104,7 @@ public record SetPlanner(
         .map(EngineSpec.Parameter::name)
         .filter(name -> changed.contains(SetEdit.parameterKey(name)))
         .distinct()
-        .reduce((first, next) -> first + ", " + next)
-        .map("These parameters take effect only after a restart: %s."::formatted);
+        .reduce((first, next) -> first + ", " + next);
   }
 
   private String whenScaled() {

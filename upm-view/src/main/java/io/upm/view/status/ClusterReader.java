@@ -126,6 +126,7 @@ public final class ClusterReader {
             .filter(user -> user.getSpec().unitSet().equals(name))
             .toList(),
         listIfInstalled(installed, GrpcCall.class, namespace).stream()
+            .filter(call -> !call.getMetadata().getLabels().containsKey(Names.LABEL_CHECK_OF))
             .filter(call -> isAmong(units, call.getSpec().targetUnit()))
             .toList(),
         storesOf(namespace, schedules.getOrDefault(true, List.of())));

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.api.Names;
 import io.upm.view.InstalledKinds;
 import io.upm.view.ViewException;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lists and watches the objects of UPM's kinds. */
+/** Lists and watches the objects of UPM's kinds, without the temporary ones of upgrade checks. */
 public final class ListReader {
   private final KubernetesClient client;
   private final Optional<String> namespace;
@@ -42,6 +43,7 @@ public final class ListReader {
           (namespace.isPresent() && kind.isNamespaceScoped()
                   ? all.inNamespace(namespace.get())
                   : kind.isNamespaceScoped() ? all.inAnyNamespace() : all)
+              .withoutLabel(Names.LABEL_CHECK_OF)
               .list()
               .getItems());
     }
@@ -59,11 +61,11 @@ public final class ListReader {
         .map(kind -> {
           var all = client.genericKubernetesResources(kind);
           if (!kind.isNamespaceScoped()) {
-            return all.watch(watcher);
+            return all.withoutLabel(Names.LABEL_CHECK_OF).watch(watcher);
           }
           return namespace.isPresent()
-              ? all.inNamespace(namespace.get()).watch(watcher)
-              : all.inAnyNamespace().watch(watcher);
+              ? all.inNamespace(namespace.get()).withoutLabel(Names.LABEL_CHECK_OF).watch(watcher)
+              : all.inAnyNamespace().withoutLabel(Names.LABEL_CHECK_OF).watch(watcher);
         })
         .toList();
   }

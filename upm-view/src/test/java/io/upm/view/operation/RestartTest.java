@@ -86,7 +86,8 @@ class RestartTest {
             all.units(),
             all.pods(),
             "db-0",
-            Optional.of("it has the only copy"));
+            Optional.of("it has the only copy"),
+            BlockedCommits.NONE);
 
     assertThatThrownBy(() -> Restart.of(needed, false))
         .hasMessageContaining("only be restarted with --force")

@@ -12,6 +12,8 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.UpgradePlanner;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -103,6 +105,10 @@ record CapacityOperations(RequestedSet set) {
             .withDefault(Optional.of(current))
             .with("x-targets", set.knownEngine().map(this::upgradeTargets).orElse(List.of()))
             .text("image", "An image with that version, for a set that has its own image.")
+            .advanced()
+            .flag(
+                "withoutBackup",
+                "Starts an irreversible upgrade without the backup that UPM otherwise takes or demands.")
             .advanced();
     return operation(
         "upgrade",
@@ -110,18 +116,21 @@ record CapacityOperations(RequestedSet set) {
         form,
         fields -> {
           String version = fields.requiredVersion("version");
-          return change(
-                  "upgrade",
-                  edit -> {
-                    fields.text("image").ifPresent(edit::image);
-                    edit.version(version);
-                  })
+          boolean withoutBackup = fields.flag("withoutBackup").orElse(false);
+          var planner = new UpgradePlanner(set.planner(), version, fields.text("image"));
+          return set.change("operation.upgrade")
+              .following(
+                  withoutBackup
+                      ? planner.upgradeWithoutBackup(Instant.now())
+                      : planner.upgrade(Instant.now()))
+              .takingTime()
               .blame("", "parameters.version")
               .blame("spec.image", "parameters.image")
               .describe(
                   "Upgrade %s from %s to %s.".formatted(set.name(), current, version),
                   ShellCommand.upm("upgrade", set.name(), "--to", version)
                       .option("--image", fields.text("image"))
+                      .flag("--yes", withoutBackup)
                       .in(set.project()));
         });
   }

@@ -457,6 +457,25 @@ class RunsIT {
   }
 
   @Test
+  void anUpgradeNeedsNoSecondBackupAndFailsWhenItsRolloutStops() {
+    long ticket = hub.startApproved("upgrade-engine", UPGRADE);
+    hub.work(ticket);
+    operator.reconcile();
+    hub.work(ticket);
+    JsonNode metadata = operator.get("shop", "unitsets/orders").path("metadata");
+    assertThat(metadata.path("annotations").path(Names.ANNOTATION_ALLOW_IRREVERSIBLE).asText())
+        .isEqualTo("17.11");
+
+    operator.patch(
+        "shop",
+        "unitsets/orders/status",
+        "{'status':{'observedGeneration':%s,'conditions':[{'type':'Degraded','status':'True','reason':'UpgradeCheckFailed','message':'no such image','lastTransitionTime':'2027-01-01T00:00:00Z'}]}}"
+            .formatted(metadata.path("generation")));
+
+    assertFails(ticket, "The rollout of orders has stopped. no such image");
+  }
+
+  @Test
   void aRetryAfterATimeoutOnlyWaitsAgain() {
     long ticket = hub.startApproved("restart", RESTART);
     assertThat(hub.work(ticket).steps().getLast().deadline()).isAfter(hub.now());

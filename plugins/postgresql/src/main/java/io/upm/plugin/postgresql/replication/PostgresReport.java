@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Builds the status that users see, and the routes of the Services. Has no side effects. */
 record PostgresReport(PostgresSituation situation) {
@@ -123,6 +124,22 @@ record PostgresReport(PostgresSituation situation) {
         : "not all of its standbys are in the synchronous quorum yet";
   }
 
+  /** Whether the other standbys are too few for the quorum. */
+  private boolean blocksCommits(ReachableServer server) {
+    CommitQuorum quorum = CommitQuorum.readFrom(situation.memory());
+    Set<String> confirmers = quorum.forPrimary(situation.primaryName()).confirmers();
+    return confirmers.contains(server.name())
+        && situation
+            .writablePrimary()
+            .map(primary ->
+                situation.where(other ->
+                    !other.equals(server)
+                        && confirmers.contains(other.name())
+                        && situation.isStreaming(other, primary)))
+            .filter(others -> others.size() < quorum.requiredAcks())
+            .isPresent();
+  }
+
   private NodeReport nodeReport(
       ReachableServer server, String problem, OptionalLong lag, Optional<Route> route) {
     long bytesBehind =
@@ -135,6 +152,9 @@ record PostgresReport(PostgresSituation situation) {
       new UnreplicatedDataGuard(situation)
           .switchoverObstacle()
           .ifPresent(obstacle -> details.put(NodeReport.UNREPLICATED, obstacle));
+    }
+    if (blocksCommits(server)) {
+      details.put(NodeReport.BLOCKS_COMMITS, true);
     }
     return new NodeReport(
         server.name(),

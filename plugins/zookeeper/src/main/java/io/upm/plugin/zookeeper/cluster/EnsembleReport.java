@@ -80,7 +80,17 @@ record EnsembleReport(EnsembleSituation situation) {
             .or(situation.observation().stored(server)::position)
             .orElse(""),
         Optional.of(NodeReport.Route.READWRITE).filter(_ -> votes),
-        Map.of());
+        votes && hasNoSpareVoter() ? Map.of(NodeReport.BLOCKS_COMMITS, true) : Map.of());
+  }
+
+  /** A single server has no commits while it is down, which needs no warning. */
+  private boolean hasNoSpareVoter() {
+    int size = situation.spec().all().size();
+    long serving =
+        situation.spec().all().stream()
+            .filter(server -> situation.serving(server).filter(ServingMember::isVoter).isPresent())
+            .count();
+    return size > 1 && serving == size / 2 + 1;
   }
 
   private String problem(ListedServer server) {

@@ -12,6 +12,7 @@ import io.upm.plugin.zookeeper.engine.MemberDirectory;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.NodeReport;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
@@ -79,6 +80,8 @@ class EnsembleStoryIT {
     bench.scale(2);
     assertThat(bench.lastReport().message())
         .contains("tolerates the failure of none", "use an odd number");
+    assertThat(bench.lastReport().nodes())
+        .allMatch(node -> node.details().containsKey(NodeReport.BLOCKS_COMMITS));
     bench.scale(1);
     assertAllHave(1, writer.acknowledged(5));
 
