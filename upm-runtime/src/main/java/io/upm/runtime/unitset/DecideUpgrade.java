@@ -123,17 +123,31 @@ final class DecideUpgrade {
   }
 
   private UpgradeStatus check(UpgradeStatus status) {
-    UpgradeCheckResult result =
-        target.isNamedBy(Names.ANNOTATION_SKIP_UPGRADE_CHECK)
-            ? new UpgradeCheckResult(
-                Phase.PASSED,
-                "the annotation %s skips the check".formatted(Names.ANNOTATION_SKIP_UPGRADE_CHECK))
-            : steps.check(new UpgradeCheckObjects(target, status));
+    UpgradeCheckResult result = resultOf(status);
     if (result.phase() != Phase.CHECKING) {
       return ended(status.in(result.phase(), result.message().isEmpty() ? null : result.message()))
           .withBackup(null);
     }
     return status.phase() == Phase.FAILED ? status : status.in(Phase.CHECKING, result.message());
+  }
+
+  private UpgradeCheckResult resultOf(UpgradeStatus attempt) {
+    String skip = Names.ANNOTATION_SKIP_UPGRADE_CHECK;
+    if (target.isNamedBy(skip)) {
+      return new UpgradeCheckResult(
+          Phase.PASSED, "the annotation %s skips the check".formatted(skip));
+    }
+    // A reversible change may be what heals a set that is down.
+    if (attempt.irreversible()
+        && target.hasLiveCheck()
+        && target.units().stream().noneMatch(UnitState::isReady)
+        && !target.hasBegun()) {
+      return new UpgradeCheckResult(
+          Phase.CHECKING,
+          "the data can be checked only while a server runs. Start the set, or skip the check: "
+              + target.annotateCommand(skip));
+    }
+    return steps.check(new UpgradeCheckObjects(target, attempt));
   }
 
   private UpgradeStatus secureWayBack(UpgradeStatus status, boolean isDue) {

@@ -72,10 +72,8 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
 
   /** Returns the calls that check the live data. A set that is down has none. */
   List<GrpcCall> calls() {
-    boolean hasAction =
-        plan().engine().actions().stream().anyMatch(one -> one.name().equals(UpgradeActions.CHECK));
     return primaryFirst().stream()
-        .filter(unit -> hasAction && UnitState.isReady(unit))
+        .filter(unit -> target.hasLiveCheck() && UnitState.isReady(unit))
         .limit(hasTopology() ? 1 : Long.MAX_VALUE)
         .map(this::call)
         .toList();

@@ -6,6 +6,7 @@ import io.upm.api.UpgradeStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageName;
 import io.upm.runtime.kube.CanonicalJson;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.engine.EngineVersion;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,12 @@ record UpgradeTarget(ObservedSet view, SetPlan plan, List<Unit> units) {
     return !isDowngrade
         && engine.descriptor().serves(from)
         && engine.isIrreversibleUpgrade(from, to);
+  }
+
+  /** Whether the engine can check an upgrade against its live data. */
+  boolean hasLiveCheck() {
+    return plan.engine().actions().stream()
+        .anyMatch(one -> one.name().equals(UpgradeActions.CHECK));
   }
 
   Set<String> unitNames() {

@@ -11,6 +11,7 @@ import io.upm.runtime.engine.Provision;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
@@ -62,6 +63,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile Optional<ProxyDescriptor> proxy = Optional.empty();
   private volatile boolean votes;
   private volatile boolean reclones;
+  private volatile boolean checksUpgrades;
   private volatile boolean hasStandbys;
   private volatile boolean cache;
   private volatile boolean grouped;
@@ -111,6 +113,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public List<Edition> editions() {
     return hasTwin ? List.of(new Edition("twin", "Twin", "3.1.0")) : List.of();
+  }
+
+  /** Gives it the action that checks an upgrade. */
+  public void checksUpgrades() {
+    checksUpgrades = true;
   }
 
   /** Lets it re-clone the replicas that a reverted upgrade has converted. */
@@ -405,6 +412,10 @@ public final class AcmeEngine implements Engine, EngineRegistry {
 
   @Override
   public List<ActionSummary> actions() {
+    if (checksUpgrades) {
+      return List.of(
+          new ActionSummary(UpgradeActions.CHECK, "", List.of("version"), "running", false));
+    }
     return List.of(
         new ActionSummary("copy", "Copies a shelf.", List.of("shelf", "[page]"), "running", false),
         new ActionSummary("tear", "", List.of("page"), "any", true));

@@ -111,6 +111,19 @@ class DecideUpgradeTest implements DecideUpgrade.Steps {
   }
 
   @Test
+  void onlyAnIrreversibleUpgradeOfAHibernatedSetWaitsForItsLiveData() {
+    world.engine.checksUpgrades();
+    result = new UpgradeCheckResult(Phase.PASSED, "");
+    world.edit("spec/hibernate=true").run();
+
+    world.edit(MAJOR, "spec/hibernate=true");
+    assertThat(reconcile().orElseThrow().message()).contains("only while a server runs");
+
+    world.edit(PATCH, "spec/hibernate=true");
+    assertThat(reconcile()).isEmpty();
+  }
+
+  @Test
   void irreversibleUpgradeWaitsForOneBackup() {
     startBackup();
     backupPhase = "Succeeded";
