@@ -70,6 +70,7 @@ class PostgresInUseIT {
     units.parallelStream().forEach(PostgresUnit::start);
     loop.settle();
     loop.primary().sql("CREATE TABLE t (id int)");
+    loop.journal().clear();
   }
 
   @AfterEach
