@@ -96,6 +96,9 @@ class KafkaClusterIT {
 
       short before = metadataVersion(admin);
 
+      for (String name : List.of(KafkaSet.QUORUM, SET)) {
+        cluster.annotate("UnitSet", name, "upm.io/allow-irreversible-upgrade", "4.4.0");
+      }
       cluster.edit("UnitSet", KafkaSet.QUORUM, spec -> spec.put("version", "4.4.0"));
       cluster.awaitReady(KafkaSet.QUORUM, 3);
       set.roll(() -> cluster.edit("UnitSet", SET, spec -> spec.put("version", "4.4.0")));

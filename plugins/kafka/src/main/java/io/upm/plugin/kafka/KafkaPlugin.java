@@ -7,6 +7,7 @@ import io.upm.plugin.kafka.config.KafkaRevisedDefaults;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
+import io.upm.plugin.kafka.engine.MetadataVersionFile;
 import io.upm.plugin.kafka.provision.ApplyKafkaUser;
 import io.upm.plugin.kafka.provision.ApplyTopic;
 import io.upm.plugin.kafka.provision.DropKafkaUser;
@@ -56,6 +57,12 @@ public final class KafkaPlugin implements EnginePlugin {
   @Override
   public List<RevisedDefault> revisedDefaults() {
     return KafkaRevisedDefaults.all();
+  }
+
+  /** Each minor release has a new metadata.version, which the topology raises after a while. */
+  @Override
+  public boolean isIrreversibleUpgrade(EngineVersion from, EngineVersion to) {
+    return MetadataVersionFile.releaseOf(to).compareTo(from) > 0;
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.spi.PluginException;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -121,6 +122,16 @@ public final class KafkaLifecycle implements EngineLifecycle {
   }
 
   @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    KafkaImageCheck.run(starter(instance), from);
+  }
+
+  @Override
+  public Optional<EngineVersion> dataVersion(Instance instance) {
+    return new MetadataVersionFile(instance).read();
+  }
+
+  @Override
   public Optional<Health> awaits(Instance instance) {
     return startBlocker(instance).map(reason -> withVolumeFacts(Health.down(reason), instance));
   }
@@ -136,6 +147,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
         .readOnlyVolume()
         .map("volume %s is read-only"::formatted)
         .or(volumes::mismatch)
+        .or(new MetadataVersionFile(instance)::startBlocker)
         .or(() ->
             volumeState
                 .filter(
@@ -205,6 +217,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
                   List.of(
                       LocalNode.STATE,
                       VERSION,
+                      MetadataVersionFile.BEAN,
                       RAFT,
                       LEADER,
                       LOG_END,
@@ -222,6 +235,9 @@ public final class KafkaLifecycle implements EngineLifecycle {
           logsToRecover.isEmpty()
               ? notReadyReason(instance, beans)
               : "it is recovering its logs: %s left".formatted(logsToRecover);
+      if (reason.isEmpty()) {
+        new MetadataVersionFile(instance).record(beans.getOrDefault(MetadataVersionFile.BEAN, ""));
+      }
       var facts = new HashMap<String, String>();
       facts.put(Health.RUNNING_VERSION, beans.getOrDefault(VERSION, ""));
       // A change in these facts makes the topology recheck which nodes can be restarted.

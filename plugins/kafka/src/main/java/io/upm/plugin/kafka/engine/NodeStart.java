@@ -36,6 +36,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   private static final String EMBEDDED = "io/upm/plugin/kafka/embedded/";
   private static final List<String> CLASSES =
       List.of(
+          "ImageInfo",
           "KafkaLauncher",
           "KafkaLauncher$Work",
           "NodeLoginHandler",
@@ -135,10 +136,13 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
    * there is none if UPM's catalog has checked every parameter that the user has set.
    */
   Optional<ProcessSpec> check(Path candidate) {
-    Map<String, String> unlisted = UnlistedBrokerSettings.read(candidate);
-    if (KafkaRevisedDefaults.containsAll(unlisted)) {
-      return Optional.empty();
-    }
+    return KafkaRevisedDefaults.containsAll(UnlistedBrokerSettings.read(candidate))
+        ? Optional.empty()
+        : Optional.of(checkAll(candidate));
+  }
+
+  /** Returns the command of {@link #check}, whatever the parameters are. */
+  ProcessSpec checkAll(Path candidate) {
     Path run = instance.layout().run();
     if (Files.notExists(run.resolve(PemStore.KEYS))) {
       installCertificate();
@@ -161,8 +165,16 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
                 classPath(folder),
                 "io.upm.plugin.kafka.embedded.SettingsCheck",
                 properties.toString()));
-    command.addAll(unlisted.keySet());
-    return Optional.of(new ProcessSpec(command, Map.of(), run));
+    command.addAll(UnlistedBrokerSettings.read(candidate).keySet());
+    return new ProcessSpec(command, Map.of(), run);
+  }
+
+  /**
+   * Returns a command that describes the image. It has the server's JVM options, but a small heap.
+   */
+  ProcessSpec imageInfo() {
+    write(instance.layout().run(), "");
+    return java("-Xms16m", "-Xmx64m", "io.upm.plugin.kafka.embedded.ImageInfo");
   }
 
   private String classPath(Path folder) {

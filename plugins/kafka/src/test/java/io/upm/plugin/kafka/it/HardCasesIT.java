@@ -134,10 +134,17 @@ class HardCasesIT {
         bench.until(last ->
             bench.spec().leaving().isEmpty() && awaits(last, "a downgrade is no longer possible"));
       }
+      assertThat(first.lifecycle.dataVersion(first.instance()).orElseThrow())
+          .isLessThanOrEqualTo(older.instance().version());
       bench.edit(USUAL, List.of(), 0);
       bench.settle();
 
       assertThat(bench.journal()).endsWith("raise-metadata-version kf-0");
+      first.awaitMetadata();
+      first.tend();
+      first.takeProgramOf(older);
+      assertThat(first.lifecycle.awaits(first.instance()).orElseThrow().reason())
+          .startsWith("metadata.version has been raised to 4.");
     }
   }
 

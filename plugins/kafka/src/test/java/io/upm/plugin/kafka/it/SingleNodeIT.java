@@ -12,6 +12,7 @@ import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
+import io.upm.plugin.kafka.engine.MetadataVersionFile;
 import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kafka.engine.NodeVolumes;
 import io.upm.plugin.kafka.provision.ApplyKafkaUser;
@@ -27,8 +28,10 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterChange;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.Peer;
@@ -131,6 +134,31 @@ class SingleNodeIT {
   @Test
   void reportsTheVersionOfItsImage() {
     assertThat(image).endsWith(":" + unit.tend().facts().get(Health.RUNNING_VERSION));
+  }
+
+  @Test
+  void itsDataNeedTheReleaseOfItsMetadataVersion() {
+    Instance instance = unit.instance();
+
+    assertThat(unit.lifecycle.dataVersion(instance))
+        .contains(MetadataVersionFile.releaseOf(instance.version()));
+  }
+
+  @Test
+  void theImagesServerJudgesTheSettingsOfAnUpgrade() {
+    try (var check = new KafkaUnit(image, "kf-0", "", List::of)) {
+      Runnable run =
+          () -> {
+            check.configure(check.instance().layout().config());
+            check.lifecycle.checkUpgrade(check.instance(), EngineVersion.parse("3.9.2"));
+          };
+      run.run();
+
+      check.parameters.put("removed.setting", "1");
+      assertThatThrownBy(run::run).hasMessageContainingAll("doesn't start", "removed.setting");
+      check.settings.put("KAFKA_HOME", "/usr");
+      assertThatThrownBy(run::run).hasMessageContaining("server doesn't run");
+    }
   }
 
   @Test
