@@ -32,6 +32,7 @@ declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/age
 # The images that a plugin's integration tests run in containers.
 declare -A SERVER_IMAGES=([mysql]="mysql-8.0 mysql-8.4 mysql-9.7" [redis]="redis-7.0 redis-8 valkey-8 valkey-9" [zookeeper]="zookeeper-3.8 zookeeper-3.9"
   [kafka]="kafka-3.9 kafka-4" [postgresql]="postgresql-15 postgresql-16 postgresql-17 postgresql-18"
+  [elasticsearch]="elasticsearch-7 elasticsearch-8 elasticsearch-9 opensearch-2 opensearch-3"
   [pgbouncer]="pgbouncer postgresql-17" [proxysql]="mysql-8.4${PROXYSQL:+ proxysql}")
 
 # Tags that ask for a further image on the nodes.

@@ -52,16 +52,16 @@ class ElasticsearchUpgradeIT {
       var ledger = new ElasticsearchLedger(hot.login());
       try (var writer = NumberedWriter.start(ledger, 10_000)) {
         hot.awaitMoreWrites(writer);
-        masters.set("version", to);
+        upgrade(masters, to);
+        if (from.startsWith("7.")) {
+          removedSettingIsRefusedUntilItsParameterGoes(masters);
+        }
         masters.awaitStatus(
             "UnitSet hot of the same cluster must run version %s first".formatted(to));
-        hot.set("version", to);
+        upgrade(hot, to);
         // Each restart has its own timeout, because one can take minutes on a busy machine.
         hot.awaitPassing("a node is upgraded", () -> assertThat(versions(hot)).contains(to));
         hot.awaitSettled(2);
-        if (from.startsWith("7.")) {
-          archivedSettingGoesWithItsParameter(masters);
-        }
         masters.awaitSettled(1);
         hot.awaitSettled(2);
         hot.awaitMoreWrites(writer);
@@ -74,7 +74,7 @@ class ElasticsearchUpgradeIT {
           .isGreaterThan(started.get("hot-1"));
       assertThatThrownBy(() -> hot.set("version", from)).hasMessageContaining("no downgrade");
       if (from.startsWith("7.")) {
-        indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(hot, to);
+        indexOfVersion7KeepsTheNodesFromUpgradingTo9(hot, to);
       }
     }
   }
@@ -83,20 +83,26 @@ class ElasticsearchUpgradeIT {
     return set.send("GET /_cat/nodes?h=version&format=json").findValuesAsText("version");
   }
 
-  private static void archivedSettingGoesWithItsParameter(ElasticsearchSet set) {
-    set.awaitStatus("An upgrade has archived the setting " + REMOVED_IN_8);
-    set.editParameters(all -> all.remove(REMOVED_IN_8));
-    set.awaitPassing(
-        "the archived setting is removed",
-        () -> assertThat(set.settings()).doesNotContain(REMOVED_IN_8));
+  private static void upgrade(ElasticsearchSet set, String version) {
+    set.cluster().annotate("UnitSet", set.name(), "upm.io/allow-irreversible-upgrade", version);
+    set.set("version", version);
   }
 
-  private static void indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(
+  private static void removedSettingIsRefusedUntilItsParameterGoes(ElasticsearchSet set) {
+    set.awaitStatus("unknown setting [%s]".formatted(REMOVED_IN_8));
+    set.editParameters(all -> all.remove(REMOVED_IN_8));
+    set.awaitPassing(
+        "the setting is removed", () -> assertThat(set.settings()).doesNotContain(REMOVED_IN_8));
+  }
+
+  private static void indexOfVersion7KeepsTheNodesFromUpgradingTo9(
       ElasticsearchSet set, String running) {
     Set<Long> acknowledged = set.writeSome();
-    set.set("version", ElasticsearchSet.NEWEST);
-    set.awaitStatus("during its last start");
-    set.awaitStatus("The index [ledger");
+    Map<String, Long> started = set.startTimes();
+    upgrade(set, ElasticsearchSet.NEWEST);
+    set.awaitStatus("which were created before version 8");
+    assertThat(set.status()).contains("ledger");
+    assertThat(set.startTimes()).isEqualTo(started);
 
     set.set("version", running);
     set.awaitSettled(2);

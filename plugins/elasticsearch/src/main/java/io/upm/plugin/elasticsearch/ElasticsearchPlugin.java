@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch;
 
 import io.upm.plugin.elasticsearch.action.AdmitNode;
+import io.upm.plugin.elasticsearch.action.IndexUpgradeCheck;
 import io.upm.plugin.elasticsearch.action.RecoverNode;
 import io.upm.plugin.elasticsearch.activity.ElasticsearchSessionSignals;
 import io.upm.plugin.elasticsearch.backup.CheckIndices;
@@ -16,6 +17,7 @@ import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.standby.GuardedDiscard;
 import io.upm.plugin.kit.standby.TakeOverFolderAtNextBackup;
+import io.upm.plugin.kit.upgrade.CheckUpgrade;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -157,6 +159,7 @@ public final class ElasticsearchPlugin implements EnginePlugin {
         new RestoreCluster(),
         new RestoreIndices(),
         new CheckIndices(),
+        new CheckUpgrade(ElasticsearchEngine.DESCRIPTOR, IndexUpgradeCheck::run),
         new ApplyElasticsearchUser(),
         new DropElasticsearchUser(),
         new AdmitNode(AdmitNode.NAME),

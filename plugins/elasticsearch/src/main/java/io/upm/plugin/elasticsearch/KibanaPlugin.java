@@ -58,6 +58,12 @@ public final class KibanaPlugin implements EnginePlugin {
     return UpgradePaths.obstacle(from, to);
   }
 
+  /** Kibana's data are in its cluster, whose upgrade comes first and needs the backup. */
+  @Override
+  public boolean isIrreversibleUpgrade(EngineVersion from, EngineVersion to) {
+    return false;
+  }
+
   @Override
   public ConfigRenderer config() {
     return new KibanaConfig();
@@ -65,6 +71,6 @@ public final class KibanaPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new KibanaLifecycle(context.accounts());
+    return new KibanaLifecycle(context.accounts(), context.processes());
   }
 }

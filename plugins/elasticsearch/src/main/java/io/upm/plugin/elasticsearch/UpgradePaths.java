@@ -23,8 +23,13 @@ final class UpgradePaths {
           "a version of 8.19, because an upgrade from %s can't skip a major version"
               .formatted(from));
     }
-    return from.at(0) == 8 && to.at(0) == 9 && to.before("9.1")
-        ? Optional.of("9.1.0 or later, because 9.0 is older than 8.19")
+    if (from.at(0) == 8 && to.at(0) == 9 && to.before("9.1")) {
+      return Optional.of("9.1.0 or later, because 9.0 is older than 8.19");
+    }
+    return ElasticReleases.isReleasedBefore(to, from)
+        ? Optional.of(
+            "a version that was released after %s, because Elastic supports no upgrade to an earlier release"
+                .formatted(from))
         : Optional.empty();
   }
 }

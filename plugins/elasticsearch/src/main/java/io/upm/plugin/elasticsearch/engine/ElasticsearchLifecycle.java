@@ -8,6 +8,7 @@ import io.upm.plugin.elasticsearch.config.VolumeState;
 import io.upm.plugin.elasticsearch.live.DynamicSettings;
 import io.upm.plugin.elasticsearch.metric.ElasticsearchMetrics;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -15,6 +16,7 @@ import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
@@ -33,11 +35,13 @@ public final class ElasticsearchLifecycle implements EngineLifecycle {
   private final AdminPassword password;
   private final NodeMaintenance maintenance;
   private final NodeProbe probe;
+  private final ProcessRunner processes;
 
   public ElasticsearchLifecycle(AgentContext context) {
     this.password = new AdminPassword(context.accounts());
     this.maintenance = new NodeMaintenance(context, parameters);
     this.probe = new NodeProbe(context.clock(), maintenance);
+    this.processes = context.processes();
   }
 
   @Override
@@ -64,7 +68,20 @@ public final class ElasticsearchLifecycle implements EngineLifecycle {
     var files = new NodeFiles(instance);
     new ElasticsearchStart(files).writeConfiguration();
     maintenance.prepareStart(files);
+    new NodeDataVersion(files).recordStart();
     return files.command("", files.config(""), List.of());
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    initialize(instance);
+    start(instance);
+    new ElasticsearchImageCheck(new NodeFiles(instance), processes).run();
+  }
+
+  @Override
+  public Optional<EngineVersion> dataVersion(Instance instance) {
+    return new NodeDataVersion(new NodeFiles(instance)).read();
   }
 
   @Override

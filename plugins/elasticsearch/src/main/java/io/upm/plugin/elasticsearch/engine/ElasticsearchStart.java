@@ -11,7 +11,6 @@ import io.upm.plugin.elasticsearch.live.DynamicSettings;
 import io.upm.plugin.elasticsearch.provision.OpenSearchUsers;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,8 +75,8 @@ public record ElasticsearchStart(NodeFiles files) {
               ? "Several units must form one cluster. Set spec.topology.mode to cluster"
               : "The node waits until its ElasticsearchCluster admits it");
     }
-    return VolumeState.read(instance)
-        .flatMap(volume -> EngineVersion.tryParse(volume.version()))
+    return new NodeDataVersion(files)
+        .read()
         .filter(dataVersion -> dataVersion.compareTo(instance.version()) > 0)
         .map(dataVersion ->
             "Version %s has upgraded this volume, and there is no downgrade. Set spec.version to %s"

@@ -15,14 +15,17 @@ import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.upgrade.ImageVersion;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import java.net.HttpURLConnection;
@@ -33,9 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Starts Kibana with its cluster's CA and service account token, and probes it. */
-public record KibanaLifecycle(Accounts accounts) implements EngineLifecycle {
+public record KibanaLifecycle(Accounts accounts, ProcessRunner processes)
+    implements EngineLifecycle {
   private static final String PROGRAM = "/usr/share/kibana/bin/kibana";
 
   /** The magic byte, type and format version with which a service account token begins. */
@@ -91,6 +96,15 @@ public record KibanaLifecycle(Accounts accounts) implements EngineLifecycle {
         List.of(PROGRAM),
         Map.of("KBN_PATH_CONF", files.config("").toString()),
         instance.layout().run());
+  }
+
+  @Override
+  public void checkUpgrade(Instance instance, EngineVersion from) {
+    new ImageVersion(KibanaConfig.DESCRIPTOR, Pattern.compile("(?m)^(\\d+\\.\\d+\\.\\d+)"))
+        .check(
+            instance,
+            processes,
+            new ProcessSpec(List.of(PROGRAM, "--version"), Map.of(), instance.layout().run()));
   }
 
   @Override
