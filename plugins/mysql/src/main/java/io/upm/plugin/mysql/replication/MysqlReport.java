@@ -130,6 +130,14 @@ final class MysqlReport {
         .size();
   }
 
+  private boolean hasNoSpareReplica() {
+    return source
+        .map(server -> server.state().semiSync())
+        .filter(
+            semiSync -> semiSync.sourceActive() && countAcknowledging() <= semiSync.requiredAcks())
+        .isPresent();
+  }
+
   private NodeReport reportIsolated(ReachableServer server) {
     String problem =
         server.state().isReadOnly()
@@ -213,6 +221,9 @@ final class MysqlReport {
       details.put(
           "semiSync",
           role.equals(SOURCE) ? state.semiSync().sourceActive() : state.semiSync().replicaActive());
+    }
+    if (role.equals(REPLICA) && state.semiSync().replicaActive() && hasNoSpareReplica()) {
+      details.put(NodeReport.BLOCKS_COMMITS, true);
     }
     state.channel().ifPresent(channel -> details(channel, details));
     return details;

@@ -46,6 +46,16 @@ class MysqlReportTest {
   }
 
   @Test
+  void theLastReplicaThatAcknowledgesBlocksCommits() {
+    assertThat(report("b").details()).doesNotContainKey(NodeReport.BLOCKS_COMMITS);
+
+    model.server("c").reachable = false;
+
+    assertThat(report("b").details()).containsEntry(NodeReport.BLOCKS_COMMITS, true);
+    assertThat(report("a").details()).doesNotContainKey(NodeReport.BLOCKS_COMMITS);
+  }
+
+  @Test
   void reportsTheObservedState() {
     TopologyReport report = report();
 
