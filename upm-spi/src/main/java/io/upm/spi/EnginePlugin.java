@@ -168,8 +168,9 @@ public interface EnginePlugin {
    * of an upgrade for as long as the primary's data are not converted.
    *
    * @param mode {@code spec.topology.mode}
+   * @param units the number of units in the set
    */
-  default boolean reclonesConvertedUnits(String mode) {
+  default boolean reclonesConvertedUnits(String mode, int units) {
     return false;
   }
 

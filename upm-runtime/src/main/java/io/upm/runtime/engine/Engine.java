@@ -286,7 +286,7 @@ public interface Engine {
   }
 
   /** See {@link io.upm.spi.EnginePlugin#reclonesConvertedUnits}. */
-  default boolean reclonesConvertedUnits(String mode) {
+  default boolean reclonesConvertedUnits(String mode, int units) {
     return false;
   }
 

@@ -69,7 +69,7 @@ public final class DataVersionRule {
       SetSubject subject, SupportedVersion desired, List<StoredData> stored) {
     SetTopologySpec topology = subject.spec().topology();
     return topology != null
-        && desired.engine().reclonesConvertedUnits(topology.mode())
+        && desired.engine().reclonesConvertedUnits(topology.mode(), subject.spec().units())
         && stored.stream().anyMatch(data -> data.primary() && !data.isTooNewFor(desired.version()));
   }
 

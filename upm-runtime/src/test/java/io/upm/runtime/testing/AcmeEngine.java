@@ -126,7 +126,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
-  public boolean reclonesConvertedUnits(String mode) {
+  public boolean reclonesConvertedUnits(String mode, int units) {
     return reclones;
   }
 

@@ -110,9 +110,10 @@ public final class MysqlPlugin implements EnginePlugin {
     return VersionPath.obstacle(from, to);
   }
 
+  /** Without its only semi-synchronous replica, a waiting commit on the source blocks the clone. */
   @Override
-  public boolean reclonesConvertedUnits(String mode) {
-    return MysqlEngine.sharesData(mode);
+  public boolean reclonesConvertedUnits(String mode, int units) {
+    return MysqlEngine.sharesData(mode) && !(mode.equals(MysqlEngine.SEMI_SYNC) && units < 3);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import io.upm.spi.engine.EngineVersion;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -62,5 +63,14 @@ class VersionPathTest {
 
   private static Optional<String> obstacle(String from, String to) {
     return new MysqlPlugin().versionObstacle(EngineVersion.parse(from), EngineVersion.parse(to));
+  }
+
+  @Test
+  void theOnlySemiSynchronousReplicaIsNotRecloned() {
+    var plugin = new MysqlPlugin();
+
+    assertThat(plugin.reclonesConvertedUnits("rpl_semi_sync", 2)).isFalse();
+    assertThat(plugin.reclonesConvertedUnits("rpl_semi_sync", 3)).isTrue();
+    assertThat(plugin.reclonesConvertedUnits("rpl_async", 2)).isTrue();
   }
 }

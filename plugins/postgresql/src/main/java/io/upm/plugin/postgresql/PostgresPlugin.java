@@ -101,7 +101,7 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   @Override
-  public boolean reclonesConvertedUnits(String mode) {
+  public boolean reclonesConvertedUnits(String mode, int units) {
     return PostgresEngine.isReplicated(mode);
   }
 

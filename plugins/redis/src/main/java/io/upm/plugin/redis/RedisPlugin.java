@@ -127,7 +127,7 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
-  public boolean reclonesConvertedUnits(String mode) {
+  public boolean reclonesConvertedUnits(String mode, int units) {
     return RedisEngine.replicates(mode) || RedisEngine.isCluster(mode);
   }
 
