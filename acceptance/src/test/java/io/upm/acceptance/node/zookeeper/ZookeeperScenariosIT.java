@@ -84,7 +84,7 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public Applicability<Upgrade> upgrade() {
-    return Applicability.of(new Upgrade("3.8.6", "3.9.7", "3.8.99", "tick_time", "1"));
+    return Applicability.of(new Upgrade("3.8.6", "3.9.7", "3.8.99", "tick_time", "soon"));
   }
 
   @Override
