@@ -348,7 +348,7 @@ final class Rollback {
   }
 
   static String withoutPeriod(String message) {
-    return message.strip().replaceFirst("\\.$", "");
+    return message.strip().replaceFirst("[.;]$", "");
   }
 
   private static String nameOf(Unit unit) {

@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * changes nothing, so the last good one stays active.
  */
 public final class ConfigApplier {
+  /** Begins a refusal that quotes the engine's output, and so has no remedy of its own. */
+  public static final String ENGINE_REFUSES = "the engine refuses the configuration: ";
+
   private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(2);
   private static final int REPORTED_LINES = 5;
 
@@ -221,7 +224,7 @@ public final class ConfigApplier {
           lines.stream()
               .skip(Math.max(0, lines.size() - REPORTED_LINES))
               .collect(Collectors.joining(" | "));
-      throw PluginException.user("the engine refuses the configuration: " + lastLines);
+      throw PluginException.user(ENGINE_REFUSES + lastLines);
     }
   }
 }

@@ -160,7 +160,11 @@ final class ConfigState {
       }
     } catch (PluginException | PluginFault | IOException e) {
       LOG.warn("the upgrade check has failed: {}", e.getMessage());
-      refused = String.valueOf(e.getMessage());
+      String remedy =
+          refused.startsWith(ConfigApplier.ENGINE_REFUSES)
+              ? ". Correct or remove that setting in spec.parameters"
+              : "";
+      refused = e.getMessage() + remedy;
       digest = "";
     }
   }

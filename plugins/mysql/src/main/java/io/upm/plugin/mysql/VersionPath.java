@@ -45,7 +45,7 @@ public final class VersionPath {
                   .formatted(oldest, from));
     }
     return from.before("8.4") && to.atLeast("9.0")
-        ? Optional.of("8.4 first, and then this version: MySQL 9 can't upgrade the data of 8.0")
+        ? Optional.of("upgrade to 8.4 first, because MySQL 9 can't upgrade the data of 8.0")
         : Optional.empty();
   }
 }

@@ -38,10 +38,11 @@ record AccountMethod(String account, String plugin, int factor) {
         .toList();
   }
 
+  /** The placeholder is no valid SQL, so that a pasted statement can't set it as the password. */
   String describeLockout() {
     String statement =
         factor == 1
-            ? "IDENTIFIED WITH caching_sha2_password BY 'its password'"
+            ? "IDENTIFIED WITH caching_sha2_password BY <its password in quotes>"
             : "DROP %d FACTOR".formatted(factor);
     return "Account %s could not log in without %s. Run: ALTER USER %s %s;"
         .formatted(account, plugin, account, statement);

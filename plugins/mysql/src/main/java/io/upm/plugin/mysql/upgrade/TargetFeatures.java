@@ -96,8 +96,8 @@ final class TargetFeatures {
     var found = new ArrayList<>(lockedOut.stream().map(AccountMethod::describeLockout).toList());
     if (target.before("9.0")
         && lockedOut.stream().anyMatch(one -> one.plugin().equals(AccountMethod.NATIVE_PASSWORD))) {
-      found.addFirst(
-          "To keep mysql_native_password, set the parameter mysql_native_password to true in the same change.");
+      found.add(
+          "To keep mysql_native_password instead, set the parameter mysql_native_password to true in the same change.");
     }
     return found;
   }
