@@ -38,7 +38,8 @@ class EngineUpgradeIT {
       pod.container().mount(check(pod, 1, Map.of("bad", "1")));
       pod.container().start();
       pod.runtime().pushAndActivate(pod.plugin("1.0.0"));
-      assertThat(checked(pod, 1).getConfig().getRefused()).contains("unknown name bad", "spec.parameters");
+      assertThat(checked(pod, 1).getConfig().getRefused())
+          .contains("unknown name bad", "spec.parameters");
 
       pod.runtime().configure(check(pod, 2, Map.of()));
 

@@ -230,7 +230,8 @@ public final class PluginEngine implements Engine {
 
   @Override
   public boolean reclonesConvertedUnits(String mode, int units) {
-    return callPlugin("reclonesConvertedUnits", plugin -> plugin.reclonesConvertedUnits(mode, units));
+    return callPlugin(
+        "reclonesConvertedUnits", plugin -> plugin.reclonesConvertedUnits(mode, units));
   }
 
   @Override

@@ -103,7 +103,8 @@ class ElasticsearchScenariosIT extends NodeScenarios {
 
   @Override
   public Applicability<Upgrade> upgrade() {
-    return Applicability.of(new Upgrade("8.19.21", "9.5.3", "8.19.99", "cluster.no_such_setting", "1"));
+    return Applicability.of(
+        new Upgrade("8.19.21", "9.5.3", "8.19.99", "cluster.no_such_setting", "1"));
   }
 
   @Override

@@ -75,7 +75,8 @@ class PostgresScenariosIT extends SqlScenarios {
 
   @Override
   public Applicability<Upgrade> upgrade() {
-    return Applicability.of(new Upgrade("17.10", "17.12", "17.99", "shared_preload_libraries", "pg_stat_statement"));
+    return Applicability.of(
+        new Upgrade("17.10", "17.12", "17.99", "shared_preload_libraries", "pg_stat_statement"));
   }
 
   @Override

@@ -136,7 +136,8 @@ class PostgresSeriesIT {
             Cluster.conditions(cluster.find("UnitSet", SET).orElseThrow())
                 .contains("run prepare-upgrade for version " + LATER));
     calls.make("prepare-image", "books-0", "prepare-upgrade", "version: '%s'".formatted(LATER));
-    assertThat(Cluster.at(calls.awaitEnd("prepare-image"), "status", "result")).isEqualTo("Success");
+    assertThat(Cluster.at(calls.awaitEnd("prepare-image"), "status", "result"))
+        .isEqualTo("Success");
     // Otherwise the check is repeated only after some minutes.
     new Tool(cluster.namespace)
         .run("upgrade", SET, "--to", LATER, "--image", OTHER_IMAGE, "--yes")

@@ -21,11 +21,13 @@ class PostgresUpgradeCommandIT {
   void theCommandsCheckFirstAndSayWhenCommitsWait() {
     try (Cluster cluster = Cluster.inNamespace("acceptance-upgrade-command")) {
       var upm = new Tool(cluster.namespace);
-      upm.run("create", "postgresql", SET, "--version", "17.10", "--units", "2", "--cpu", "50m").expect(0);
+      upm.run("create", "postgresql", SET, "--version", "17.10", "--units", "2", "--cpu", "50m")
+          .expect(0);
 
       assertThat(upm.run("upgrade", SET, "--to", "17.99").expect(1).err())
           .contains("checking version 17.99", "nothing was changed");
-      assertThat(Cluster.at(cluster.find("UnitSet", SET).orElseThrow(), "spec", "version")).isEqualTo("17.10");
+      assertThat(Cluster.at(cluster.find("UnitSet", SET).orElseThrow(), "spec", "version"))
+          .isEqualTo("17.10");
 
       upm.run("upgrade", SET, "--to", "17.99", "--wait=false").expect(0);
       var advised = new Advised(cluster);
@@ -36,11 +38,15 @@ class PostgresUpgradeCommandIT {
       advised.awaitWell(SET);
 
       Tool.Result upgrade = upm.run("upgrade", SET, "--to", "17.12").expect(0);
-      assertThat(upgrade.err()).contains("Warning: Commits wait while pair-0 or pair-1 is down", "commits wait while it is down");
+      assertThat(upgrade.err())
+          .contains(
+              "Warning: Commits wait while pair-0 or pair-1 is down",
+              "commits wait while it is down");
       assertThat(upgrade.out()).contains("has passed", "postgresql 17.12");
 
       // The primary is pair-1 now, because it was switched over before its restart.
-      String eviction = "{\"apiVersion\":\"policy/v1\",\"kind\":\"Eviction\",\"metadata\":{\"name\":\"pair-0\"}}";
+      String eviction =
+          "{\"apiVersion\":\"policy/v1\",\"kind\":\"Eviction\",\"metadata\":{\"name\":\"pair-0\"}}";
       assertThat(
               Advised.shell(
                   "echo '%s' | kubectl create --raw /api/v1/namespaces/%s/pods/pair-0/eviction -f - 2>&1"

@@ -89,7 +89,8 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
       if (to.at(0) > major) {
         FileWork.run(
             "the volume can't be inspected", () -> new UpgradePreparation(instance).discard());
-        info.put(PrimaryDataCheck.EXTENSIONS, Objects.requireNonNullElse(parameters.extensions(), ""));
+        info.put(
+            PrimaryDataCheck.EXTENSIONS, Objects.requireNonNullElse(parameters.extensions(), ""));
         if (Boolean.TRUE.equals(parameters.trustOwners())) {
           info.put(EvaluatedDefinitions.CONSENT, "on");
         }
