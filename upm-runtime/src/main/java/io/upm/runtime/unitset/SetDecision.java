@@ -1,8 +1,11 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Service;
+import io.upm.api.Conditions;
+import io.upm.api.SyncState;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
+import io.upm.api.UnitSetStatus;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.spi.Problem;
 import java.util.List;
@@ -83,6 +86,18 @@ public record SetDecision(
 
   private static boolean isSurplus(Unit unit, ObservedSet view) {
     return UnitLabels.ordinal(unit) >= view.set().getSpec().units();
+  }
+
+  /**
+   * Whether all units serve with the spec's version. A backup for that version must wait for this,
+   * and a rollout that has stopped, or is at its partition, isn't progressing either.
+   */
+  boolean isRolledOut(ObservedSet view) {
+    UnitSetStatus status = SetReport.status(view, this, List.of());
+    return Conditions.isTrue(status.conditions(), SetConditions.READY)
+        && !Conditions.isTrue(status.conditions(), SetConditions.PROGRESSING)
+        && !rollout.deferred()
+        && status.unitImageSynced() == SyncState.SYNCED;
   }
 
   /** Returns a decision that changes nothing. */

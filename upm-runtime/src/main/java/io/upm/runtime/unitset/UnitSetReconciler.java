@@ -467,12 +467,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
         view.references().backup(),
         view.standbyRole(),
         List.copyOf(source.getSecondaryResources(view.set())),
-        () -> {
-          var conditions = SetReport.status(view, decision, List.of()).conditions();
-          return Conditions.isTrue(conditions, SetConditions.READY)
-              && !decision.rollout().deferred()
-              && !Conditions.isTrue(conditions, SetConditions.PROGRESSING);
-        });
+        () -> decision.isRolledOut(view));
   }
 
   private List<GroupMembership> setsOfGroup(GroupMembership member) {

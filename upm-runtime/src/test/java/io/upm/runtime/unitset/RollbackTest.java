@@ -53,6 +53,21 @@ class RollbackTest {
   }
 
   @Test
+  void theBackupOfANewVersionWaitsUntilEveryUnitRunsIt() {
+    world.broken.add("acme:2.0.0");
+    world.edit(MAJOR).run();
+    assertThat(world.step().isRolledOut(world.view())).as("after a rollback").isFalse();
+
+    world.broken.clear();
+    String retry = "metadata/annotations={upm.io/restartedAt: now}";
+    world.edit(MAJOR, retry, "spec/updateStrategy={rollingUpdate: {partition: 2}}").run();
+    assertThat(world.step().isRolledOut(world.view())).as("with a canary").isFalse();
+
+    world.edit(MAJOR, retry).run();
+    assertThat(world.step().isRolledOut(world.view())).isTrue();
+  }
+
+  @Test
   void restartTriesTheSameSpecAgain() {
     world.broken.add("acme:2.0.0");
     world.edit(MAJOR).run();
