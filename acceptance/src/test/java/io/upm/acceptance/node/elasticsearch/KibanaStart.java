@@ -51,7 +51,11 @@ final class KibanaStart {
         Files.writeString(root.resolve(file.path()), file.content());
       }
       ProcessSpec process =
-          new KibanaLifecycle(key -> Optional.of(Password.of(cluster.secret("kibana", key))))
+          new KibanaLifecycle(
+                  key -> Optional.of(Password.of(cluster.secret("kibana", key))),
+                  (program, _, _) -> {
+                    throw new AssertionError("A start must not run " + program.command());
+                  })
               .start(instance);
       return new YAMLMapper()
           .readTree(Path.of(process.environment().get("KBN_PATH_CONF"), "kibana.yml").toFile());
