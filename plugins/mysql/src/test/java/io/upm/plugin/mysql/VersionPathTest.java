@@ -27,7 +27,7 @@ class VersionPathTest {
 
   @ParameterizedTest
   @CsvSource({
-    "8.0.33, 9.7.4, 8.4 first",
+    "8.0.33, 9.7.4, upgrade to 8.4 first",
     "8.4.6, 8.0.41, 8.4 or later",
     "8.0.41, 8.0.34, 8.0.35 or later",
     "8.0.33, 8.0.32, 8.0.33 or later",
