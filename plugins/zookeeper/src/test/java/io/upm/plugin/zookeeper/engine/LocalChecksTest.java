@@ -55,7 +55,9 @@ class LocalChecksTest {
   private record Agent(Accounts accounts) implements AgentContext {
     @Override
     public ProcessRunner processes() {
-      throw new UnsupportedOperationException();
+      return (program, _, _) -> {
+        throw new AssertionError("These checks must not run " + program.command());
+      };
     }
 
     @Override
