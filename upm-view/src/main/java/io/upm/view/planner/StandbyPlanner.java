@@ -63,8 +63,7 @@ public record StandbyPlanner(Side source, Side standby) {
                 "All clients are disconnected. To write, they must then connect to %s, with its CA certificate."
                     .formatted(standby.label()))
             .warn(
-                "While unlogged tables have rows, the source stays the primary, unless it has the annotation upm.io/omit=unlogged-rows.")
-            .warn("Replication slots, if the engine has any, are lost with their unread changes.")
+                "While there are rows in unlogged tables or logical replication slots, the source stays the primary, unless its annotation upm.io/omit names unlogged-rows or logical-slots.")
             .warn(
                 "Any other standby stops following until its spec.standbyOf names the new primary.");
     NamespaceReader.ifReadable(new SwitchoverPasswords(source, standby)::warnings)

@@ -151,7 +151,7 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
                     .formatted(set.name())));
     if (method == MoveMethod.STANDBY) {
       warnings.add(
-          "Only what the engine's logs contain moves. While unlogged tables have rows, the source stays the primary, unless it has the annotation upm.io/omit=unlogged-rows.");
+          "Only what the engine's logs contain moves. While there are rows in unlogged tables or logical replication slots, the source stays the primary, unless its annotation upm.io/omit names unlogged-rows or logical-slots.");
     }
     finishAction()
         .filter(_ -> method == MoveMethod.RESTORE)

@@ -50,8 +50,8 @@ public final class FinishWalArchive implements AgentAction<FinishWalArchive.Para
   public String description() {
     return "Archives the last WAL of a stopped primary. A restore from it has every commit, but no"
         + " replication slots and no settings from ALTER SYSTEM, and its subscriptions are disabled."
-        + " It is refused while unlogged tables have rows, unless the UnitSet has the annotation"
-        + " upm.io/omit=unlogged-rows.";
+        + " It is refused while there are rows in unlogged tables or logical slots, unless the"
+        + " UnitSet's annotation upm.io/omit names unlogged-rows or logical-slots.";
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class FinishWalArchive implements AgentAction<FinishWalArchive.Para
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
-    UnloggedRows.requireNoneOrOmitted(instance);
+    HandoverGuard.requireNoObstacle(instance);
     var settings = ArchiveSettings.of(instance);
     if (!settings.isEnabled()) {
       throw PluginException.user(

@@ -2,9 +2,6 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.records.catalog.OmittedRows;
-import io.upm.records.standby.StandbyCodec;
-import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Finds out whether unlogged tables have rows, which no server gets through the WAL. It reads the
@@ -24,7 +20,6 @@ import java.util.Optional;
  * directories have changed since its last call.
  */
 public final class UnloggedRows {
-  private static final String KIND = OmittedRows.Kind.UNLOGGED.word();
   private static final String INIT_FORK = "_init";
 
   /** A second change within the resolution of the file system's clock would go unnoticed. */
@@ -34,29 +29,6 @@ public final class UnloggedRows {
 
   /** The initialization forks in a database's directory. */
   private record Listing(long directoryModified, List<File> initForks) {}
-
-  /**
-   * Returns why a handover to another set must wait, or empty if there are no rows or the user
-   * gives them up.
-   */
-  public static Optional<String> obstacle(Instance instance) {
-    return StandbyCodec.omits(instance.settings(), KIND) || !new UnloggedRows().existIn(instance)
-        ? Optional.empty()
-        : Optional.of(
-            ("Unlogged tables have rows, which the other set would lack. Run ALTER TABLE … SET LOGGED or TRUNCATE for them."
-                    + " To go on without these rows, run: kubectl annotate unitset %s -n %s upm.io/omit=%s")
-                .formatted(instance.identity().set(), instance.identity().namespace(), KIND));
-  }
-
-  /**
-   * @throws PluginException of kind USER if there is an {@link #obstacle}
-   */
-  public static void requireNoneOrOmitted(Instance instance) {
-    obstacle(instance)
-        .ifPresent(message -> {
-          throw PluginException.user(message);
-        });
-  }
 
   public boolean existIn(Instance instance) {
     Path base = PostgresLayout.of(instance).data().resolve("base");

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
  * @param count the number of all slots
  * @param logical the names of the logical slots
  */
-record SavedSlots(int count, List<String> logical) {
+public record SavedSlots(int count, List<String> logical) {
+  /** The word by which {@code upm.io/omit} gives logical slots up. */
+  public static final String OMIT_KIND = "logical-slots";
+
   /**
    * Offsets in ReplicationSlotOnDisk (slot.c): a header of 16 bytes and a name of 64 come first.
    */
@@ -28,7 +31,7 @@ record SavedSlots(int count, List<String> logical) {
 
   private static final int PERSISTENCY_OFFSET = 84;
 
-  static SavedSlots readFrom(Path data) {
+  public static SavedSlots readFrom(Path data) {
     Path folder = data.resolve("pg_replslot");
     return Files.isDirectory(folder)
         ? FileWork.get("the replication slots can't be read", () -> read(folder))

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.Participant;
+import io.upm.plugin.postgresql.engine.SavedSlots;
 import io.upm.plugin.postgresql.engine.UnloggedRowsWatch;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.records.catalog.OmittedRows;
@@ -199,7 +200,7 @@ record UnreplicatedDataGuard(PostgresSituation situation) {
     if (primary.state().logicalSlots().stream().anyMatch(slot -> !slot.failsOver())) {
       found.add(
           new Data(
-              "logical-slots",
+              SavedSlots.OMIT_KIND,
               "the logical slots without failover",
               "Drop these slots, or create them with failover on PostgreSQL 17 or later."));
     }

@@ -2,7 +2,7 @@ package io.upm.plugin.postgresql.standby;
 
 import io.upm.plugin.kit.standby.DemoteAction;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.archive.UnloggedRows;
+import io.upm.plugin.postgresql.archive.HandoverGuard;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
@@ -28,7 +28,7 @@ public final class PostgresDemote extends DemoteAction {
   @Override
   protected String finishLog(ActionContext context) {
     // Clients have written since the switchover began.
-    UnloggedRows.requireNoneOrOmitted(context.instance());
+    HandoverGuard.requireNoObstacle(context.instance());
     String position =
         archiver.get().finishWithShutdownCheckpoint(context.instance(), ARCHIVE_TIMEOUT);
     StandbyStart.createStandbySignal(PostgresLayout.of(context.instance()).data());

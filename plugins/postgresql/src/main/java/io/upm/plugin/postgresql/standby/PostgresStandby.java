@@ -14,7 +14,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
-import io.upm.plugin.postgresql.archive.UnloggedRows;
+import io.upm.plugin.postgresql.archive.HandoverGuard;
 import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.archive.WalFeed;
 import io.upm.plugin.postgresql.backup.BaseFiles;
@@ -158,7 +158,7 @@ public final class PostgresStandby implements StandbyEngine {
 
   @Override
   public Optional<String> handoverObstacle(Instance instance) {
-    return UnloggedRows.obstacle(instance);
+    return HandoverGuard.obstacle(instance);
   }
 
   @Override

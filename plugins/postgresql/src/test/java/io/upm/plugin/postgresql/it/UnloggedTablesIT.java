@@ -55,6 +55,25 @@ class UnloggedTablesIT {
   }
 
   @Test
+  void handsOverToAnotherSetOnlyWithoutLogicalSlotsOrWithConsent() {
+    try (var unit = new PostgresUnit(PostgresUnit.IMAGES.all().getLast())) {
+      unit.parameters().put("wal_level", "logical");
+      unit.start().sql("SELECT pg_create_physical_replication_slot('physical')");
+      var engine = new PostgresStandby(unit.agent());
+      assertThat(engine.handoverObstacle(unit.instance())).isEmpty();
+
+      unit.sql("SELECT pg_create_logical_replication_slot('debezium', 'pgoutput')");
+      assertThat(engine.handoverObstacle(unit.instance()).orElseThrow())
+          .contains("logical slots debezium")
+          .endsWith("upm.io/omit=logical-slots");
+
+      unit.become(
+          unit.instance().version(), StandbyCodec.encodeOmitted("logical-slots"), List.of());
+      assertThat(engine.handoverObstacle(unit.instance())).isEmpty();
+    }
+  }
+
+  @Test
   void handsOverToAnotherSetOnlyWithoutRowsOrWithConsent() {
     try (var unit = new PostgresUnit(PostgresUnit.IMAGES.all().getLast()).start()) {
       var engine = new PostgresStandby(unit.agent());
