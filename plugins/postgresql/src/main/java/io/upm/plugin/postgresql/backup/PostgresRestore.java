@@ -17,6 +17,7 @@ import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
 import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
+import io.upm.plugin.postgresql.engine.CopiedForeignServers;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -27,6 +28,7 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.store.BackupManifest;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.nio.file.Path;
@@ -174,9 +176,17 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           RestoredData.Outcome outcome =
               new RestoredData(files, wal, path, unarchived, context)
                   .build(target, newData, staging);
+          if (isCopy(files.backup().manifest(), context.instance().identity())) {
+            CopiedForeignServers.mark(newData);
+          }
           return new ActionResult(
               resultMessage(files, target, outcome, backlog), values(outcome, newData));
         });
+  }
+
+  /** A set that replaces the original has its namespace and name. */
+  private static boolean isCopy(BackupManifest backup, Instance.Identity own) {
+    return !backup.namespace().equals(own.namespace()) || !backup.set().equals(own.set());
   }
 
   private static Map<String, String> values(RestoredData.Outcome outcome, Path newData) {

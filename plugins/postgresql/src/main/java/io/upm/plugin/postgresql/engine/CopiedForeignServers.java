@@ -14,11 +14,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Keeps a detached standby from writing through postgres_fdw to the servers that its source uses.
- * Only a primary can make them read-only, so the data is marked until it has.
+ * Keeps a detached standby or a restored copy from writing through postgres_fdw to the servers that
+ * its original uses. Only a primary can make them read-only, so the data is marked until it has.
  */
 public record CopiedForeignServers(Instance instance, Accounts accounts) {
-  private static final String FAILED = "the source's foreign servers can't be made read-only";
+  private static final String FAILED = "the original's foreign servers can't be made read-only";
+  private static final String MARKER = "upm.copied-foreign-servers";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final String DATABASES =
@@ -55,12 +56,17 @@ public record CopiedForeignServers(Instance instance, Accounts accounts) {
               OTHER_OPTIONS.formatted("ftoptions"),
               WRITABLE_TABLE);
 
+  /** Marks a data directory that is not in use yet. */
+  public static void mark(Path data) {
+    FileWork.run(FAILED, () -> Directories.write(data.resolve(MARKER), ""));
+  }
+
   /** Marks or unmarks a standby's data. */
   public void prepare(boolean isDetaching, PostgresSession standby) throws SQLException {
     if (!isDetaching) {
       FileWork.run(FAILED, () -> Files.deleteIfExists(marker()));
     } else if (Files.notExists(marker()) && areAnyWritable(standby)) {
-      FileWork.run(FAILED, () -> Directories.write(marker(), ""));
+      mark(PostgresLayout.of(instance).data());
     }
   }
 
@@ -102,6 +108,6 @@ public record CopiedForeignServers(Instance instance, Accounts accounts) {
   }
 
   private Path marker() {
-    return PostgresLayout.of(instance).data().resolve("upm.copied-foreign-servers");
+    return PostgresLayout.of(instance).data().resolve(MARKER);
   }
 }
