@@ -22,8 +22,21 @@ record RulePlan(ProxysqlSyncSpec spec, List<String> splitUsers) {
 
   private static final String SINGLE_STATEMENT = "\\b[^;]*;?\\s*$";
 
+  /**
+   * The keywords and the common built-in functions that precede a parenthesis, and write nothing.
+   */
+  private static final String HARMLESS =
+      "SELECT|DISTINCT|FROM|JOIN|ON|USING|WHERE|AND|OR|NOT|IN|EXISTS|ANY|ALL|AS|BY|HAVING|UNION|OVER|WHEN|THEN|ELSE"
+          + "|COUNT|SUM|MIN|MAX|AVG|GROUP_CONCAT|CAST|COALESCE|IF|IFNULL|NULLIF|CONCAT|LOWER|UPPER|LENGTH|ROUND|NOW|DATE";
+
+  /** Any other call may be of a stored function, as is each with a qualified or quoted name. */
+  private static final String CALL =
+      "(?:(?<![\\w$])(?!(?:%s)\\s*\\()[\\w$]+|[.`\"]\\s*\\w*|[^ -~\\s]\\w*|\\*/)\\s*\\("
+          .formatted(HARMLESS);
+
   /** Statements that are harmless to repeat on another server. */
-  static final String REPEATABLE = START + "(?:SELECT|SHOW)" + SINGLE_STATEMENT;
+  static final String REPEATABLE =
+      START + "(?:SELECT|SHOW)(?![^;]*" + CALL + ")" + SINGLE_STATEMENT;
 
   /** Drivers read system variables when they connect, which would pin each session to a server. */
   static final String SYSTEM_VARIABLES = START + "SELECT\\s+(?:@@[^@;]*){1,50};?\\s*$";

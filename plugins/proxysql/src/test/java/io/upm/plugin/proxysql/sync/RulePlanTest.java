@@ -15,8 +15,16 @@ class RulePlanTest {
 """
 /* app */ select a from t;              | true  | true  | false
 SELECT a FROM t FOR  UPDATE             | true  | false | false
-SELECT GET_LOCK ('a', 1)                | true  | false | false
-SELECT LAST_INSERT_ID()                 | true  | false | true
+SELECT GET_LOCK ('a', 1)                | false | false | false
+SELECT LAST_INSERT_ID()                 | false | false | true
+SELECT count(*) FROM t WHERE a IN (1)   | true  | true  | false
+SELECT (SELECT max(a) FROM t) + (1)     | true  | true  | false
+SELECT next_invoice()                   | false | true  | false
+SELECT account(1)                       | false | true  | false
+SELECT shop.count(1)                    | false | true  | false
+SELECT `max` (1)                        | false | true  | false
+SELECT écount(1)                        | false | true  | false
+SELECT charge/* it */(1)                | false | true  | false
 SELECT 1; UPDATE t SET a = a + 1        | false | false | false
 /*!INSERT INTO t */ SELECT 1            | false | false | false
 SHOW TABLES                             | true  | false | false
