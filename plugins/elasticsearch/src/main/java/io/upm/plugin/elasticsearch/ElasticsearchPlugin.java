@@ -12,6 +12,7 @@ import io.upm.plugin.elasticsearch.backup.TakeSnapshot;
 import io.upm.plugin.elasticsearch.cluster.ElasticsearchCluster;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.engine.ElasticsearchLifecycle;
+import io.upm.plugin.elasticsearch.live.CompleteQueries;
 import io.upm.plugin.elasticsearch.provision.ApplyElasticsearchUser;
 import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
 import io.upm.plugin.kit.activity.SessionAction;
@@ -119,7 +120,7 @@ public final class ElasticsearchPlugin implements EnginePlugin {
         new RevisedDefault(
                 "CompleteSearches",
                 "A search fails if a shard is unavailable, fails or times out, unless the request has allow_partial_search_results=true.",
-                Map.of("search.default_allow_partial_results", "false"))
+                Map.of(CompleteQueries.SEARCH_SETTING, "false"))
             .preventing("A search succeeds without the documents of lost or unavailable shards.")
             .inModes(NodeMode.CLUSTER.text(), NodeMode.MASTER.text(), NodeMode.STANDALONE.text()));
   }
@@ -157,7 +158,7 @@ public final class ElasticsearchPlugin implements EnginePlugin {
         new GuardedDiscard(new DiscardSnapshot()),
         new TakeOverFolderAtNextBackup(context.clock()),
         new RestoreCluster(),
-        new RestoreIndices(),
+        new RestoreIndices(context.clock()),
         new CheckIndices(),
         new CheckUpgrade(ElasticsearchEngine.DESCRIPTOR, IndexUpgradeCheck::run),
         new ApplyElasticsearchUser(),

@@ -177,7 +177,7 @@ class ElasticsearchUpgradeCheckIT {
       RestApi api = new LocalServer(new NodeFiles(instance)).connect();
       await()
           .atMost(TIMEOUT)
-          .failFast(() -> assertThat(box.isRunning() || box.log().isEmpty()).as(box::log).isTrue())
+          .failFast(() -> assertThat(box.log()).doesNotContain("exit code"))
           .ignoreExceptions()
           .until(() -> api.send("GET", "/_cluster/health?wait_for_status=yellow").succeeded());
       return api;

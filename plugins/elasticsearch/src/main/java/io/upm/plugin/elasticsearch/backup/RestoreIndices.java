@@ -13,6 +13,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,12 @@ import java.util.stream.Collectors;
  */
 public final class RestoreIndices implements AgentAction<RestoreSelection> {
   private static final Duration TIMEOUT = Duration.ofDays(7);
+
+  private final InstantSource clock;
+
+  public RestoreIndices(InstantSource clock) {
+    this.clock = clock;
+  }
 
   @Override
   public ActionDescriptor<RestoreSelection> descriptor() {
@@ -52,13 +59,15 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
         request,
         api.get("/_resolve/index/*?expand_wildcards=all&filter_path=data_streams"),
         api.get(snapshot.path()).items("snapshots").getFirst());
+    var retention = new RestoredRetention(api, context.instance().version());
+    Map<String, Object> body = retention.startAt(clock.instant(), request);
     RestResponse response =
         withProgress(
             api,
             context,
             () ->
                 api.withTimeout(TIMEOUT)
-                    .send("POST", snapshot.path() + "/_restore?wait_for_completion=true", request));
+                    .send("POST", snapshot.path() + "/_restore?wait_for_completion=true", body));
     if (!snapshot.isFromClusterOf(context.instance())) {
       // The server refuses this while another restore uses the repository.
       api.send("DELETE", snapshot.repository().path());
@@ -86,6 +95,7 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
       throw Place.wrong(
           "indices", selection.indices(), "a name or pattern of an index that the backup has");
     }
+    retention.leaveWriteIndicesToTheirRollover(restored.texts("indices"));
     return new ActionResult(
         "The restore of %s is complete.".formatted(request.get("indices")),
         Map.of("indexCount", String.valueOf(count)));

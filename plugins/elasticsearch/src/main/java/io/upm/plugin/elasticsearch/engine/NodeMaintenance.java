@@ -15,6 +15,7 @@ import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.ServerSettings;
+import io.upm.plugin.elasticsearch.live.CompleteQueries;
 import io.upm.plugin.elasticsearch.live.DynamicSettings;
 import io.upm.plugin.elasticsearch.live.NodeKeystore;
 import io.upm.plugin.elasticsearch.provision.OpenSearchUsers;
@@ -145,6 +146,12 @@ final class NodeMaintenance implements AutoCloseable {
 
     Map<String, String> settings = new ClusterSettings(api).read();
     storeSharedSecrets(setup, settings);
+    Map<String, String> missing =
+        CompleteQueries.missingSettings(files.instance().version(), settings);
+    if (!missing.isEmpty() && state.master().equals(files.instance().identity().unit())) {
+      // An image without ES|QL refuses the setting, and doesn't need it.
+      new ClusterSettings(api).update(missing);
+    }
     Optional<String> setupWaitReason = setup.advance(state, settings);
     syncedStateVersion = state.version();
     if (!serving) {
