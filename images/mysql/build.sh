@@ -41,6 +41,9 @@ make_mysql_84() {
   finish_mysql "$work" "$MYSQL_84" "$MYSQL_PREFIX/lib/plugin"
 }
 
+# An earlier patch release, for upgrades within a series.
+make_mysql_84.0() { MYSQL_84=8.4.0 make_mysql_84 "$@"; }
+
 make_mysql_97() {
   local work=$1 root=$1/root archive version
   archive=$(root_fs "$MYSQL_97_SUITE")

@@ -1,10 +1,12 @@
 # shellcheck shell=bash
 # A stand-in for CloudNativePG's PgBouncer image, with its user and paths. It is tagged with the version that Debian has.
 
-PGBOUNCER_SUITE=sid
+# The earlier series is there for upgrades.
+declare -A PGBOUNCER_SUITES=([pgbouncer]=sid [pgbouncer-1.24]=trixie)
 
+# build_pgbouncer NAME
 build_pgbouncer() {
-  publish pgbouncer "$(fingerprint "$IMAGES/pgbouncer" "$IMAGES"/lib/{rootfs,image}.sh)" make_pgbouncer
+  PGBOUNCER_SUITE=${PGBOUNCER_SUITES[$1]} publish "$1" "$(fingerprint "$IMAGES/pgbouncer" "$IMAGES"/lib/{rootfs,image}.sh)" make_pgbouncer
 }
 
 make_pgbouncer() {

@@ -31,7 +31,8 @@ class GroupUpgradeIT {
   private static final String SET = "ledger";
   private static final List<String> UNITS = List.of("ledger-0", "ledger-1", "ledger-2");
   private static final String OLD = "8.0.33";
-  private static final String NEW = "8.4.2";
+  private static final String NEW = "8.4.0";
+  private static final String PATCHED = "8.4.2";
 
   private Cluster cluster;
   private NumberedWriter writer;
@@ -104,11 +105,13 @@ class GroupUpgradeIT {
 
   @Test
   @Order(3)
-  void anUpgradeReachesEveryMemberAndLosesNoAcknowledgedRow() {
-    change(NEW, 0);
+  void aMajorAndAPatchUpgradeReachEveryMemberAndLoseNoAcknowledgedRow() {
+    for (String version : List.of(NEW, PATCHED)) {
+      change(version, 0);
 
-    UNITS.reversed().forEach(unit -> awaitOnline(unit, NEW));
-    cluster.awaitReady(SET, UNITS.size());
+      UNITS.reversed().forEach(unit -> awaitOnline(unit, version));
+      cluster.awaitReady(SET, UNITS.size());
+    }
     int before = writer.acknowledgedSoFar();
     cluster.await("more rows", () -> writer.acknowledgedSoFar() > before + 5);
     System.out.printf("longest write gap %d ms%n", writer.longestPause().toMillis());

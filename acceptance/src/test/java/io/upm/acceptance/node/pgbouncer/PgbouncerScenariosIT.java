@@ -8,6 +8,7 @@ import static io.upm.acceptance.node.support.ProxiedSet.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.acceptance.node.support.KeptClients;
 import io.upm.acceptance.node.support.ProxiedSet;
 import io.upm.acceptance.node.support.ProxyScenarios;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +55,22 @@ class PgbouncerScenariosIT extends ProxyScenarios {
           .isNotEqualTo(address);
     } finally {
       set.tool.runInProcess("unfence", fenced).expect(0);
+    }
+  }
+
+  @Test
+  void anotherVersionAndItsRevertLoseNoAcknowledgedRow() throws Exception {
+    try (var clients = new KeptClients(set)) {
+      for (String version : List.of("1.24.1", proxyVersion())) {
+        set.tool.run("upgrade", set.proxy, "--to", version).expect(0);
+
+        assertThat(set.proxyPods())
+            .allSatisfy(pod ->
+                assertThat(cluster.execOrFail(pod, "pgbouncer", "pgbouncer", "--version"))
+                    .contains(version));
+        clients.awaitWrites();
+      }
+      clients.verifyRows();
     }
   }
 

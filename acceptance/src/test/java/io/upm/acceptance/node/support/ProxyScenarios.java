@@ -201,6 +201,42 @@ public abstract class ProxyScenarios {
   }
 
   @Test
+  public void aVersionWithoutAnImageReplacesNoPodAndFailsNoStatement() throws Exception {
+    String version = proxyVersion();
+    String missing = version.replaceFirst("\\d+$", "99");
+    List<String> pods = proxyPodIds();
+    try (var clients = new KeptClients(set)) {
+      set.setProxyField("version", missing);
+      try {
+        cluster.await(
+            "the check has failed",
+            () ->
+                Cluster.condition(
+                        cluster.find("UnitSet", set.proxy).orElseThrow(), "Degraded", "reason")
+                    .equals("UpgradeCheckFailed"));
+        assertThat(set.tool.status(set.name).out()).contains(missing);
+      } finally {
+        set.setProxyField("version", version);
+      }
+      cluster.await("the revert has healed it", () -> set.tool.status(set.name).code() == 0);
+
+      assertThat(proxyPodIds()).isEqualTo(pods);
+      assertThat(clients.awaitWrites().errors()).isEmpty();
+    }
+  }
+
+  public String proxyVersion() {
+    return String.valueOf(
+        Cluster.at(cluster.find("UnitSet", set.proxy).orElseThrow(), "spec", "version"));
+  }
+
+  private List<String> proxyPodIds() {
+    return set.proxyPods().stream()
+        .map(pod -> cluster.pod(pod).orElseThrow().getMetadata().getUid())
+        .toList();
+  }
+
+  @Test
   public void aNewUnitServesAsSoonAsItIsReady() {
     String third = set.proxy + "-2";
     set.setProxyField("units", 3);
