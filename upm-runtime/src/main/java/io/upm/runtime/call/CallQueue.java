@@ -4,11 +4,9 @@ import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
+import io.upm.host.plugin.ConcurrentActions;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.LegacyOperator;
-import io.upm.spi.action.RecoveryActions;
-import io.upm.spi.action.UpgradeActions;
-import io.upm.spi.activity.EngineActivity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -118,11 +116,7 @@ final class CallQueue {
         call.getSpec() == null ? "" : call.getSpec().targetUnit());
   }
 
-  /** A session may block the running call, and an action that only reads need not wait for it. */
   private static boolean skipsQueue(GrpcCall call) {
-    return call.getSpec() != null
-        && (EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action())
-            || UpgradeActions.CHECK.equals(call.getSpec().action())
-            || RecoveryActions.onlyReads(call.getSpec().action()));
+    return call.getSpec() != null && ConcurrentActions.includes(call.getSpec().action());
   }
 }

@@ -6,6 +6,7 @@ import io.upm.agent.protocol.v1.OperationPhase;
 import io.upm.agent.protocol.v1.OperationReport;
 import io.upm.agent.protocol.v1.PluginRef;
 import io.upm.agent.store.Mover;
+import io.upm.host.plugin.ConcurrentActions;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.records.log.QuotedErrors;
@@ -13,9 +14,6 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
-import io.upm.spi.action.RecoveryActions;
-import io.upm.spi.action.UpgradeActions;
-import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
@@ -180,9 +178,7 @@ public final class Operations {
   }
 
   private static boolean runsAlone(String action) {
-    return !EngineActivity.SESSION_ACTIONS.contains(action)
-        && !RecoveryActions.onlyReads(action)
-        && !UpgradeActions.CHECK.equals(action);
+    return !ConcurrentActions.includes(action);
   }
 
   private void releaseEngine(String action) {

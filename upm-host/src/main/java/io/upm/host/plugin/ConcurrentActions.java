@@ -1,0 +1,17 @@
+package io.upm.host.plugin;
+
+import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.action.UpgradeActions;
+import io.upm.spi.activity.EngineActivity;
+
+/** The actions that the runtime and the agent run beside any other action of a unit. */
+public final class ConcurrentActions {
+  private ConcurrentActions() {}
+
+  /** A session may block the running action, and an action that only reads need not wait for it. */
+  public static boolean includes(String action) {
+    return EngineActivity.SESSION_ACTIONS.contains(action)
+        || RecoveryActions.onlyReads(action)
+        || UpgradeActions.CHECK.equals(action);
+  }
+}
