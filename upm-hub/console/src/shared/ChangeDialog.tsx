@@ -24,7 +24,7 @@ export interface ChangeDialogProps {
   incomplete?: string | false;
   /** Called for the dry run, and again for the change: `(options) => createBackup({ path, body, ...options })`. */
   request: ChangeRequest;
-  /** A part of the review that is not in the dry run. It is mounted anew for each review. */
+  /** A part of the review that is not in the dry run. It is remounted for each review. */
   review?: ReactNode;
   /** Why that part does not allow the change yet. */
   reviewObstacle?: string | false;

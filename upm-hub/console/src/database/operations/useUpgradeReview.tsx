@@ -138,7 +138,7 @@ export function useUpgradeReview(parameters: Values) {
   return {
     content,
     obstacle: findObstacle(),
-    /** A dry run starts a new review, to which nobody has consented yet. */
+    /** A dry run starts a new review, to which the user has not consented yet. */
     withConsent: (values: Values, dryRun?: boolean): Values =>
       latestConsent.current && !dryRun ? { ...values, withoutBackup: true } : values,
   };

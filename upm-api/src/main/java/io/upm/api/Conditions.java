@@ -84,4 +84,9 @@ public final class Conditions {
   public static String time(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }
+
+  /** Returns a message for use inside another sentence. */
+  public static String withoutPeriod(String message) {
+    return message.strip().replaceFirst("[.;]$", "");
+  }
 }

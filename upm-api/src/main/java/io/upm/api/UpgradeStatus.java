@@ -41,6 +41,12 @@ public record UpgradeStatus(
     PASSED
   }
 
+  /** Says how to return to the Backup that was taken before a set's upgrade. */
+  public static String describeBackup(String backup, UnitSet set) {
+    return "Backup %1$s has the data from before the upgrade, and is kept until you delete it. To restore it, run: upm restore NEW --from %2$s --backup %1$s -n %3$s"
+        .formatted(backup, set.getMetadata().getName(), set.getMetadata().getNamespace());
+  }
+
   /** Returns a copy in another phase. */
   public UpgradeStatus in(Phase next, @Nullable String reason) {
     return new UpgradeStatus(

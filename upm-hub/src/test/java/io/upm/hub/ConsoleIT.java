@@ -18,7 +18,7 @@ class ConsoleIT {
 
   @Test
   void passesTheBrowserTests(@TempDir Path folder) throws Exception {
-    runBrowserTests(folder, Map.of(), "tests/");
+    runBrowserTests(folder, Map.of(), "tests/" + System.getProperty("upm.console.test", ""));
   }
 
   /** Runs the tests that these arguments of Vitest select, and returns its output. */

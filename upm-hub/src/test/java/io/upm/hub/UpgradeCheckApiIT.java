@@ -65,7 +65,7 @@ class UpgradeCheckApiIT extends WithFreshRecording {
       long number = ticketOf(owner.post(CHECK, json("{'version':'17.11'}")));
       awaitState(number, "awaitingApproval");
       decide(admin, number, "approve").ok();
-      awaitState(number, "succeeded");
+      awaitState(number, "done");
       assertThat(annotation(Names.ANNOTATION_CHECK_UPGRADE)).contains("17.11");
     }
 

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
 import io.upm.api.BackupStore;
 import io.upm.api.UnitSet;
 import io.upm.cli.command.LocalPlugins;
@@ -25,6 +28,7 @@ import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.ObjectWrite;
 import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.RestorePlanner;
@@ -120,7 +124,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--backup",
       paramLabel = "BACKUP",
       description =
-          "Backup to start from, as upm backups lists it. Without --until, no logs are replayed.")
+          "Backup to start from, as upm backups lists it, or the name of its Backup object. Without --until, no logs are replayed.")
   private String backup = "";
 
   @Option(
@@ -244,12 +248,13 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<Accident> accident =
         before.isEmpty() ? Optional.empty() : Optional.of(findAccident(client, original));
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
+    String base = locationOfObject(target.cluster(), backup.strip()).orElse(backup);
     var flushed = new HashMap<String, String>();
     if (!dryRun
         && original.isPresent()
         && store.getSpec().asOf() == null
         && source.namespace().equals(namespace)
-        && RestoreChoice.needsNewestLogs(source, backup, until, Instant.now())
+        && RestoreChoice.needsNewestLogs(source, base, until, Instant.now())
         && new LogFlush(client, original.get(), err, warning -> err.println("Warning: " + warning))
             .flushTo(store.getMetadata().getName(), source, flushed::putAll)) {
       source = source(stores.read(client, store, selector, err), store, selector);
@@ -257,7 +262,7 @@ public final class RestoreCommand implements Callable<Integer> {
     RestoreChoice choice =
         accident.isPresent()
             ? RestoreChoice.before(source, accident.get())
-            : RestoreChoice.of(source, backup, until, Instant.now());
+            : RestoreChoice.of(source, base, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
     source.switchoverNote().ifPresent(err::println);
     RecoveryWindow.of(source)
@@ -283,6 +288,15 @@ public final class RestoreCommand implements Callable<Integer> {
         given.isPresent()
             ? Optional.empty()
             : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
+  }
+
+  private static Optional<String> locationOfObject(NamespaceReader cluster, String name) {
+    return Optional.of(name)
+        .filter(KubernetesResourceUtil::isValidName)
+        .flatMap(_ -> NamespaceReader.ifReadable(() -> cluster.find(Backup.class, name)))
+        .flatMap(found -> found)
+        .map(Backup::getStatus)
+        .map(BackupStatus::location);
   }
 
   private Accident findAccident(KubernetesClient client, Optional<UnitSet> original)

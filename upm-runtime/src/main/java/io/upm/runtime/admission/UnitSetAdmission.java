@@ -2,9 +2,13 @@ package io.upm.runtime.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.upm.api.Conditions;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
+import io.upm.api.UpgradeStatus;
+import io.upm.api.UpgradeStatus.Phase;
 import io.upm.runtime.backup.SetBackupRules;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
@@ -25,6 +29,7 @@ import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetSubject;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.spi.Problem;
+import io.upm.spi.engine.EngineVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,9 +110,30 @@ final class UnitSetAdmission {
     UnitSet set = withDefaults(request, written, defaults);
     return switch (validateSet(request, set, old)) {
       case SetValidation.Verdict.Invalid wrong ->
-          SetDefaulting.asWritten(wrong.problems(), defaults);
+          SetDefaulting.asWritten(wrong.problems(), defaults).stream()
+              .map(problem -> withBackupBeforeUpgrade(problem, written))
+              .toList();
       case SetValidation.Verdict.Valid fine -> checkValidSet(request, set, fine.plan());
     };
+  }
+
+  /** A revert that is refused names the way back that remains. */
+  private static Problem withBackupBeforeUpgrade(Problem problem, UnitSet set) {
+    return Optional.ofNullable(set.getStatus())
+        .map(UnitSetStatus::upgrade)
+        .filter(
+            upgrade -> problem.field().equals("spec.version") && upgrade.phase() == Phase.PASSED)
+        .filter(upgrade -> EngineVersion.isOlder(problem.value(), upgrade.version()))
+        .map(UpgradeStatus::backup)
+        .map(backup ->
+            new Problem(
+                problem.field(),
+                problem.value(),
+                "%s. %s"
+                    .formatted(
+                        Conditions.withoutPeriod(problem.allowed()),
+                        UpgradeStatus.describeBackup(backup, set))))
+        .orElse(problem);
   }
 
   /** Returns the problems of the first group of rules that finds any. */

@@ -175,7 +175,7 @@ final class DecideUpgrade {
     // Its name is recorded before it is created, so that a lost status starts no second one.
     Optional<BackupStatus> state =
         status.phase() == Phase.BACKING_UP ? steps.backUp(backup) : Optional.empty();
-    String progress = Rollback.withoutPeriod(state.map(BackupStatus::message).orElse("starting"));
+    String progress = Conditions.withoutPeriod(state.map(BackupStatus::message).orElse("starting"));
     if (state.filter(BackupStatus::finished).isEmpty()) {
       return status
           .in(Phase.BACKING_UP, "Backup %s: %s".formatted(name, progress))

@@ -91,7 +91,7 @@ final class Rollback {
     String describe(String set) {
       return ("%s could not start, and was rolled back with its data unchanged: %s. Revert or fix"
               + " the spec. To try it again as it is, run: upm restart %s")
-          .formatted(unit, withoutPeriod(cause), set);
+          .formatted(unit, Conditions.withoutPeriod(cause), set);
     }
   }
 
@@ -278,7 +278,7 @@ final class Rollback {
             + " %s already. Fix the cause, which this shows: upm logs %1$s")
         .formatted(
             nameOf(unit),
-            withoutPeriod(startFailure(unit).orElseThrow().getMessage()),
+            Conditions.withoutPeriod(startFailure(unit).orElseThrow().getMessage()),
             UnitObjects.version(unit));
   }
 
@@ -345,10 +345,6 @@ final class Rollback {
 
   private static void annotate(Unit unit, String key, Record value) {
     unit.getMetadata().getAnnotations().put(key, JsonAnnotations.write(value));
-  }
-
-  static String withoutPeriod(String message) {
-    return message.strip().replaceFirst("[.;]$", "");
   }
 
   private static String nameOf(Unit unit) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
+import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -135,7 +136,7 @@ final class SetDeletionGuard {
         ? Optional.empty()
         : Optional.of(
             "The final Backup %s has failed: %s. Delete that Backup to try again."
-                .formatted(name, String.valueOf(status.message()).replaceFirst("\\.$", "")));
+                .formatted(name, Conditions.withoutPeriod(String.valueOf(status.message()))));
   }
 
   private void updateLabels(UnitSet set) {

@@ -51,23 +51,30 @@ import java.util.stream.Collectors;
 record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
   private static final Quantity MEMORY_LIMIT = new Quantity("1Gi");
 
-  /** The Pod has to fit on a node that is full. */
   private static final Map<String, Quantity> REQUESTS =
       Map.of("cpu", new Quantity("10m"), "memory", new Quantity("32Mi"));
 
   private static final int CALL_DEADLINE_SECONDS = 1800;
   private static final int CALL_TTL_SECONDS = 3600;
 
+  /** The resources of a check's Pod. */
+  enum PodSize {
+    /** It fits on a node that is full. */
+    SMALL,
+    /** It has those of the unit, and so passes a LimitRange that refuses the small one. */
+    LIKE_UNIT
+  }
+
   /**
    * Returns one check Unit for each node, which stands for the primary if that runs there. Units
    * without a topology have different data, so each of those gets its own.
    */
-  List<Unit> checkUnits() {
+  List<Unit> checkUnits(PodSize size) {
     var chosen = new LinkedHashMap<String, Unit>();
     for (Unit unit : primaryFirst()) {
       chosen.putIfAbsent(hasTopology() ? node(unit).orElse("") : nameOf(unit), unit);
     }
-    return chosen.values().stream().map(this::checkUnit).toList();
+    return chosen.values().stream().map(unit -> checkUnit(unit, size)).toList();
   }
 
   /** Returns the calls that check the live data. A set that is down has none. */
@@ -94,9 +101,9 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
         .toList();
   }
 
-  private Unit checkUnit(Unit live) {
+  private Unit checkUnit(Unit live, PodSize size) {
     Unit upgraded = UnitObjects.newUnit(plan(), UnitLabels.ordinal(live));
-    ObjectMeta metadata = metadata(checkName(live));
+    ObjectMeta metadata = metadata(checkName(live) + (size == PodSize.SMALL ? "" : "r"));
     // The user's own labels and annotations may be what admission or network policies require.
     metadata.getLabels().putAll(PropagatedLabels.forOwned(plan().set().getMetadata().getLabels()));
     var annotations = InheritedMetadata.inheritable(upgraded.getMetadata().getAnnotations());
@@ -116,7 +123,7 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
             /* configValueName= */ null,
             spec.mode(),
             spec.parameters(),
-            new PodTemplate(spec.template().metadata(), podSpec(upgraded, node(live))),
+            new PodTemplate(spec.template().metadata(), podSpec(upgraded, node(live), size)),
             /* volumeClaimTemplates= */ List.of(),
             /* podUpdatePolicy= */ null,
             /* volumeClaimRetention= */ null,
@@ -127,7 +134,7 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
     return unit;
   }
 
-  private PodSpec podSpec(Unit upgraded, Optional<String> node) {
+  private PodSpec podSpec(Unit upgraded, Optional<String> node, PodSize size) {
     PodSpec template = upgraded.getSpec().template().spec();
     Container engine = EngineContainer.of(upgraded).orElseThrow().container();
     Set<String> own =
@@ -141,7 +148,10 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
         .withNodeSelector(node.isPresent() ? Map.of() : template.getNodeSelector())
         .withTerminationGracePeriodSeconds(1L)
         .withInitContainers(List.of())
-        .withContainers(new ContainerBuilder(engine).withResources(resources(engine)).build())
+        .withContainers(
+            size == PodSize.SMALL
+                ? new ContainerBuilder(engine).withResources(resources(engine)).build()
+                : engine)
         .withVolumes(
             template.getVolumes().stream()
                 .map(volume -> own.contains(volume.getName()) ? scratch(volume) : volume)

@@ -37,10 +37,16 @@ record UpgradeCheckResult(Phase phase, String message) {
         phase,
         parts.stream()
             .filter(part -> part.phase() == phase && !part.message().isEmpty())
-            .map(part -> Rollback.withoutPeriod(part.message()))
+            .map(part -> Conditions.withoutPeriod(part.message()))
             .distinct()
             .limit(phase == Phase.CHECKING ? 1 : 3)
             .collect(Collectors.joining("; ")));
+  }
+
+  /** Whether Kubernetes has refused the Pod of a check Unit. */
+  static boolean isPodRefused(Unit unit) {
+    return UnitState.isObserved(unit)
+        && withReason(unit, ConditionTypes.UPDATED, "Failed").isPresent();
   }
 
   private static UpgradeCheckResult of(Unit unit) {

@@ -17,6 +17,7 @@ import io.upm.api.UpgradeStatus.Phase;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.kube.RefusableWrites;
+import io.upm.runtime.unitset.UpgradeCheckObjects.PodSize;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.util.HashSet;
@@ -194,15 +195,16 @@ final class UpgradeGate {
     public UpgradeCheckResult check(UpgradeCheckObjects objects) {
       recheck = POLL_INTERVAL;
       var writes = new RefusableWrites();
-      List<Unit> units =
-          objects.checkUnits().stream().map(unit -> findOrCreate(unit, writes)).toList();
-      units.forEach(unit -> checkUnits.add(unit.getMetadata().getName()));
+      List<Unit> units = checkUnits(objects, PodSize.SMALL, writes);
+      if (units.stream().anyMatch(UpgradeCheckResult::isPodRefused)) {
+        units = checkUnits(objects, PodSize.LIKE_UNIT, writes);
+      }
       List<GrpcCall> calls =
           objects.calls().stream().map(call -> findOrCreate(call, writes)).toList();
       return writes.failures().isEmpty()
           ? UpgradeCheckResult.of(units, calls)
           : new UpgradeCheckResult(
-              Phase.FAILED, Rollback.withoutPeriod(writes.failures().getFirst()));
+              Phase.FAILED, Conditions.withoutPeriod(writes.failures().getFirst()));
     }
 
     @Override
@@ -211,6 +213,14 @@ final class UpgradeGate {
       Backup live = client.resource(backup).get();
       return Optional.ofNullable(
           (live == null ? client.resource(backup).create() : live).getStatus());
+    }
+
+    private List<Unit> checkUnits(
+        UpgradeCheckObjects objects, PodSize size, RefusableWrites writes) {
+      List<Unit> units =
+          objects.checkUnits(size).stream().map(unit -> findOrCreate(unit, writes)).toList();
+      units.forEach(unit -> checkUnits.add(unit.getMetadata().getName()));
+      return units;
     }
 
     private <T extends HasMetadata> T findOrCreate(T desired, RefusableWrites writes) {

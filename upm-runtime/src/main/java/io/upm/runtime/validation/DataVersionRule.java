@@ -54,15 +54,14 @@ public final class DataVersionRule {
     }
     return Optional.of(
         ("use %s or later, because the data of %s can't be opened by an older version. To return to"
-                + " %s, restore a backup from before the upgrade into a new set: upm restore NEW --from %s")
+                + " %s, restore a backup from before the upgrade into a new set")
             .formatted(
                 converted.stream()
                     .map(StoredData::oldestReader)
                     .max(Comparator.naturalOrder())
                     .orElseThrow(),
                 converted.stream().map(StoredData::unit).sorted().collect(Collectors.joining(", ")),
-                desired.version(),
-                subject.name()));
+                desired.version()));
   }
 
   private static boolean canReclone(

@@ -40,7 +40,8 @@ class DecideUpgradeTest implements DecideUpgrade.Steps {
 
   @Override
   public UpgradeCheckResult check(UpgradeCheckObjects objects) {
-    attempts.add(objects.checkUnits().getFirst().getMetadata().getName());
+    attempts.add(
+        objects.checkUnits(UpgradeCheckObjects.PodSize.SMALL).getFirst().getMetadata().getName());
     return result;
   }
 
@@ -170,7 +171,9 @@ class DecideUpgradeTest implements DecideUpgrade.Steps {
     world.topology = Optional.of(new TopologyState(true, "", "db-1"));
     world.edit(PATCH, "spec/topology={mode: pair}");
 
-    List<Unit> units = new UpgradeCheckObjects(target(), target().newStatus(null)).checkUnits();
+    List<Unit> units =
+        new UpgradeCheckObjects(target(), target().newStatus(null))
+            .checkUnits(UpgradeCheckObjects.PodSize.SMALL);
 
     Unit unit = assertThat(units).singleElement().actual();
     PodSpec pod = unit.getSpec().template().spec();

@@ -75,6 +75,13 @@ public record EngineVersion(List<Integer> numbers, String suffix)
     return compareTo(parse(other)) < 0;
   }
 
+  /** Whether both texts are versions, and the first is the older one. */
+  public static boolean isOlder(String version, String other) {
+    return tryParse(version)
+        .flatMap(first -> tryParse(other).filter(second -> first.compareTo(second) < 0))
+        .isPresent();
+  }
+
   @Override
   public int compareTo(EngineVersion other) {
     int length = Math.max(numbers.size(), other.numbers.size());

@@ -110,9 +110,7 @@ public final class SetChangeProgress {
     return Optional.ofNullable(set.getStatus())
         .map(UnitSetStatus::upgrade)
         .map(UpgradeStatus::backup)
-        .map(
-            "Backup %s has the data from before the upgrade. It is kept until you delete it."
-                ::formatted);
+        .map(backup -> UpgradeStatus.describeBackup(backup, set));
   }
 
   /** Returns what the user still has to do for parameters that need a restart. */

@@ -33,7 +33,6 @@ public final class WaitMessages {
   private final ProblemTimer problems = new ProblemTimer(LASTING);
   private final Set<String> shown = new HashSet<>();
   private int mostReady;
-  private boolean blocksCommits;
 
   public WaitMessages(String name) {
     this.name = name;
@@ -44,8 +43,6 @@ public final class WaitMessages {
     if (!snapshot.found()) {
       return name + " doesn't exist yet";
     }
-    // The topology no longer reports that of a replica that is down.
-    blocksCommits |= !BlockedCommits.of(snapshot).replicas().isEmpty();
     StatusView view = StatusAssembly.assemble(snapshot);
     // An open choice delays nothing.
     List<Concern> concerns =
@@ -113,7 +110,7 @@ public final class WaitMessages {
             .orElse("");
     String updating = status.map(UnitSetStatus::inUpdate).orElse("false");
     if (progressing.equals("RollingOut") && !updating.equals("false")) {
-      return "updating " + updating + (blocksCommits ? "; commits wait while it is down" : "");
+      return "updating " + updating;
     }
     if (progressing.equals("ScalingIn")) {
       return "removing a unit of %s, which has %d".formatted(name, snapshot.units().size());

@@ -65,7 +65,7 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
   }
 
   /** Returns empty if the user lacks a right that only a check needs, or its CRD is missing. */
-  static <T> Optional<T> ifReadable(Supplier<T> read) {
+  public static <T> Optional<T> ifReadable(Supplier<T> read) {
     try {
       return Optional.of(read.get());
     } catch (KubernetesClientException e) {

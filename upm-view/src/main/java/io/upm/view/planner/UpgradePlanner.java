@@ -3,8 +3,10 @@ package io.upm.view.planner;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpgradeRequest;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Fields;
 import io.upm.view.ViewException;
 import io.upm.view.operation.HaltedRollout;
@@ -12,8 +14,11 @@ import io.upm.view.operation.Patches;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.UpgradeCheck;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the check and the start of an upgrade. A proxy's version is in its database's spec, but the
@@ -60,6 +65,7 @@ public record UpgradePlanner(SetPlanner sets, String version, Optional<String> i
   /** Plans the change of the spec. The runtime holds it back until its own conditions are met. */
   public OperationPlan upgrade(Instant now) {
     OperationPlan plan = sets.edit(this::edit);
+    recloneWarning().ifPresent(plan::warn);
     Optional<Condition> halt = HaltedRollout.lastReported(set()).filter(_ -> !changesSpec());
     halt.flatMap(_ -> sets.blockedCommitsWarning()).ifPresent(plan::warn);
     // A restart makes the runtime forget the failure, and try the same spec again.
@@ -97,6 +103,29 @@ public record UpgradePlanner(SetPlanner sets, String version, Optional<String> i
   public boolean changesSpec() {
     return !version.equals(set().effectiveSpec().version())
         || image.filter(one -> !one.equals(Fields.text(set().getSpec().image()))).isPresent();
+  }
+
+  /** The webhook refuses a revert whose converted units can't be re-cloned. */
+  private Optional<String> recloneWarning() {
+    String converted =
+        sets.cluster().list(Unit.class, Map.of(Names.LABEL_SET, name())).stream()
+            .filter(unit ->
+                unit.getStatus() != null
+                    && precedes(unit.getStatus().dataVersion())
+                    && precedes(
+                        unit.getMetadata().getAnnotations().get(Names.ANNOTATION_ENGINE_VERSION)))
+            .map(unit -> unit.getMetadata().getName())
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return converted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s can't open the converted data of %s, which will be re-cloned from the primary."
+                .formatted(version, converted));
+  }
+
+  private boolean precedes(@Nullable String other) {
+    return other != null && EngineVersion.isOlder(version, other);
   }
 
   private String irreversibleWithoutBackup() {

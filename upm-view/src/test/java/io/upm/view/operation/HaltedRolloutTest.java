@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.upm.api.Names;
 import io.upm.view.HaltedSets;
 import io.upm.view.Snapshot;
-import io.upm.view.Snapshots;
 import io.upm.view.StatusView;
 import io.upm.view.ViewException;
 import io.upm.view.advice.ProblemFinder;
@@ -94,18 +93,6 @@ class HaltedRolloutTest {
             messages.next(
                 HaltedSets.with(upgrade.formatted("BackingUp", "Backup b: starting")), NOW))
         .endsWith("a backup comes first. Backup b: starting");
-  }
-
-  @Test
-  void progressSaysThatCommitsWaitForAReplicaThatIsDown() {
-    var messages = new WaitMessages("orders");
-    var _ = messages.next(HaltedSets.withOneSynchronousReplica(Snapshots.healthy()), NOW);
-    Snapshot updating =
-        HaltedSets.with(
-            "status: {inUpdate: orders-1, conditions: [{type: Progressing, status: 'True', reason: RollingOut}]}");
-
-    assertThat(messages.next(updating, NOW))
-        .isEqualTo("updating orders-1; commits wait while it is down");
   }
 
   @Test

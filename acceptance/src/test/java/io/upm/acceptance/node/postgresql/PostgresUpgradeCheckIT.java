@@ -57,6 +57,7 @@ class PostgresUpgradeCheckIT {
           type: postgresql
           version: "%s"
           units: 1
+          storageSize: 1Gi
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 512Mi}

@@ -38,10 +38,7 @@ class PostgresUpgradeCommandIT {
       advised.awaitWell(SET);
 
       Tool.Result upgrade = upm.run("upgrade", SET, "--to", "17.12").expect(0);
-      assertThat(upgrade.err())
-          .contains(
-              "Warning: Commits wait while pair-0 or pair-1 is down",
-              "commits wait while it is down");
+      assertThat(upgrade.err()).contains("Warning: Commits wait while pair-0 or pair-1 is down");
       assertThat(upgrade.out()).contains("has passed", "postgresql 17.12");
 
       // The primary is pair-1 now, because it was switched over before its restart.

@@ -13,7 +13,7 @@ import java.util.List;
 record AccountMethod(String account, String plugin, int factor) {
   static final String NATIVE_PASSWORD = "mysql_native_password";
 
-  /** Roles and definers are usually locked, and nobody logs in as them. */
+  /** Roles and definers are usually locked, and no client logs in as them. */
   private static final String OF_UNLOCKED_ACCOUNTS =
       """
       SELECT * FROM (
