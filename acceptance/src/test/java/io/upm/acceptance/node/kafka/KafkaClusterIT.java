@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.Lengthy;
+import io.upm.acceptance.node.support.Tool;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.clients.TransactionalClients;
 import java.util.List;
@@ -104,7 +105,7 @@ class KafkaClusterIT {
       set.roll(() -> cluster.edit("UnitSet", SET, spec -> spec.put("version", "4.4.0")));
       cluster.await(
           "the hold",
-          () -> String.valueOf(set.status("waitingFor", "predicate")).contains("metadata.version"));
+          () -> new Tool(cluster.namespace).status(SET).out().contains("upgradeHoldSeconds"));
       assertThat(metadataVersion(admin)).isEqualTo(before);
       cluster.edit(KafkaSet.KIND, SET, spec -> spec.put("upgradeHoldSeconds", 0));
       cluster.await("a later metadata.version", () -> metadataVersion(admin) > before);

@@ -223,19 +223,24 @@ record KafkaDecide(KafkaSituation situation) {
               situation.memory().with(UPGRADABLE_SINCE, situation.observation().now().toString()),
               "all nodes support a newer metadata.version"));
     }
-    Instant until = Instant.parse(since.get()).plusSeconds(situation.spec().upgradeHoldSeconds());
-    return Optional.of(
-        situation.observation().now().isBefore(until)
-            ? new Decision.WaitFor(
-                "the rollback window of the new version has passed. Then metadata.version is"
-                    + " raised, and a downgrade is no longer possible",
-                until,
-                "set spec.upgradeHoldSeconds to change the rollback window")
-            : new Decision.Perform(
+    return Optional.<Decision>of(
+            new Decision.Perform(
                 new Step(
                     KafkaSteps.UPGRADE,
                     situation.brokers().orElseThrow().via(),
                     Map.of("level", String.valueOf(level)),
-                    "all brokers run the new version")));
+                    "all brokers run the new version")))
+        .filter(_ -> endOfRollbackWindow().isEmpty());
+  }
+
+  /**
+   * Returns empty unless that window is open. It is no wait, because nothing is wrong meanwhile.
+   */
+  Optional<Instant> endOfRollbackWindow() {
+    return situation
+        .memory()
+        .fact(UPGRADABLE_SINCE)
+        .map(since -> Instant.parse(since).plusSeconds(situation.spec().upgradeHoldSeconds()))
+        .filter(situation.observation().now()::isBefore);
   }
 }

@@ -7,6 +7,7 @@ import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,13 @@ record KafkaReport(KafkaSituation situation) {
                 state -> "%s brokers are online, and %s; ".formatted(state.live().size(), replicas))
             .orElse("")
         + "the quorum has %s voters and tolerates the failure of %s"
-            .formatted(voters, (voters - 1) / 2);
+            .formatted(voters, (voters - 1) / 2)
+        + new KafkaDecide(situation)
+            .endOfRollbackWindow()
+            .map(end ->
+                ". The upgrade can be reverted until %s (spec.upgradeHoldSeconds), when metadata.version is raised"
+                    .formatted(end.truncatedTo(ChronoUnit.SECONDS)))
+            .orElse("");
   }
 
   private NodeReport node(KafkaMember member) {

@@ -132,7 +132,9 @@ class HardCasesIT {
       for (int units : List.of(2, 1)) {
         bench.follow(bench.set(units));
         bench.until(last ->
-            bench.spec().leaving().isEmpty() && awaits(last, "a downgrade is no longer possible"));
+            bench.spec().leaving().isEmpty()
+                && last instanceof Decision.Nothing
+                && bench.lastReport().message().contains("can be reverted until"));
       }
       assertThat(first.lifecycle.dataVersion(first.instance()).orElseThrow())
           .isLessThanOrEqualTo(older.instance().version());
