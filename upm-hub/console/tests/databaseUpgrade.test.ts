@@ -66,12 +66,12 @@ test('the review of an upgrade shows its check, and takes the consent to go with
 
 test('the review of an upgrade announces its backup in Chinese', async () => {
   const { page, dialog, answer } = await reviewUpgrade('zh-CN', {
-    upgrade: '升级',
+    upgrade: '升级版本',
     version: '版本',
     review: '预览变更',
   });
   answer({ state: 'passed', message: '', irreversible: true });
   await see(dialog.getByText('UPM 会先备份'));
-  await see(dialog.getByRole('button', { name: '升级', exact: true, disabled: false }));
+  await see(dialog.getByRole('button', { name: '升级版本', exact: true, disabled: false }));
   await checkPage(page, 'database-upgrade-zh');
 });

@@ -51,6 +51,6 @@ class PostgresForeignServersIT {
   }
 
   private static String query(Tool upm, String set, String sql) {
-    return upm.run("connect", set, "--", "-qAtc", sql).expect(0).out().strip();
+    return upm.connect("", set, "--", "-qAtc", sql).expect(0).out().strip();
   }
 }

@@ -71,6 +71,6 @@ class PostgresUpgradeCheckIT {
   }
 
   private static String query(Tool upm, String sql) {
-    return upm.run("connect", SET, "--", "-qAtc", sql).expect(0).out().strip();
+    return upm.connect("", SET, "--", "-qAtc", sql).expect(0).out().strip();
   }
 }
