@@ -5,6 +5,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
+import io.upm.api.UnitSetSpec;
 import io.upm.api.UpgradeStatus;
 import io.upm.api.UpgradeStatus.Phase;
 import java.time.Duration;
@@ -72,9 +73,32 @@ final class DecideUpgrade {
     if (needsCheck(status)) {
       status = check(status);
     }
-    return status.phase() == Phase.CHECKING || status.phase() == Phase.FAILED
-        ? status
-        : secureWayBack(status, isDue);
+    return keepBackup(
+        last,
+        status.phase() == Phase.CHECKING || status.phase() == Phase.FAILED
+            ? status
+            : secureWayBack(status, isDue));
+  }
+
+  /**
+   * Returns the status while no unit is to be upgraded. The name of the backup stays for as long as
+   * the spec has that version. The last status may be from just before the first unit changed.
+   */
+  static Optional<UpgradeStatus> atRest(Optional<UpgradeStatus> last, ObservedSet view) {
+    UnitSetSpec spec = view.set().getSpec();
+    boolean hasBegun = view.units().stream().map(UnitObjects::version).anyMatch(spec::hasVersion);
+    return last.filter(one -> spec.hasVersion(one.version()))
+        .filter(one -> one.phase() == Phase.PASSED || (hasBegun && one.phase() == Phase.BACKING_UP))
+        .map(one -> one.phase() == Phase.PASSED ? one : one.in(Phase.PASSED, null));
+  }
+
+  /** Once a unit has changed, no later backup has the data from before the upgrade. */
+  private UpgradeStatus keepBackup(Optional<UpgradeStatus> last, UpgradeStatus next) {
+    return last.filter(_ -> target.hasBegun() && next.phase() != Phase.FAILED && !hasConsent())
+        .filter(one -> one.phase() != Phase.FAILED && one.version().equals(next.version()))
+        .map(UpgradeStatus::backup)
+        .map(next::withBackup)
+        .orElse(next);
   }
 
   /** Returns what holds the rollout back in this status; empty if it may go on. */

@@ -89,10 +89,7 @@ final class UpgradeGate {
       upgrade = Optional.of(decide.onSpec(upgrade, requested, isDue));
       hold = decide.hold(upgrade.get());
     } else if (!decision.isHalted()) {
-      // The name of the backup stays, for as long as the spec has that version.
-      upgrade =
-          upgrade.filter(
-              one -> one.phase() == Phase.PASSED && view.set().getSpec().hasVersion(one.version()));
+      upgrade = DecideUpgrade.atRest(upgrade, view);
     }
     deleteCheckUnits(view.set(), steps.checkUnits);
     Optional<Duration> retry =

@@ -135,6 +135,23 @@ class DecideUpgradeTest implements DecideUpgrade.Steps {
   }
 
   @Test
+  void backupStaysInStatusIfAUnitChangesBeforeTheStatusIsWritten() {
+    startBackup();
+    Optional<UpgradeStatus> outdated = status;
+    String backup = outdated.orElseThrow().backup();
+    assertThat(DecideUpgrade.atRest(outdated, world.view())).as("while it is unfinished").isEmpty();
+
+    world.edit(MAJOR, "spec/updateStrategy={rollingUpdate: {partition: 2}}").run();
+
+    assertThat(reconcile()).isEmpty();
+    assertThat(List.of(status, DecideUpgrade.atRest(outdated, world.view())))
+        .allSatisfy(next ->
+            assertThat(next.orElseThrow())
+                .extracting(UpgradeStatus::phase, UpgradeStatus::backup)
+                .containsExactly(Phase.PASSED, backup));
+  }
+
+  @Test
   void failedBackupIsNotOutweighedByAPassedCheck() {
     startBackup();
     backupPhase = "Failed";
