@@ -29,11 +29,11 @@ public final class MysqlRestoreRules {
   }
 
   /**
-   * A dump of user databases can be loaded into any server that isn't older.
+   * A dump of user databases or a binary log can be loaded into any server that isn't older.
    *
    * @throws PluginException of kind USER if the server is older
    */
-  static void checkNotOlder(String backup, EngineVersion target) {
+  public static void checkNotOlder(String backup, EngineVersion target) {
     EngineVersion from = EngineVersion.parse(backup);
     if (from.compareTo(target) > 0) {
       throw PluginException.user(

@@ -123,6 +123,8 @@ public final class PrivateServer implements AutoCloseable {
                 "--replica-sql-verify-checksum=ON",
                 // The original server has accepted every table.
                 "--innodb-strict-mode=OFF",
+                // The logs may create an account with it, although the parameter is gone by now.
+                "--loose-mysql-native-password=ON",
                 // A large value is longer in a statement than in a table.
                 "--max-allowed-packet=1G",
                 // The data is discarded after a crash, and a clean shutdown flushes everything.

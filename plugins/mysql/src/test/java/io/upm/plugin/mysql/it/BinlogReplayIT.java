@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.mysql.MysqlDataLayout;
@@ -86,6 +87,28 @@ class BinlogReplayIT {
     verifyRows("1");
     assertThat(unit.value("SELECT status FROM information_schema.events")).isEqualTo("ENABLED");
     assertThatThrownBy(() -> run(insert(2))).hasMessageContaining("read only mode");
+  }
+
+  @Test
+  void replaysAnAccountWhosePluginIsDisabledByNow() throws Exception {
+    assumeTrue(image.contains(":8.4."), "only MySQL 8.4 can disable mysql_native_password");
+    restartWith(Map.of("mysql_native_password", "true"));
+    backUp();
+    run(
+        "CREATE USER legacy IDENTIFIED WITH mysql_native_password BY 'old'",
+        "ALTER USER legacy IDENTIFIED WITH caching_sha2_password BY 'new'",
+        insert(1));
+    restartWith(Map.of("mysql_native_password", "false"));
+
+    restore(archive());
+
+    verifyRows("1");
+  }
+
+  private void restartWith(Map<String, String> parameters) {
+    var _ = unit.reconfigure(parameters);
+    unit.stop();
+    unit.start();
   }
 
   @Test

@@ -227,7 +227,8 @@ public final class PointInTimePlan {
   }
 
   private void addFilesOf(ArchivedBackup link, Optional<GtidSet> fork) {
-    MysqlRestoreRules.checkVersion(link.manifest().version(), context.instance().version());
+    // The first link after an upgrade's full backup may be from the previous release series.
+    MysqlRestoreRules.checkNotOlder(link.manifest().version(), context.instance().version());
     open(link)
         .manifest()
         .objects()
