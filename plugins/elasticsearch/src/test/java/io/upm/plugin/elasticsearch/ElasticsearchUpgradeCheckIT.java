@@ -4,31 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.elasticsearch.action.IndexUpgradeCheck;
-import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.RestApi;
-import io.upm.plugin.elasticsearch.config.NodeFiles;
-import io.upm.plugin.kit.Directories;
-import io.upm.spi.config.ConfigFile;
-import io.upm.spi.config.ConfigInput;
-import io.upm.spi.engine.Limits;
-import io.upm.spi.engine.SetGroup;
-import io.upm.spi.instance.Accounts;
-import io.upm.spi.instance.AgentContext;
-import io.upm.spi.instance.EngineLifecycle;
-import io.upm.spi.instance.Instance;
-import io.upm.spi.instance.Layout;
-import io.upm.spi.instance.ProcessRunner;
-import io.upm.testkit.engine.BenchContext;
-import io.upm.testkit.engine.EngineBox;
 import io.upm.testkit.engine.LocalImages;
-import io.upm.testkit.engine.TestCertificate;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,7 +26,7 @@ class ElasticsearchUpgradeCheckIT {
   @ParameterizedTest
   @MethodSource("images")
   void theImagesServerJudgesTheSettings(String image) throws Exception {
-    try (var node = new Node(image, 16L << 30)) {
+    try (var node = new ContainerNode(image, 16L << 30)) {
       node.checkImage(Map.of("node.attr.rack", "a"));
 
       assertThatThrownBy(() -> node.checkImage(Map.of("zen.removed_setting", "true")))
@@ -59,9 +37,9 @@ class ElasticsearchUpgradeCheckIT {
 
   @Test
   void namesOldIndicesAndKnowsWhenAnotherVersionHasClaimedTheData() throws Exception {
-    try (var seven = new Node(imageOf(7), 1L << 30);
-        var eight = new Node(imageOf(8), 1L << 30);
-        var nine = new Node(imageOf(9), 1L << 30)) {
+    try (var seven = new ContainerNode(imageOf(7), 1L << 30);
+        var eight = new ContainerNode(imageOf(8), 1L << 30);
+        var nine = new ContainerNode(imageOf(9), 1L << 30)) {
       seven.start();
       RestApi api = seven.awaitApi();
       api.put("/archive", Map.of());
@@ -94,109 +72,5 @@ class ElasticsearchUpgradeCheckIT {
         .filter(image -> LocalImages.version(image).at(0) == major)
         .findFirst()
         .orElseThrow();
-  }
-
-  private record Agent(ProcessRunner processes, Accounts accounts, Clock clock)
-      implements AgentContext {}
-
-  /** Stands in for a node's agent. It never probes, so the node's start records nothing else. */
-  private static final class Node implements AutoCloseable {
-    private final ElasticsearchPlugin plugin = new ElasticsearchPlugin();
-    private final EngineBox box;
-    private final Instance instance;
-    private final BenchContext context;
-    private final EngineLifecycle lifecycle;
-
-    Node(String image, long memoryLimit) throws Exception {
-      box = new EngineBox(image, "java", 1024, plugin.descriptor());
-      Path root = box.root();
-      instance =
-          new Instance(
-              new Instance.Identity("shop", "search", "search-0", 0, box.address()),
-              LocalImages.version(image),
-              NodeMode.STANDALONE.text(),
-              new Limits(memoryLimit, 1000),
-              new Layout(
-                  root.resolve("DATA_MOUNT"),
-                  root.resolve("config"),
-                  root.resolve("run"),
-                  Map.of(SetGroup.VOLUME, writeClusterSecret(root))),
-              Map.of(),
-              Map.of(ElasticsearchEngine.HTTP.name(), box.port()),
-              List.of());
-      context =
-          new BenchContext(
-              instance, Map.of(instance.user(ElasticsearchEngine.ADMIN), "a-long-password"), box);
-      lifecycle = plugin.lifecycle(new Agent(box, context.accounts(), Clock.systemUTC()));
-    }
-
-    private static Path writeClusterSecret(Path root) throws Exception {
-      Path secret = root.resolve("secret");
-      TestCertificate.make(root).write(secret);
-      var operator = new StringBuilder("operator-token");
-      for (String file : List.of("ca.crt", "tls.crt", "tls.key")) {
-        operator.append(',');
-        operator.append(Files.readString(secret.resolve(file)).replaceAll("-.*-|\n", ""));
-      }
-      Files.writeString(secret.resolve(SetGroup.OPERATOR), operator);
-      Files.writeString(secret.resolve(SetGroup.CLIENT_TOKEN), "client-token");
-      return secret;
-    }
-
-    private void configure(Map<String, String> parameters) throws IOException {
-      Path config = Files.createDirectories(instance.layout().config());
-      for (ConfigFile file : plugin.config().render(new ConfigInput(instance, parameters))) {
-        Files.writeString(config.resolve(file.path()), file.content());
-      }
-      // An agent reads the image's JVM options itself, but this JVM is outside of the container.
-      var files = new NodeFiles(instance);
-      String options = files.distribution().home() + "/config/jvm.options";
-      Files.writeString(
-          Files.createDirectories(files.config("jvm.options.d")).resolve("image.options"),
-          box.exec("0:0", List.of("grep", "-Ev", "Xlog|Xm[sx]|HeapDump|ErrorFile", options))
-              .getStdout());
-    }
-
-    void checkImage(Map<String, String> parameters) throws IOException {
-      configure(parameters);
-      lifecycle.checkUpgrade(instance, instance.version());
-    }
-
-    String checkData(Node target) {
-      return IndexUpgradeCheck.run(target.instance.version(), context);
-    }
-
-    void start() throws IOException {
-      // This turns off the bootstrap checks, which ask for more open files than a container has.
-      configure(Map.of("transport.host", "127.0.0.1"));
-      lifecycle.initialize(instance);
-      box.start(lifecycle.start(instance));
-    }
-
-    RestApi awaitApi() {
-      RestApi api = new LocalServer(new NodeFiles(instance)).connect();
-      await()
-          .atMost(TIMEOUT)
-          .failFast(() -> assertThat(box.log()).doesNotContain("exit code"))
-          .ignoreExceptions()
-          .until(() -> api.send("GET", "/_cluster/health?wait_for_status=yellow").succeeded());
-      return api;
-    }
-
-    void stop() {
-      box.signal("TERM");
-      await().atMost(TIMEOUT).until(() -> !box.isRunning());
-    }
-
-    void takeVolume(Node previous) throws IOException {
-      Directories.delete(instance.layout().data());
-      Files.move(previous.instance.layout().data(), instance.layout().data());
-    }
-
-    @Override
-    public void close() {
-      lifecycle.close();
-      box.close();
-    }
   }
 }

@@ -35,6 +35,14 @@ public final class CheckIndices implements AgentAction<CheckIndices.Parameters> 
     return indices.stream().filter(index -> !InternalIndices.isInternal(index)).count();
   }
 
+  /** Returns NAME/UUID for each of the users' indices, open or closed. */
+  static Set<String> userIndexIds(RestApi api) {
+    return api.get("/_cat/indices?h=index,uuid&format=json&expand_wildcards=all").items().stream()
+        .filter(index -> !InternalIndices.isInternal(index.text("index")))
+        .map(index -> index.text("index") + "/" + index.text("uuid"))
+        .collect(Collectors.toSet());
+  }
+
   static List<String> listIndices(RestApi api) {
     return api.get("/_cat/indices?h=index&format=json&expand_wildcards=all").items().stream()
         .map(index -> index.text("index"))

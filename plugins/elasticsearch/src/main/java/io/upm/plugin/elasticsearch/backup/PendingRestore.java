@@ -149,6 +149,7 @@ public record PendingRestore(NodeFiles files) {
                 .toList());
       }
     }
+    TestRestoreJobs.stopBeforeRestore(files.instance().identity().set(), api);
     // The parameters, which may raise this limit, are applied after the restore.
     api.put("/_cluster/settings", Map.of("transient", Map.of(SHARD_LIMIT, LIFTED_SHARD_LIMIT)));
     var body = new HashMap<String, Object>(InternalIndices.excludeFrom(request, api, path));

@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TakeSnapshot extends GuardedBackupAction<TakeSnapshot.Parameters> {
   static final String NAME = "snapshot";
+
+  /** OpenSearch and Elasticsearch 7 leave closed indices out by default. */
+  static final Map<String, Object> REQUEST =
+      Map.of("include_global_state", true, "partial", false, "expand_wildcards", "all");
 
   /** A snapshot of this age without a manifest was left behind by a failed backup. */
   private static final Duration ORPHAN_AGE = Duration.ofDays(1);
@@ -90,8 +95,9 @@ public final class TakeSnapshot extends GuardedBackupAction<TakeSnapshot.Paramet
       deleteOrphans(api, repository, backup);
       String name = StoredSnapshot.nameFor(backup.place());
       String path = repository.path() + "/" + name;
-      api.put(path, Map.of("include_global_state", true, "partial", false));
-      JsonValue snapshot = awaitOrDelete(api, path, context);
+      Set<String> before = CheckIndices.userIndexIds(api);
+      api.put(path, REQUEST);
+      JsonValue snapshot = awaitOrDelete(api, path, before, context);
       JsonValue stats = status(api, path).at("stats");
       var position =
           new HashMap<>(
@@ -125,7 +131,8 @@ public final class TakeSnapshot extends GuardedBackupAction<TakeSnapshot.Paramet
     }
   }
 
-  private JsonValue awaitOrDelete(RestApi api, String path, ActionContext context) {
+  private JsonValue awaitOrDelete(
+      RestApi api, String path, Set<String> indicesBefore, ActionContext context) {
     try {
       awaitCompletion(api, path, context);
       JsonValue snapshot = api.get(path).items("snapshots").getFirst();
@@ -141,6 +148,7 @@ public final class TakeSnapshot extends GuardedBackupAction<TakeSnapshot.Paramet
                 .formatted(snapshot.text("state"), cause.lines().findFirst().orElse("")),
             null);
       }
+      requireComplete(snapshot, indicesBefore, CheckIndices.userIndexIds(api));
       return snapshot;
     } catch (PluginException e) {
       // A cancellation interrupts this thread, and deleting a running snapshot aborts it.
@@ -154,6 +162,18 @@ public final class TakeSnapshot extends GuardedBackupAction<TakeSnapshot.Paramet
         Thread.currentThread().interrupt();
       }
       throw e;
+    }
+  }
+
+  /** Requires each index that has existed during the whole snapshot. */
+  static void requireComplete(JsonValue snapshot, Set<String> before, Set<String> after) {
+    var missing = new TreeSet<String>();
+    before.stream().filter(after::contains).forEach(id -> missing.add(id.split("/", 2)[0]));
+    snapshot.texts("indices").forEach(missing::remove);
+    if (!missing.isEmpty()) {
+      throw PluginException.user(
+          "The server has left %d indices out of the snapshot, such as %s. The backup was deleted, because it is incomplete."
+              .formatted(missing.size(), missing.first()));
     }
   }
 

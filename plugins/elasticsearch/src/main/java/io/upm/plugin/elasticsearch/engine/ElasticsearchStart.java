@@ -2,6 +2,7 @@ package io.upm.plugin.elasticsearch.engine;
 
 import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.NodeMode;
+import io.upm.plugin.elasticsearch.backup.TestRestoreJobs;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -109,7 +109,8 @@ public record ElasticsearchStart(NodeFiles files) {
         });
     var settings =
         new TreeMap<>(ServerSettings.of(instance, conditions, DynamicSettings.prepareStart(files)));
-    settings.putAll(testRestoreSettings(instance.identity().set(), files.distribution().home()));
+    settings.putAll(
+        TestRestoreJobs.startSettings(instance.identity().set(), files.distribution().home()));
     FlatFile.write(files.serverSettings(), settings);
     FlatFile.writeText(files.config("jvm.options"), jvmOptions());
     FlatFile.writeText(
@@ -118,23 +119,6 @@ public record ElasticsearchStart(NodeFiles files) {
     if (Distribution.isOpenSearch(instance)) {
       OpenSearchUsers.writeInitialConfiguration(files);
     }
-  }
-
-  /**
-   * A test restore must neither send the original's notifications nor delete old indices. The
-   * server refuses the settings of a module that it lacks.
-   */
-  static Map<String, Object> testRestoreSettings(String set, Path home) {
-    var settings = new TreeMap<String, Object>();
-    if (set.matches("trial-.+-[0-9a-f]{8}")) {
-      if (Files.isDirectory(home.resolve("modules/x-pack-watcher"))) {
-        settings.put("xpack.watcher.enabled", false);
-      }
-      if (Files.isDirectory(home.resolve("modules/x-pack-ilm"))) {
-        settings.put("indices.lifecycle.poll_interval", "365d");
-      }
-    }
-    return settings;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.upm.plugin.elasticsearch.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.elasticsearch.SampleNode;
+import io.upm.plugin.elasticsearch.backup.TestRestoreJobs;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.VolumeState;
 import java.io.IOException;
@@ -77,13 +78,13 @@ class ElasticsearchStartTest {
   @Test
   void onlyATestRestoreStopsWatcherAndLifecyclePolicies() throws IOException {
     String testRestore = "trial-nightly-0123abcd";
-    assertThat(ElasticsearchStart.testRestoreSettings(testRestore, root)).isEmpty();
+    assertThat(TestRestoreJobs.startSettings(testRestore, root)).isEmpty();
 
     Files.createDirectories(root.resolve("modules/x-pack-watcher"));
     Files.createDirectories(root.resolve("modules/x-pack-ilm"));
 
-    assertThat(ElasticsearchStart.testRestoreSettings("trial-shop", root)).isEmpty();
-    assertThat(ElasticsearchStart.testRestoreSettings(testRestore, root))
+    assertThat(TestRestoreJobs.startSettings("trial-shop", root)).isEmpty();
+    assertThat(TestRestoreJobs.startSettings(testRestore, root))
         .containsOnlyKeys("xpack.watcher.enabled", "indices.lifecycle.poll_interval");
   }
 }
