@@ -12,6 +12,8 @@ import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -67,7 +69,8 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     }
   }
 
-  EndPoint run(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target)
+  /** Returns empty if the WAL covers a target time, but has no later commit to stop at. */
+  Optional<EndPoint> run(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target)
       throws IOException {
     prepare(replayPath);
     Map<String, String> settings = settings(replayPath, target);
@@ -79,6 +82,10 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
         fetchWal(replayPath, archive, server, flush);
         await(server, this::isPromoted);
         if (server.isDone()) {
+          if (endedBeforeTarget(server) && covers(replayPath, archive, target)) {
+            cleanUp();
+            return Optional.empty();
+          }
           throw failure(server, replayPath, target);
         }
         List<String> stop =
@@ -97,16 +104,42 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     }
     var endPoint = new EndPoint(newHistory(), lastCommit);
     // Without a target, the server treats an unreadable record as the end of the WAL.
-    if (target.isLatest() && endPoint.lsn() < replayPath.lastFileStart()) {
+    if (target.isEndOfWal() && endPoint.lsn() < replayPath.lastFileStart()) {
       throw PluginException.user(
           ("the archived WAL can't be read beyond %s, although there is more. Restore"
                   + " until that position")
               .formatted(BasePoint.formatLsn(endPoint.lsn())));
     }
-    Directories.delete(staging.resolve("fetched"));
-    Directories.delete(staging.resolve("downloading"));
-    Directories.delete(staging.resolve("due"));
-    return endPoint;
+    cleanUp();
+    return Optional.of(endPoint);
+  }
+
+  private void cleanUp() throws IOException {
+    for (String folder : List.of("fetched", "downloading", "due")) {
+      Directories.delete(staging.resolve(folder));
+    }
+  }
+
+  private static boolean endedBeforeTarget(Future<Result> server) {
+    return server.state() == Future.State.SUCCESS
+        && server
+            .resultNow()
+            .output()
+            .contains("recovery ended before configured recovery target was reached");
+  }
+
+  /** Whether the last file was still written at the target time, so it has every earlier commit. */
+  private boolean covers(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target) {
+    return target.isTime()
+        && replayPath.files() > 0
+        && ArchiveReportCodec.time(
+                archive
+                    .file(replayPath.lastName(), context)
+                    .manifest()
+                    .position()
+                    .get(CatalogKeys.UNTIL))
+            .filter(closed -> !closed.isBefore(TargetTime.parse(target.text()).toInstant()))
+            .isPresent();
   }
 
   private static Optional<String> lastCommit(String log) {
@@ -278,7 +311,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
           "recovery failed: " + server.exceptionNow().getMessage(), server.exceptionNow());
     }
     String log = server.resultNow().output();
-    if (log.contains("recovery ended before configured recovery target was reached")) {
+    if (endedBeforeTarget(server)) {
       String last = lastCommit(log).map(time -> " (last commit: " + time + ")").orElse("");
       String reason =
           replayPath

@@ -83,6 +83,15 @@ record RecoveryTarget(String text, Map<String, String> settings) {
     return beforeRecordAt(lsn + 1);
   }
 
+  /** Returns the same request, ending with the last file. */
+  RecoveryTarget atEndOfWal() {
+    return new RecoveryTarget(text, Map.of());
+  }
+
+  boolean isEndOfWal() {
+    return !text.isEmpty() && settings.isEmpty();
+  }
+
   boolean isTime() {
     return settings.containsKey("recovery_target_time");
   }

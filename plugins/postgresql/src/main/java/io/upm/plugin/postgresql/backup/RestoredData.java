@@ -97,7 +97,14 @@ record RestoredData(
       Files.copy(segment, wal.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
     PrivateRecovery.EndPoint reached =
-        new PrivateRecovery(data, staging, context).run(replayPath, archive, target);
+        new PrivateRecovery(data, staging, context).run(replayPath, archive, target).orElse(null);
+    if (reached == null) {
+      context.log(
+          "recovering again, because the database was idle from its last commit to "
+              + target.text());
+      Directories.delete(data);
+      return recover(target.atEndOfWal(), data, staging);
+    }
     ArchiveGeneration.startNew(data);
     TimelineHistory history = reached.history().afterRestore(ArchiveGeneration.of(data));
     Directories.write(wal.resolve(history.name()), history.text());

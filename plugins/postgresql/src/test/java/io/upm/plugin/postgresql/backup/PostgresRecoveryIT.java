@@ -22,6 +22,7 @@ import io.upm.testkit.engine.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -72,6 +73,29 @@ class PostgresRecoveryIT {
             "all rows are back with their commit times", () -> assertThat(rows).isEqualTo("1000"));
       }
       assertThat(unit.value("SELECT count(*) FROM pg_replication_origin_status")).isEqualTo("11");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aTimeAfterTheLastCommitIsRestoredIfTheArchiveCoversIt(String image) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
+      PostgresUnit unit = bench.archiving(bench.unit()).start();
+      unit.sql("CREATE TABLE t (n int)");
+      Map<String, String> full = bench.backUp(unit, "full");
+      unit.sql("INSERT INTO t VALUES (1)");
+      Instant idle = Instant.now();
+      // File times are a few milliseconds behind the clock.
+      unit.sql("SELECT pg_sleep(0.05)");
+      switchWal(unit);
+      awaitArchived(unit);
+      unit.kill();
+
+      assertThatThrownBy(() -> bench.restore(unit, full, Instant.now().toString()))
+          .hasMessageContaining("the end of the archived WAL");
+      bench.restore(unit, full, idle.toString());
+
+      assertRestoredRows(unit.start(), "the idle time", "1");
     }
   }
 
