@@ -57,6 +57,9 @@ record PostgresDatabaseLoad(
     session.commit(() -> {
       staged.reveal(dump, name);
       staging.addNotes(notes);
+      if (!name.equals(database)) {
+        staging.addNotes(new CopyAccess(staging).limitDatabase(name, database));
+      }
       staging.addToMarker(List.of(new SectionRow(VISIBLE, Map.of("name", name))));
     });
   }

@@ -113,7 +113,25 @@ record PostgresTableLoad(
           staging.addNotes(tables.notes().stream().map(this::withOriginalNames).toList());
           moveOutOfStaging();
           assignNames(placement);
+          if (placement == Placement.COPY) {
+            limitAccessToCopies();
+          }
         });
+  }
+
+  /** A partition that has no live counterpart follows the first table that has one. */
+  private void limitAccessToCopies() throws SQLException {
+    var live = new ArrayList<TableName>();
+    for (NamedPart table : plan.tables()) {
+      if (exists(table, table.original().name())) {
+        live.add(table.original());
+      }
+    }
+    for (Map.Entry<TableName, TableName> copy : visibleNames().entrySet()) {
+      TableName original =
+          live.contains(copy.getKey()) || live.isEmpty() ? copy.getKey() : live.getFirst();
+      staging.addNotes(new CopyAccess(staging).limitTable(copy.getValue(), original));
+    }
   }
 
   private PluginException explain(PluginException failure, StagedTables tables)

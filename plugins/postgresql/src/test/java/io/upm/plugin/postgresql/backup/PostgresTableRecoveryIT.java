@@ -237,9 +237,9 @@ class PostgresTableRecoveryIT {
     assertThat(recover("payment", "TRUNCATE payment CASCADE").tables())
         .containsExactly(table("payment_recovered", 2));
     assertThat(recover("rental", "DELETE FROM rental").notes())
-        .singleElement()
-        .asString()
-        .contains("public.rental_recovered", "no foreign keys");
+        .satisfiesExactly(
+            note -> assertThat(note).contains("public.rental_recovered", "no foreign keys"),
+            note -> assertThat(note).contains("omits grants to clerk, trainee"));
     asOwner("DELETE FROM film");
     assertThat(
             value("SELECT count(*) FROM pg_trigger WHERE tgrelid::regclass::text ~ '_recovered'"))
@@ -249,6 +249,44 @@ class PostgresTableRecoveryIT {
             value(
                 "SELECT count(*) FROM public.payment_recovered p JOIN public.rental_recovered r ON r.id = rental"))
         .isEqualTo("2");
+  }
+
+  @Test
+  void copyGivesNoMoreAccessThanTheLiveTable() throws Exception {
+    asOwner(
+        "CREATE TABLE pay AS SELECT 1 AS n; GRANT ALL ON pay TO clerk, trainee; GRANT SELECT (n) ON pay TO PUBLIC");
+    String readers =
+        "SELECT coalesce(string_agg(role, ',' ORDER BY role), '') FROM unnest('{clerk,shopkeeper,trainee}'::text[]) role WHERE has_any_column_privilege(role::name, '%s', 'SELECT')";
+
+    RecoveredData revoked = recover("pay", "TRUNCATE pay; REVOKE ALL ON pay FROM trainee, PUBLIC");
+    assertThat(value(readers.formatted(revoked.tables().getFirst().name())))
+        .isEqualTo("clerk,shopkeeper");
+    assertThat(revoked.notes()).anyMatch(note -> note.contains("omits grants to PUBLIC, trainee"));
+
+    RecoveredData guarded = recover("pay", "ALTER TABLE pay ENABLE ROW LEVEL SECURITY");
+    assertThat(value(readers.formatted(guarded.tables().getFirst().name())))
+        .isEqualTo("shopkeeper");
+
+    RecoveredData given = recover("pay", "ALTER TABLE pay OWNER TO trainee");
+    assertThat(value(readers.formatted(given.tables().getFirst().name()))).isEqualTo("trainee");
+  }
+
+  @Test
+  void copyOfADatabaseAdmitsOnlyItsOwnerUntilTheNoteIsFollowed() throws Exception {
+    RecoveredData copy = export(null).loadAndDiscard();
+    String clients =
+        "SELECT string_agg(role, ',' ORDER BY role) FROM unnest('{clerk,shopkeeper}'::text[]) role WHERE has_database_privilege(role::name, '%s', 'CONNECT')"
+            .formatted(copy.database());
+    assertThat(value(clients)).isEqualTo("shopkeeper");
+
+    String note =
+        copy.notes().stream()
+            .filter(one -> one.contains("GRANT CONNECT"))
+            .findFirst()
+            .orElseThrow();
+    asSuperuser(note.substring(note.indexOf("GRANT CONNECT")));
+
+    assertThat(value(clients)).isEqualTo("clerk,shopkeeper");
   }
 
   @Test
