@@ -184,6 +184,18 @@ public record AccidentSearch(
     return found;
   }
 
+  /**
+   * Returns the one of the {@link #matches} before which the recovery stops.
+   *
+   * @throws ViewException if several could be meant
+   */
+  public Accident meant(List<Accident> matches) {
+    if (transaction.isPresent()) {
+      return matches.getFirst();
+    }
+    return table.isPresent() ? MeantAccident.ofTable(matches) : MeantAccident.ofDatabase(matches);
+  }
+
   private List<Accident> ofObject(String typedDatabase, List<Accident> all) {
     List<String> databases =
         requireUnambiguous(

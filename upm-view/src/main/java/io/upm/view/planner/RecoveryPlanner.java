@@ -146,7 +146,7 @@ public final class RecoveryPlanner {
    */
   public Planned beforeAccident(AccidentSearch search, AccidentList list) {
     List<Accident> matches = search.matches(list);
-    Accident accident = matches.getFirst();
+    Accident accident = search.meant(matches);
     String typed = search.database().orElseThrow();
     String database =
         TableName.findDatabase(typed, List.of(accident.database())).stream()
@@ -170,8 +170,15 @@ public final class RecoveryPlanner {
     if (table.isPresent()) {
       warnOfOtherTables(planned.plan(), accident, list);
     }
+    long transactions = matches.stream().map(Accident::transaction).distinct().count();
+    planned
+        .plan()
+        .warnIf(
+            table.isEmpty() && transactions > 1,
+            "That is the first of %d transactions that follow closely, and the copy is from before all of them. To stop at a later one, add --before."
+                .formatted(transactions));
     matches.stream()
-        .filter(other -> !other.transaction().equals(accident.transaction()))
+        .filter(other -> table.isPresent() && !other.transaction().equals(accident.transaction()))
         .findFirst()
         .ifPresent(other ->
             planned

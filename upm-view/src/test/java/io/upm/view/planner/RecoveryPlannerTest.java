@@ -83,10 +83,41 @@ class RecoveryPlannerTest {
   }
 
   @Test
-  void recoversADatabaseAsOfItsDropAlthoughItsSuccessorHadAnAccident() {
+  void recoversADatabaseFromBeforeAllDropsOfAReloadedDump() {
+    OperationPlan plan =
+        recover(
+            "shop",
+            null,
+            null,
+            accident("14:59", Kind.DROP_TABLE, "public", "customers", "748"),
+            accident("15:00", Kind.DROP_TABLE, "public", "orders", "749"),
+            DROP);
+
+    assertThat(specOf(plan).until()).isEqualTo("before:748");
+    assertThat(plan.warnings()).singleElement().asString().contains("first of 3 transactions");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "13:00, DROP_DATABASE, ''",
+    "15:00, DROP_DATABASE, ''",
+    "13:00, DROP_TABLE, orders",
+    "15:00, TRUNCATE, items"
+  })
+  void refusesToGuessBetweenTheAccidentsOfADatabase(String time, Kind kind, String table) {
+    Accident other = accident(time, kind, table.isEmpty() ? "" : "public", table, "730");
+
+    assertThatThrownBy(() -> recover("shop", null, null, other, DROP))
+        .hasMessageContainingAll("2 accidents", "--before 730", "--before 750");
+    assertThat(specOf(recover("shop", null, "730", other, DROP)).until()).isEqualTo("before:730");
+  }
+
+  @Test
+  void refusesToGuessForATableWhoseDatabaseWasDroppedLater() {
     Accident drop = accident("13:00", Kind.DROP_DATABASE, "", "", "730");
 
-    assertThat(specOf(recover("shop", null, null, drop, DROP)).until()).isEqualTo("before:730");
+    assertThatThrownBy(() -> recover("shop", "items", null, TRUNCATION, drop))
+        .hasMessageContainingAll("--before 700", "--before 730");
   }
 
   @Test

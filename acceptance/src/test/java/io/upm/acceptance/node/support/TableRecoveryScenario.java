@@ -112,7 +112,11 @@ public abstract class TableRecoveryScenario {
     List<String> original = runAwkward("fingerprint");
     set.sql(set.systemDatabase(), "DROP DATABASE awkward");
 
-    assertThat(set.recover("--database", "awkward").expect(0).out()).containsPattern("watched +2");
+    // Its tables were dropped before, so the tool doesn't guess.
+    String candidates = set.recover("--database", "awkward").expect(1).err();
+    String drop = candidates.replaceFirst("(?s).*?DROP DATABASE[^\\n]*--before (\\S+).*", "$1");
+    assertThat(set.recover("--database", "awkward", "--before", drop).expect(0).out())
+        .containsPattern("watched +2");
 
     assertThat(runAwkward("fingerprint")).containsExactlyElementsOf(original);
   }
