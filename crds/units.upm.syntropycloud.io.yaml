@@ -4506,6 +4506,9 @@ spec:
                           description: Size of the volume.
                           x-kubernetes-int-or-string: true
                       type: object
+                    creationTime:
+                      description: When the PVC was created.
+                      type: string
                     name:
                       description: Name of the PVC.
                       type: string

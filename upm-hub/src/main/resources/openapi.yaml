@@ -3549,6 +3549,9 @@ components:
         verified: {type: boolean}
         scheduled: {type: boolean}
         restorable: {type: boolean, description: Whether a new UnitSet can start from it.}
+        earlierDatabase:
+          type: boolean
+          description: In the list of one UnitSet, whether it belongs to an earlier database with that name.
     BackupList:
       type: object
       description: A list.

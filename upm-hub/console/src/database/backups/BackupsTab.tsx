@@ -145,7 +145,8 @@ const canRestore = (list: BackupList) =>
 function Figures({ list }: { list: BackupList }) {
   const { t } = useTranslation('database');
   const { row } = useDatabase().detail;
-  const last = row.lastBackup ?? list.items.find((backup) => backup.phase === 'Succeeded')?.ended;
+  const lastListed = list.items.find((backup) => backup.phase === 'Succeeded');
+  const last = lastListed?.earlierDatabase ? undefined : (row.lastBackup ?? lastListed?.ended);
   const end = useRecoveryEnd(list, useFormat().time);
   const figure = (title: string, value: ReactNode, note: ReactNode) => (
     <div className="upm-card">
@@ -307,6 +308,7 @@ function BackupName({ backup }: { backup: Backup }) {
       <div className="upm-subtle upm-small">
         {labelOf(backup.action)} · {t(backup.scheduled ? 'backups.scheduled' : 'backups.manual')}
       </div>
+      {backup.earlierDatabase && <strong className="upm-small">{t('backups.earlierDatabase')}</strong>}
     </div>
   );
 }

@@ -43,15 +43,17 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
     storageSize: '',
     continueBackups: false,
     copyDeclared: false,
+    laterLogs: true,
   });
   const units = parseNumber(values.units);
   const unitsError =
     units === '' || Number.isInteger(units) ? undefined : t('form.rule.integer', { value: values.units });
+  const isEarlier = target === 'backup' && backups.some((one) => one.name === values.backup && one.earlierDatabase);
   const body: Restore = {
     name: values.name.trim(),
     from: path.name,
     backup: target === 'backup' ? values.backup : undefined,
-    until: target === 'time' ? time.until : undefined,
+    until: target === 'time' ? time.until : isEarlier && values.laterLogs ? 'latest' : undefined,
     before: target === 'accident' ? before.accident : undefined,
     units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),
@@ -87,12 +89,13 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
         <SelectField
           {...bind('backup')}
           label={t('restore.backupField')}
-          options={backups.map(({ name, ended, created }) => ({
+          options={backups.map(({ name, ended, created, earlierDatabase }) => ({
             value: name,
-            label: `${format.time(ended ?? created)} · ${name}`,
+            label: `${format.time(ended ?? created)} · ${name}${earlierDatabase ? ` · ${t('backups.earlierDatabase')}` : ''}`,
           }))}
         />
       )}
+      {isEarlier && <CheckField {...bind('laterLogs')} label={t('restore.laterLogs')} />}
       {target === 'time' && time.fields}
       {target === 'accident' && before.field}
       <div className="upm-fields">

@@ -129,7 +129,8 @@ public record UnitStatus(
           @Nullable String phase,
       @JsonPropertyDescription(
               "Size that the volume should grow to, while it has less free space than the storage policy asks for.")
-          @Nullable String neededSize) {
+          @Nullable String neededSize,
+      @JsonPropertyDescription("When the PVC was created.") @Nullable String creationTime) {
 
     /** The phase of a PVC that is being deleted. */
     public static final String TERMINATING = "Terminating";
@@ -141,7 +142,7 @@ public record UnitStatus(
         List<String> accessModes,
         @Nullable ClaimCapacity capacity,
         @Nullable String phase) {
-      this(name, volumeName, accessModes, capacity, phase, null);
+      this(name, volumeName, accessModes, capacity, phase, null, null);
     }
 
     public ClaimStatus {

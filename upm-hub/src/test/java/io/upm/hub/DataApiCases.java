@@ -257,6 +257,36 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void keepsTheBackupsOfADeletedNamesakeApart() {
+    String status = "shop/units/orders-0/status";
+    JsonNode claims = stored("shop/units/orders-0").at("/status/persistentVolumeClaim");
+    patch(
+        status,
+        "{'status':{'persistentVolumeClaim':[{'name':'orders-0-data','creationTime':'2099-01-01T00:00:00Z'}]}}");
+    try {
+      Answer list = viewer.get(ORDERS + "/backups");
+      assertHas(named(list, "orders-before-migration"), "{'earlierDatabase':true}");
+      assertHas(list.ok(), "{'pointInTime':false,'lastVerified':null}");
+
+      String restores = SHOP + "/restores?dryRun=true";
+      assertThat(owner.post(restores, Map.of("name", "copy", "from", "orders")).toString())
+          .contains("2 databases have had the name shop/orders", "has no backup yet");
+      assertThat(
+              owner
+                  .post(
+                      restores,
+                      Map.of("name", "copy", "from", "orders", "backup", "orders-before-migration"))
+                  .ok()
+                  .toString())
+          .contains("belongs to an earlier database");
+    } finally {
+      server
+          .patch(pathOf(status), "{\"status\":{\"persistentVolumeClaim\":%s}}".formatted(claims))
+          .orThrow();
+    }
+  }
+
+  @Test
   void restoresADeletedSet() {
     admin.delete(WAREHOUSE + "?confirm=warehouse").ok();
     JsonNode backups = admin.get(WAREHOUSE + "/backups").ok();

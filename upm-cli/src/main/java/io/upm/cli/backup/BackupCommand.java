@@ -15,7 +15,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
-import io.upm.cli.text.BackupText;
+import io.upm.view.SizeText;
 import io.upm.view.ViewException;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.BackupPlanner;
@@ -138,7 +138,7 @@ public final class BackupCommand extends BaseCommand {
     runner.print(
         "stored %s in %s"
             .formatted(
-                BackupText.size(Objects.requireNonNullElse(status.storedBytes(), 0L)),
+                SizeText.format(Objects.requireNonNullElse(status.storedBytes(), 0L)),
                 status.location()));
     TrialStatus trial = status.trial();
     if (trial != null && !Boolean.TRUE.equals(trial.passed())) {

@@ -263,6 +263,28 @@ public final class RestoreCommand implements Callable<Integer> {
         accident.isPresent()
             ? RestoreChoice.before(source, accident.get())
             : RestoreChoice.of(source, base, until, Instant.now());
+    var request =
+        new RestorePlanner.Request(
+            store.getMetadata().getName(),
+            given,
+            accident.isPresent()
+                ? RestorePlanner.Target.EXACT
+                : RestorePlanner.Target.of(backup, until),
+            Optional.ofNullable(units),
+            Optional.ofNullable(storageSize),
+            CreatePlanner.Tuning.NONE,
+            Optional.ofNullable(continueBackups),
+            copyDeclared ? Optional.of(true) : Optional.empty(),
+            omit);
+    var planner =
+        new RestorePlanner(
+            target,
+            new RestoreSource(
+                source, choice, Optional.of(store), original, OmittedRows.from(flushed)),
+            request,
+            given.isPresent()
+                ? Optional.empty()
+                : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
     err.printf("restoring %s from %s%n", source.path(), choice.description());
     source.switchoverNote().ifPresent(err::println);
     RecoveryWindow.of(source)
@@ -270,24 +292,7 @@ public final class RestoreCommand implements Callable<Integer> {
             choice.until().equals(RestoreChoice.LATEST) && !window.failing() && !window.unknown())
         .ifPresent(window -> err.println(window.describe()));
     err.flush();
-    var request =
-        new RestorePlanner.Request(
-            store.getMetadata().getName(),
-            given,
-            !backup.isBlank(),
-            Optional.ofNullable(units),
-            Optional.ofNullable(storageSize),
-            CreatePlanner.Tuning.NONE,
-            Optional.ofNullable(continueBackups),
-            copyDeclared ? Optional.of(true) : Optional.empty(),
-            omit);
-    return new RestorePlanner(
-        target,
-        new RestoreSource(source, choice, Optional.of(store), original, OmittedRows.from(flushed)),
-        request,
-        given.isPresent()
-            ? Optional.empty()
-            : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
+    return planner;
   }
 
   private static Optional<String> locationOfObject(NamespaceReader cluster, String name) {

@@ -11,8 +11,8 @@ import io.upm.cli.status.ReadyWait;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
-import io.upm.cli.text.BackupText;
 import io.upm.view.DurationText;
+import io.upm.view.SizeText;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.RestoreTarget;
 import io.upm.view.status.ClusterReader;
@@ -85,14 +85,14 @@ record RestoreWait(PlanRunner runner, RestoreTarget target) {
           .formatted(
               step, Math.min(100, 100 * done / total), speed(Objects.requireNonNull(progress)));
     }
-    return done > 0 ? "%s (%s)".formatted(step, BackupText.size(done)) : step;
+    return done > 0 ? "%s (%s)".formatted(step, SizeText.format(done)) : step;
   }
 
   /** Progress has no unit. A small rate counts files or tables, and is left out. */
   private static String speed(ProgressStatus progress) {
     return Optional.ofNullable(progress.perSecond())
             .filter(rate -> rate > MIN_BYTES_PER_SECOND)
-            .map(rate -> ", " + BackupText.size(rate) + "/s")
+            .map(rate -> ", " + SizeText.format(rate) + "/s")
             .orElse("")
         + Optional.ofNullable(progress.secondsLeft())
             .filter(seconds -> seconds > 0)

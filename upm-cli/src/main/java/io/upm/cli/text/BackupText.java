@@ -1,6 +1,8 @@
 package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
+import io.upm.view.SizeText;
+import io.upm.view.catalog.Namesakes;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
@@ -11,8 +13,6 @@ import java.util.Locale;
 
 /** Formats the backups in a bucket. */
 public final class BackupText {
-  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
-
   private BackupText() {}
 
   /** Returns a table of the backups, and then a line for each set about what can be restored. */
@@ -35,7 +35,7 @@ public final class BackupText {
                   backup.type() + " " + backup.version(),
                   backup.content().name().toLowerCase(Locale.ROOT),
                   backup.time().truncatedTo(ChronoUnit.SECONDS).toString(),
-                  size(backup.storedBytes())));
+                  SizeText.format(backup.storedBytes())));
     }
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
@@ -46,19 +46,10 @@ public final class BackupText {
               + RecoveryWindow.of(set)
                   .map(window -> "it has logs for point-in-time recovery. " + window.describe())
                   .orElse("no logs are archived, so only these backups can be restored."));
-      lines.addAll(set.earlierGenerationWarnings());
+      lines.addAll(Namesakes.of(set).describe());
       set.switchoverNote().ifPresent(lines::add);
       set.fencedWarning().ifPresent(lines::add);
     }
     return lines;
-  }
-
-  /** Formats a number of bytes. */
-  public static String size(long bytes) {
-    int unit =
-        Math.min(UNITS.size() - 1, (63 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10);
-    return unit == 0
-        ? bytes + " B"
-        : String.format(Locale.ROOT, "%.1f %s", bytes / Math.pow(1024, unit), UNITS.get(unit));
   }
 }

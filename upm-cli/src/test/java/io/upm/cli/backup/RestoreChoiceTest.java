@@ -11,6 +11,7 @@ import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SpecFields;
+import io.upm.view.catalog.Namesakes;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredBackup.Content;
 import io.upm.view.catalog.StoredSet;
@@ -160,22 +161,6 @@ class RestoreChoiceTest {
         .hasMessageContaining("backup noon is of acme");
   }
 
-  @Test
-  void namesTheLastBackupFromBeforeTheSetWasRecreated() {
-    StoredBackup lost = backup("lost", Content.FULL, "12:00", "first");
-    StoredBackup empty = backup("empty", Content.FULL, "14:00", "second");
-    var set =
-        new StoredSet(
-            "shop",
-            "orders",
-            List.of(backup("night", Content.FULL, "02:00", "first"), lost, empty),
-            true);
-
-    assertThat(set.lastOfPreviousGeneration(empty)).contains(lost);
-    assertThat(set.lastOfPreviousGeneration(lost)).isEmpty();
-    assertThat(BackupText.lines(List.of(set)).getLast()).endsWith("--backup lost --until latest");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "1.2+fork, '{}', , fork",
@@ -260,27 +245,7 @@ class RestoreChoiceTest {
     // The later data of the same database must not be left out silently.
     assertThat(RestoreChoice.of(same, "lost", "latest", NOW).until())
         .isEqualTo("2026-11-22T13:00:00Z");
-    assertThat(same.previousGenerationWarning(same.bases().getLast())).isEmpty();
-  }
-
-  @Test
-  void theLostDatabaseIsStillNamedAfterAnEmptyOneWasReplaced() {
-    var set =
-        new StoredSet(
-            "shop",
-            "orders",
-            List.of(
-                backup("older", Content.FULL, "01:00", "first"),
-                backup("lost", Content.FULL, "02:00", "first"),
-                backup("empty", Content.FULL, "12:00", "second"),
-                backup("restored", Content.FULL, "13:00", "third")),
-            false);
-
-    assertThat(BackupText.lines(List.of(set)))
-        .filteredOn(line -> line.contains("To restore the earlier database"))
-        .satisfiesExactly(
-            line -> assertThat(line).endsWith("--backup empty --until latest"),
-            line -> assertThat(line).endsWith("--backup lost --until latest"));
+    assertThat(Namesakes.of(same).describe()).isEmpty();
   }
 
   private static StoredBackup backup(String id, Content content, String time) {

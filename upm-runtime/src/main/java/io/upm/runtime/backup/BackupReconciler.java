@@ -44,7 +44,9 @@ import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
 import io.upm.view.backup.Retention;
 import io.upm.view.backup.SetDefinition;
+import io.upm.view.catalog.DataOrigin;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -200,9 +202,10 @@ public final class BackupReconciler implements Reconciler<Backup> {
     if (remaining.isPositive()) {
       return Optional.of(remaining);
     }
-    // The hub restores a deleted set from its definition.
+    // The hub restores a deleted set from its definition, which 0.4.0 left on the call until now.
     String definition = call.get().getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION);
-    if (definition != null) {
+    if (definition != null
+        && !backup.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_DEFINITION)) {
       MetadataPatch.merge(
           client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_DEFINITION, definition)));
     }
@@ -217,6 +220,12 @@ public final class BackupReconciler implements Reconciler<Backup> {
         || (previous != null && previous.finished())) {
       return status;
     }
+    return volumesCreated(backup)
+        .map(time -> status.withVolumesCreationTime(time.toString()))
+        .orElse(status);
+  }
+
+  private Optional<Instant> volumesCreated(Backup backup) {
     BackupSpec spec = backup.getSpec();
     Optional<String> set =
         units(backup).filter(unit -> isTarget(spec, unit)).findFirst().flatMap(UnitLabels::set);
@@ -225,21 +234,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
             .filter(
                 unit -> set.isPresent() ? UnitLabels.set(unit).equals(set) : isTarget(spec, unit))
             .toList();
-    if (members.isEmpty()) {
-      return status;
-    }
-    String[] names =
-        members.stream().map(unit -> unit.getMetadata().getName()).toArray(String[]::new);
-    var pvcs =
-        client
-            .persistentVolumeClaims()
-            .inNamespace(backup.getMetadata().getNamespace())
-            .withLabelIn(Names.LABEL_UNIT, names)
-            .list()
-            .getItems();
-    return VolumeAge.creationTime(members, pvcs)
-        .map(time -> status.withVolumesCreationTime(time.toString()))
-        .orElse(status);
+    return DataOrigin.volumesCreated(members);
   }
 
   /** A status write triggers no event, so a backup that needs a test restore is requeued. */
@@ -465,12 +460,21 @@ public final class BackupReconciler implements Reconciler<Backup> {
             .withName(setName)
             .get();
     if (set != null) {
-      call.setMetadata(
-          call.getMetadata()
-              .edit()
-              .addToAnnotations(
-                  Names.ANNOTATION_DEFINITION, SetDefinition.read(client, set).storedForm())
-              .build());
+      var annotation =
+          Map.of(
+              Names.ANNOTATION_DEFINITION,
+              SetDefinition.read(client, set)
+                  .withVolumesCreated(volumesCreated(backup))
+                  .storedForm());
+      call.setMetadata(call.getMetadata().edit().addToAnnotations(annotation).build());
+      // The Backup has it too, so that a list of them tells the namesakes apart.
+      Map<String, Object> fields =
+          Map.of(
+              "annotations",
+              annotation,
+              "resourceVersion",
+              backup.getMetadata().getResourceVersion());
+      backup.setMetadata(MetadataPatch.merge(client, backup, fields).getMetadata());
     }
     return call;
   }

@@ -291,7 +291,7 @@ final class UnitReport {
 
   private UnitStatus.ClaimStatus claim(String name, @Nullable PersistentVolumeClaim live) {
     if (live == null || live.getStatus() == null) {
-      return new UnitStatus.ClaimStatus(name, null, List.of(), null, "Pending", null);
+      return new UnitStatus.ClaimStatus(name, null, List.of(), null, "Pending");
     }
     var capacity = live.getStatus().getCapacity();
     return new UnitStatus.ClaimStatus(
@@ -304,7 +304,8 @@ final class UnitReport {
         live.getMetadata().getDeletionTimestamp() == null
             ? live.getStatus().getPhase()
             : UnitStatus.ClaimStatus.TERMINATING,
-        VolumePolicy.neededSize(view, name).orElse(null));
+        VolumePolicy.neededSize(view, name).orElse(null),
+        live.getMetadata().getCreationTimestamp());
   }
 
   private UnitStatus.AgentStatus agent(AgentView.Report report) {

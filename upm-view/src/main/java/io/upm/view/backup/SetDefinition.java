@@ -22,6 +22,7 @@ import io.upm.api.UnitSet;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.DataOrigin;
 import io.upm.view.operation.DeclaredName;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -115,6 +116,9 @@ public record SetDefinition(JsonNode tree) {
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
     tree.put(CatalogCodec.SET_CREATED, set.getMetadata().getCreationTimestamp());
+    if (DataOrigin.of(set, /* units= */ List.of()).restored()) {
+      tree.put(CatalogCodec.RESTORED, true);
+    }
     SpecFields.lostByReplacement(written).forEach(tree.putArray(NOT_KEPT)::add);
     set.recordedDefaults().stream()
         .flatMap(defaults -> defaults.safety().stream())
@@ -176,6 +180,13 @@ public record SetDefinition(JsonNode tree) {
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns a copy that tells retained volumes from new ones. */
+  public SetDefinition withVolumesCreated(Optional<Instant> time) {
+    ObjectNode copy = tree.deepCopy();
+    time.ifPresent(one -> copy.put(CatalogCodec.VOLUMES_CREATED, one.toString()));
+    return new SetDefinition(copy);
   }
 
   /** Returns the JSON to store. It names the values that it omits. */

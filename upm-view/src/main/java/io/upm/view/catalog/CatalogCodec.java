@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,12 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogCodec {
   /** The field of a {@link BackupDescriptor#DEFINITION} with the time of the set's creation. */
   public static final String SET_CREATED = "created";
+
+  /** The field with {@link DataOrigin#volumesCreated}. */
+  public static final String VOLUMES_CREATED = "volumesCreated";
+
+  /** The field with {@link DataOrigin#restored}. */
+  public static final String RESTORED = "restored";
 
   /** Jackson would otherwise keep the field names of all manifests, which the bucket chooses. */
   private static final JsonMapper JSON =
@@ -92,6 +99,11 @@ public final class CatalogCodec {
       return Optional.empty();
     }
     Content content = contentOf(backup);
+    var values = new HashMap<>(status.values());
+    Optional.ofNullable(backup.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))
+        .ifPresent(definition -> values.put(BackupDescriptor.DEFINITION, definition));
+    Optional.ofNullable(status.volumesCreationTime())
+        .ifPresent(time -> values.put(VOLUMES_CREATED, time));
     return timeOf(content, status.values(), Objects.toString(status.completionTime(), ""))
         .map(time ->
             new StoredBackup(
@@ -106,7 +118,7 @@ public final class CatalogCodec {
                 Objects.requireNonNullElse(status.storedBytes(), 0L),
                 /* keyId= */ "",
                 status.values().getOrDefault(CatalogKeys.GENERATION, ""),
-                status.values(),
+                values,
                 completeUntil(status.values(), status.startTime(), time),
                 /* authenticated= */ false));
   }
@@ -187,10 +199,16 @@ public final class CatalogCodec {
     return logsUntil(file.position()).or(() -> Optional.of(file.time()).filter(_ -> keptUp));
   }
 
-  /** Returns when the set that took a backup was created. 0.3.0 didn't record that. */
-  static Optional<Instant> creationOfSet(StoredBackup backup) {
-    String definition = backup.position().getOrDefault(BackupDescriptor.DEFINITION, "{}");
-    return time(parse(definition.getBytes(StandardCharsets.UTF_8)).path(SET_CREATED).asText());
+  static DataOrigin originOf(StoredBackup backup) {
+    String text = backup.position().getOrDefault(BackupDescriptor.DEFINITION, "{}");
+    JsonNode definition = parse(text.getBytes(StandardCharsets.UTF_8));
+    return new DataOrigin(
+        time(definition.path(SET_CREATED).asText()),
+        time(
+            backup
+                .position()
+                .getOrDefault(VOLUMES_CREATED, definition.path(VOLUMES_CREATED).asText())),
+        definition.path(RESTORED).asBoolean());
   }
 
   /** Returns the gaps that a set's log backups and the head of its logs record. */

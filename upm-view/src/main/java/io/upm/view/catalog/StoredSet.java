@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +104,7 @@ public record StoredSet(
     List<Instant> creations =
         bases().stream()
             .filter(later -> later.folder().equals(base.folder()))
-            .flatMap(later -> CatalogCodec.creationOfSet(later).stream())
+            .flatMap(later -> CatalogCodec.originOf(later).setCreated().stream())
             .filter(base.time()::isBefore)
             .toList();
     return CatalogCodec.recordedGaps(this).stream()
@@ -114,50 +113,9 @@ public record StoredSet(
         .min(Comparator.naturalOrder());
   }
 
-  /**
-   * Returns the last backup of the database that had this name before the one of {@code backup}. An
-   * empty set that was recreated after a disaster has the newest backup, which is the wrong one to
-   * restore.
-   */
-  public Optional<StoredBackup> lastOfPreviousGeneration(StoredBackup backup) {
-    return bases().reversed().stream()
-        .filter(other -> other.time().isBefore(backup.time()) && leadsTo(backup.time(), other))
-        .filter(other -> isOfPreviousDatabase(other, backup))
-        .findFirst();
-  }
-
-  /** Not every engine records a generation, so the time of the set's creation stands in for it. */
-  private static boolean isOfPreviousDatabase(StoredBackup earlier, StoredBackup later) {
-    if (earlier.generation().isEmpty() || later.generation().isEmpty()) {
-      return earlier.folder().equals(later.folder())
-          && CatalogCodec.creationOfSet(later).filter(earlier.time()::isBefore).isPresent();
-    }
-    return !earlier.generation().equals(later.generation());
-  }
-
   /** Returns the name as {@code --from} takes it. */
   public String path() {
     return namespace + "/" + name;
-  }
-
-  /** Returns a note if the set was recreated before this backup. */
-  public Optional<String> previousGenerationWarning(StoredBackup backup) {
-    return lastOfPreviousGeneration(backup)
-        .map(earlier ->
-            "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
-                .formatted(path(), earlier.id()));
-  }
-
-  /**
-   * Returns such a note for each earlier database, because the previous one may have been empty.
-   */
-  public List<String> earlierGenerationWarnings() {
-    return Stream.iterate(
-            bases().reversed().stream().findFirst(),
-            Optional::isPresent,
-            last -> last.flatMap(this::lastOfPreviousGeneration))
-        .flatMap(last -> last.flatMap(this::previousGenerationWarning).stream())
-        .toList();
   }
 
   /** Returns this set's folder if a backup is in another one. */

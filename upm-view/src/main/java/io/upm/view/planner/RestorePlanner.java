@@ -8,6 +8,7 @@ import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.view.ViewException;
@@ -15,6 +16,8 @@ import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.SpecFields;
+import io.upm.view.catalog.DataOrigin;
+import io.upm.view.catalog.Namesakes;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.plan.Risk;
@@ -35,7 +38,7 @@ public final class RestorePlanner {
    *
    * @param store empty for a backup that was taken without one
    * @param manifest the UnitSet that the user wrote, instead of one like the original
-   * @param namesBackup whether the user chose the backup
+   * @param target what the user has named
    * @param continueBackups by default, only the replacement of a set that had backups gets them
    * @param copyDeclared by default, only a replacement without a manifest gets the databases and
    *     users
@@ -44,7 +47,7 @@ public final class RestorePlanner {
   public record Request(
       String store,
       Optional<ObjectNode> manifest,
-      boolean namesBackup,
+      Target target,
       Optional<Integer> units,
       Optional<String> storageSize,
       CreatePlanner.Tuning tuning,
@@ -65,13 +68,35 @@ public final class RestorePlanner {
     }
   }
 
+  /** What the user has named. */
+  public enum Target {
+    /** Only the set's name. */
+    LATEST,
+    /** A time, which selects the database that had the name then. */
+    TIME,
+    /** A backup or a transaction, which belongs to one database. */
+    EXACT;
+
+    /** Takes the arguments of {@link RestoreChoice#of}. */
+    public static Target of(String backup, String until) {
+      if (!backup.isBlank()) {
+        return EXACT;
+      }
+      return RestoreChoice.parseTime(until.strip()).isPresent() ? TIME : LATEST;
+    }
+  }
+
   private final RestoreTarget target;
   private final RestoreSource source;
   private final Request request;
   private final Optional<KnownEngine> engine;
   private final Optional<SetDefinition> stored;
   private final Optional<SetDefinition> definition;
+  private final Namesakes namesakes;
 
+  /**
+   * @throws ViewException if several databases could be meant
+   */
   public RestorePlanner(
       RestoreTarget target, RestoreSource source, Request request, Optional<KnownEngine> engine) {
     this.target = target;
@@ -85,12 +110,25 @@ public final class RestorePlanner {
             .filter(set ->
                 source.set().namespace().equals(cluster.namespace())
                     && !set.getMetadata().getName().equals(target.name()));
+    namesakes = Namesakes.of(source.set(), live.map(set -> originOf(set, cluster)));
+    if (request.target() == Target.LATEST) {
+      namesakes.requireUnambiguous(source.choice().base(), /* target= */ Optional.empty());
+    } else if (request.target() == Target.TIME) {
+      namesakes.requireUnambiguous(
+          source.choice().base(), RestoreChoice.parseTime(source.choice().until()));
+    }
     stored = live.isPresent() ? Optional.empty() : source.storedDefinition(cluster);
     definition =
         stored.or(() ->
             request.copyDeclared().orElse(false)
                 ? live.map(set -> SetDefinition.read(cluster.client(), set))
                 : source.original().map(set -> SetDefinition.of(set, List.of())));
+  }
+
+  private static DataOrigin originOf(UnitSet set, NamespaceReader cluster) {
+    Map<String, String> own = Map.of(Names.LABEL_SET, set.getMetadata().getName());
+    return DataOrigin.of(
+        set, NamespaceReader.ifReadable(() -> cluster.list(Unit.class, own)).orElse(List.of()));
   }
 
   /**
@@ -386,9 +424,10 @@ public final class RestorePlanner {
     StoredSet set = source.set();
     StoredBackup base = source.choice().base();
     source.choice().warnings(set).forEach(plan::warn);
-    if (!request.namesBackup()) {
-      set.previousGenerationWarning(base).ifPresent(plan::warn);
-    }
+    plan.warnIf(
+        namesakes.isOfEarlierDatabase(base),
+        "Backup %s belongs to an earlier database with the name %s, not to the one that had it last."
+            .formatted(base.id(), set.path()));
     plan.warnIf(
         source.bucket().isPresent() && source.original().isEmpty(),
         "It gets what the bucket has. If %s still runs, its newest changes may not be archived yet."

@@ -133,7 +133,7 @@ class RestoreOmittedRowsTest {
         new RestorePlanner.Request(
             "s3",
             Optional.empty(),
-            /* namesBackup= */ true,
+            RestorePlanner.Target.EXACT,
             Optional.empty(),
             Optional.empty(),
             CreatePlanner.Tuning.NONE,

@@ -69,7 +69,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable String location,
       @Nullable Boolean verified,
       boolean scheduled,
-      boolean restorable) {}
+      boolean restorable,
+      boolean earlierDatabase) {}
 
   private record BackupList(
       List<BackupItem> items,
@@ -109,13 +110,14 @@ public record BackupRoutes(RequestedSet.Finder sets) {
   }
 
   private ApiReply list(ApiCall call) {
-    SetBackups backups =
+    SetBackups withName =
         SetBackups.read(
             sets.fleet().of(call), sets.engines(), call.path("project"), call.path("name"));
-    if (backups.live().isEmpty() && backups.objects().isEmpty()) {
-      throw ApiProblem.notFound("UnitSet", backups.name());
+    if (withName.live().isEmpty() && withName.objects().isEmpty()) {
+      throw ApiProblem.notFound("UnitSet", withName.name());
     }
-    List<BackupItem> all = items(backups.objects());
+    List<BackupItem> all = items(withName.objects(), withName.ofEarlierDatabases());
+    SetBackups backups = withName.ofLastDatabase();
     ListPage<BackupItem> page = ListPage.of(all, call);
     Optional<RecoveryWindow> window = backups.recoveryWindow();
     Optional<Instant> from = window.flatMap(_ -> RecoveryWindow.startOf(backups.storedSet()));
@@ -125,7 +127,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
             page.total(),
             page.nextCursor(),
             all.stream()
-                .filter(item -> Boolean.TRUE.equals(item.verified()))
+                .filter(item -> Boolean.TRUE.equals(item.verified()) && !item.earlierDatabase())
                 .findFirst()
                 .map(BackupItem::ended)
                 .orElse(null),
@@ -148,8 +150,9 @@ public record BackupRoutes(RequestedSet.Finder sets) {
   }
 
   private ApiReply listOfProject(ApiCall call) {
+    List<Backup> objects = sets.fleet().of(call).list(Backup.class, call.path("project"));
     ListPage<BackupItem> page =
-        ListPage.of(items(sets.fleet().of(call).list(Backup.class, call.path("project"))), call);
+        ListPage.of(items(objects, /* ofEarlierDatabases= */ List.of()), call);
     return ApiReply.ok(
         new BackupList(
             page.items(),
@@ -179,16 +182,20 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         .toList();
   }
 
-  private static List<BackupItem> items(List<Backup> backups) {
+  private static List<BackupItem> items(List<Backup> backups, List<Backup> ofEarlierDatabases) {
+    Set<String> earlier =
+        ofEarlierDatabases.stream()
+            .map(one -> one.getMetadata().getName())
+            .collect(Collectors.toSet());
     return backups.stream()
         .filter(backup -> CatalogCodec.contentOf(backup) != StoredBackup.Content.LOGS)
-        .map(BackupRoutes::item)
+        .map(backup -> item(backup, earlier))
         .sorted(
             Comparator.comparing(BackupItem::created).thenComparing(BackupItem::name).reversed())
         .toList();
   }
 
-  private static BackupItem item(Backup backup) {
+  private static BackupItem item(Backup backup, Set<String> ofEarlierDatabases) {
     Optional<BackupStatus> status = Optional.ofNullable(backup.getStatus());
     return new BackupItem(
         backup.getMetadata().getName(),
@@ -209,7 +216,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         status.map(BackupStatus::location).orElse(null),
         status.map(BackupStatus::trial).map(TrialStatus::passed).orElse(null),
         backup.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SCHEDULED),
-        CatalogCodec.fromObject(backup).filter(StoredBackup::startsSet).isPresent());
+        CatalogCodec.fromObject(backup).filter(StoredBackup::startsSet).isPresent(),
+        ofEarlierDatabases.contains(backup.getMetadata().getName()));
   }
 
   private PlannedChange create(ApiCall call) {

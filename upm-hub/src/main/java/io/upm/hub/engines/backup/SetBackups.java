@@ -10,6 +10,8 @@ import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.DataOrigin;
+import io.upm.view.catalog.Namesakes;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
 import java.time.Instant;
@@ -33,6 +35,40 @@ public record SetBackups(
   public StoredSet storedSet() {
     StoredSet stored = CatalogCodec.fromObjects(project, name, objects, units);
     return hasLogArchive(stored) ? stored.withLogArchive() : stored;
+  }
+
+  /** Returns the Backups that belong to an earlier database with this name. */
+  public List<Backup> ofEarlierDatabases() {
+    Namesakes namesakes = namesakes();
+    return objects.stream()
+        .filter(
+            one -> CatalogCodec.fromObject(one).filter(namesakes::isOfEarlierDatabase).isPresent())
+        .toList();
+  }
+
+  /** Leaves the earlier databases out, unless the last one was restored, and so continues one. */
+  SetBackups ofLastDatabase() {
+    Namesakes namesakes = namesakes();
+    if (!namesakes.isAmbiguous()) {
+      return this;
+    }
+    Instant since = namesakes.databases().getLast().since();
+    return new SetBackups(
+        project,
+        name,
+        objects.stream()
+            .filter(one ->
+                CatalogCodec.fromObject(one)
+                    .filter(stored -> stored.time().isBefore(since))
+                    .isEmpty())
+            .toList(),
+        units,
+        live,
+        engine);
+  }
+
+  private Namesakes namesakes() {
+    return Namesakes.of(storedSet(), live.map(set -> DataOrigin.of(set, units)));
   }
 
   /** Scheduled log backups reach the present, because a restore takes one more first. */

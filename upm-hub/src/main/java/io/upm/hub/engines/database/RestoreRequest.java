@@ -51,6 +51,7 @@ public final class RestoreRequest {
   private final String name;
   private final String from;
   private final String backup;
+  private final RestorePlanner.Target named;
   private final RestoreTarget target;
   private final Optional<Accident> accident;
   private String until;
@@ -85,6 +86,10 @@ public final class RestoreRequest {
     this.accident = AccidentItem.read(fields);
     // An accident needs the same backups and logs as its time.
     this.until = accident.map(one -> one.time().toString()).orElse(target("until"));
+    this.named =
+        accident.isPresent()
+            ? RestorePlanner.Target.EXACT
+            : RestorePlanner.Target.of(backup, until);
   }
 
   /** A script's unset variable must not restore the latest state. */
@@ -122,6 +127,10 @@ public final class RestoreRequest {
     Optional<String> store =
         backups
             .flushableStore()
+            // The running set's logs don't continue an earlier database.
+            .filter(_ ->
+                backups.ofEarlierDatabases().stream()
+                    .noneMatch(one -> one.getMetadata().getName().equals(backup)))
             .filter(_ -> RestoreChoice.needsNewestLogs(stored, backup, until, Instant.now()));
     if (store.isEmpty()) {
       return plan(backups, stored);
@@ -238,7 +247,7 @@ public final class RestoreRequest {
         new RestorePlanner.Request(
             store,
             /* manifest= */ Optional.empty(),
-            !backup.isEmpty(),
+            named,
             fields.integer("units", 1, NewSetRequest.MAX_UNITS),
             NewSetRequest.size(fields, "storageSize"),
             new CreatePlanner.Tuning(

@@ -9,6 +9,7 @@ import io.upm.api.FailoverRecordSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
+import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
@@ -101,6 +102,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                 audit
                     .changesOf(set.cluster().name(), set.project(), set.name(), MAX_PER_SOURCE)
                     .stream()
+                    .filter(change -> !isOfEarlierNamesake(change.time(), set.set()))
                     .map(change ->
                         new Entry(
                             change.time(),
@@ -216,5 +218,11 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                 "Backup " + backup.getMetadata().getName(),
                 backup.getSpec().action(),
                 status.message()));
+  }
+
+  /** The request that has created a set is a little older than the set. */
+  private static boolean isOfEarlierNamesake(Instant change, UnitSet set) {
+    return change.isBefore(
+        Instant.parse(set.getMetadata().getCreationTimestamp()).minusSeconds(30));
   }
 }
