@@ -4,6 +4,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 public final class RecoveryCodec {
   private static final String ACCIDENTS = "accidents";
+  private static final String INCOMPLETE = "incomplete";
   private static final String NOTES = "notes";
   private static final String DATABASE = "database";
   private static final String TABLES = "tables";
@@ -27,21 +29,27 @@ public final class RecoveryCodec {
   private RecoveryCodec() {}
 
   public static Map<String, String> encode(AccidentList list) {
-    return Map.of(
-        ACCIDENTS,
-        lines(
-            list.accidents(),
-            one ->
-                List.of(
-                    one.time().toString(),
-                    one.kind().name(),
-                    one.database(),
-                    one.table().schema(),
-                    one.table().name(),
-                    one.transaction(),
-                    one.target())),
-        NOTES,
-        lines(list.notes(), List::of));
+    var values =
+        new HashMap<>(
+            Map.of(
+                ACCIDENTS,
+                lines(
+                    list.accidents(),
+                    one ->
+                        List.of(
+                            one.time().toString(),
+                            one.kind().name(),
+                            one.database(),
+                            one.table().schema(),
+                            one.table().name(),
+                            one.transaction(),
+                            one.target())),
+                NOTES,
+                lines(list.notes(), List::of)));
+    if (list.incomplete()) {
+      values.put(INCOMPLETE, "true");
+    }
+    return values;
   }
 
   public static Map<String, String> encode(RecoveredData data) {
@@ -83,7 +91,8 @@ public final class RecoveryCodec {
                     new TableName(fields.get(3), fields.get(4)),
                     fields.get(5),
                     fields.get(6))),
-        items(values, NOTES, List::getFirst));
+        items(values, NOTES, List::getFirst),
+        values.containsKey(INCOMPLETE));
   }
 
   public static RecoveredData decodeRecovered(Map<String, String> values) {

@@ -202,7 +202,8 @@ public final class BackupReconciler implements Reconciler<Backup> {
     if (remaining.isPositive()) {
       return Optional.of(remaining);
     }
-    // The hub restores a deleted set from its definition, which 0.4.0 left on the call until now.
+    // The hub restores a deleted set from its definition. A Backup of 0.4.0 has it only on its
+    // call.
     String definition = call.get().getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION);
     if (definition != null
         && !backup.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_DEFINITION)) {

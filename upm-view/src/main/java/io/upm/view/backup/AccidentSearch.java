@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -189,11 +190,24 @@ public record AccidentSearch(
    *
    * @throws ViewException if several could be meant
    */
-  public Accident meant(List<Accident> matches) {
+  public Accident meant(AccidentList list) {
+    List<Accident> matches = matches(list);
     if (transaction.isPresent()) {
       return matches.getFirst();
     }
-    return table.isPresent() ? MeantAccident.ofTable(matches) : MeantAccident.ofDatabase(matches);
+    if (table.isPresent()) {
+      return MeantAccident.ofTable(matches);
+    }
+    if (list.incomplete()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "UPM can't tell where the accident began. %s The earliest entry is %s. Choose a time with --until, or a transaction with --before."
+              .formatted(
+                  String.join(" ", list.notes()),
+                  describe(
+                      matches.stream().min(Comparator.comparing(Accident::time)).orElseThrow())));
+    }
+    return MeantAccident.ofDatabase(matches);
   }
 
   private List<Accident> ofObject(String typedDatabase, List<Accident> all) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * So transactions that follow closely are one accident, unless they hit an object again, as a
  * routine job does.
  */
-public final class MeantAccident {
+final class MeantAccident {
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
   private static final int MAX_LISTED = 10;
 
@@ -28,7 +28,7 @@ public final class MeantAccident {
    * @param matches its drops and truncations, the newest first
    * @throws ViewException if it had several accidents
    */
-  public static Accident ofDatabase(List<Accident> matches) {
+  static Accident ofDatabase(List<Accident> matches) {
     List<List<Accident>> accidents = group(matches);
     if (accidents.size() > 1) {
       throw refusal(accidents);
@@ -43,7 +43,7 @@ public final class MeantAccident {
    * @throws ViewException if the database was dropped later, because the table may have had new
    *     rows
    */
-  public static Accident ofTable(List<Accident> matches) {
+  static Accident ofTable(List<Accident> matches) {
     Accident last = matches.getFirst();
     List<List<Accident>> accidents = group(matches);
     if (accidents.getLast().contains(last)) {
@@ -53,7 +53,7 @@ public final class MeantAccident {
   }
 
   /** Returns the accidents and their statements, both with the oldest first. */
-  static List<List<Accident>> group(List<Accident> statements) {
+  private static List<List<Accident>> group(List<Accident> statements) {
     var accidents = new ArrayList<List<Accident>>();
     for (Accident statement :
         statements.reversed().stream().sorted(Comparator.comparing(Accident::time)).toList()) {

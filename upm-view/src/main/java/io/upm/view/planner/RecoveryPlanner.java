@@ -146,7 +146,7 @@ public final class RecoveryPlanner {
    */
   public Planned beforeAccident(AccidentSearch search, AccidentList list) {
     List<Accident> matches = search.matches(list);
-    Accident accident = search.meant(matches);
+    Accident accident = search.meant(list);
     String typed = search.database().orElseThrow();
     String database =
         TableName.findDatabase(typed, List.of(accident.database())).stream()

@@ -424,6 +424,10 @@ public final class RestorePlanner {
     StoredSet set = source.set();
     StoredBackup base = source.choice().base();
     source.choice().warnings(set).forEach(plan::warn);
+    // A recreated manifest may have restored an old backup, although the lost set had later data.
+    plan.warnIf(
+        request.target() == Target.LATEST && !namesakes.describe().isEmpty(),
+        "It restores the last of these. " + String.join("\n", namesakes.describe()));
     plan.warnIf(
         namesakes.isOfEarlierDatabase(base),
         "Backup %s belongs to an earlier database with the name %s, not to the one that had it last."

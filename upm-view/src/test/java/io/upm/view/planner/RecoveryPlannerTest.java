@@ -113,6 +113,16 @@ class RecoveryPlannerTest {
   }
 
   @Test
+  void refusesToGuessFromAnIncompleteList() {
+    var search = new AccidentSearch(set, Optional.of("shop"), Optional.empty(), Optional.empty());
+    var list =
+        new AccidentList(List.of(DROP), List.of("There were too many."), /* incomplete= */ true);
+
+    assertThatThrownBy(() -> planner().beforeAccident(search, list))
+        .hasMessageContainingAll("too many", "transaction 750");
+  }
+
+  @Test
   void refusesToGuessForATableWhoseDatabaseWasDroppedLater() {
     Accident drop = accident("13:00", Kind.DROP_DATABASE, "", "", "730");
 

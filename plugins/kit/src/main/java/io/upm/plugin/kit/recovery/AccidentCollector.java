@@ -27,6 +27,7 @@ public final class AccidentCollector {
   private final AccidentBuffer accidents = new AccidentBuffer();
   private final Set<String> notes = new LinkedHashSet<>();
   private final long started = System.nanoTime();
+  private boolean lacksEntries;
   private UnaryOperator<String> spelling = UnaryOperator.identity();
 
   AccidentCollector(Predicate<Accident> isWanted) {
@@ -64,6 +65,12 @@ public final class AccidentCollector {
     if (notes.size() < MAX_NOTES) {
       notes.add(text.substring(0, Math.min(text.length(), MAX_NOTE_LENGTH)));
     }
+  }
+
+  /** Like {@link #note}, for entries that may be missing between the listed ones. */
+  public void noteMissingEntries(String text) {
+    lacksEntries = true;
+    note(text);
   }
 
   /** Reports that the recovery window starts before the records do. */
@@ -110,6 +117,7 @@ public final class AccidentCollector {
       }
       kept.add(one);
     }
-    return new AccidentList(kept, allNotes);
+    return new AccidentList(
+        kept, allNotes, lacksEntries || kept.size() < accidents.size() || accidents.isCut());
   }
 }

@@ -140,7 +140,7 @@ public record AccidentJournal(Place archive, ObjectStore store) {
       Instant since, BiPredicate<String, Accident> isRestorable, AccidentCollector collector) {
     for (String day : days().reversed()) {
       if (day.compareTo(dayOf(since)) >= 0 && !readDay(day, isRestorable, collector)) {
-        collector.note(
+        collector.noteMissingEntries(
             "The records of %s and earlier days were not all read, because that takes too long."
                 .formatted(day));
         return;
@@ -167,7 +167,7 @@ public record AccidentJournal(Place archive, ObjectStore store) {
             .filter(one -> isRestorable.test(position.getOrDefault(BRANCH, ""), one))
             .forEach(collector::add);
         if (position.containsKey(CUT)) {
-          collector.note(
+          collector.noteMissingEntries(
               "Some drops and truncations were not recorded, because there were too many. The last ones of each object took precedence.");
         }
       }
@@ -175,7 +175,7 @@ public record AccidentJournal(Place archive, ObjectStore store) {
     refused
         .last()
         .ifPresent(e ->
-            collector.note(
+            collector.noteMissingEntries(
                 "Drops and truncations of %s may be missing. %s".formatted(day, e.getMessage())));
     return read == pages.size();
   }

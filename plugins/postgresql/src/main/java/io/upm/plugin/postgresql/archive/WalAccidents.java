@@ -95,7 +95,7 @@ public record WalAccidents(Supplier<WalArchiver> archiver) implements ListAccide
         .filter(one -> isBetween(one, base.lsn(), Long.MAX_VALUE))
         .forEach(collector::add);
     if (!local.reachesEnd()) {
-      collector.note(
+      collector.noteMissingEntries(
           "The newest drops and truncations may be missing, because the WAL that is not archived yet was searched only in part.");
     }
     Function<String, WalArchive> archiveOf =

@@ -140,7 +140,7 @@ public final class BinlogAccidents implements ListAccidents.Logs {
         }
       } catch (IOException | SQLException e) {
         // The server may have purged it meanwhile.
-        collector.note(
+        collector.noteMissingEntries(
             "Binary log %s can't be searched: %s.".formatted(file.getKey(), e.getMessage()));
         break;
       }
