@@ -203,8 +203,9 @@ public abstract class DisasterRecovery {
     upm("delete", "orders", "--delete-volumes", "--yes").expect(0);
     List<ObjectMeta> ofEmptyDatabase = backupObjects();
     String listing = follow("upm backups");
-    assertThat(listing).contains("except between", "To restore the earlier database");
-    String hint = listing.replaceFirst("(?s).*(--backup \\S+).*", "$1");
+    assertThat(listing).contains("except between", "2 databases have had the name");
+    String hint = listing.replaceFirst("(?s).*?(--backup \\S+).*", "$1");
+    assertThat(upm("restore", "orders", "--yes").expect(1).err()).contains(hint);
     follow("upm restore orders --from");
 
     awaitOwner("SELECT sum(n) FROM t", "15");
@@ -220,9 +221,7 @@ public abstract class DisasterRecovery {
     cluster.await(
         "the empty database's backups are deleted",
         () -> backupObjects().stream().map(ObjectMeta::getUid).noneMatch(uids::contains));
-    assertThat(follow("upm backups"))
-        .containsOnlyOnce("To restore the earlier database")
-        .contains(hint);
+    assertThat(follow("upm backups")).contains("2 databases have had the name", hint);
   }
 
   private List<ObjectMeta> backupObjects() {
