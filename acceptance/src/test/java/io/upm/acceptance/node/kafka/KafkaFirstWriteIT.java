@@ -11,7 +11,7 @@ class KafkaFirstWriteIT extends FirstWrite {
     super(
         "kafka",
         new Statements(
-            "kafka-topics --create --topic notes\necho %s | kafka-console-producer --topic notes"
+            "kafka-topics --create --topic notes\nkafka-configs --describe --topic notes || exit 1\necho %s | kafka-console-producer --topic notes"
                 .formatted(VALUE),
             "kafka-console-consumer --topic notes --partition 0 --offset 0 --max-messages 1",
             "kafka-topics --describe --topic missing\ntrue",

@@ -12,6 +12,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Set;
 import javax.management.Attribute;
 import javax.management.JMException;
@@ -76,6 +77,11 @@ public final class KafkaLauncher {
       Set<ObjectName> all = beans.queryNames(new ObjectName(name + ",*"), null);
       long sum = 0;
       for (ObjectName one : all) {
+        // Kafka logs a stack trace for each attribute that an MBean lacks.
+        if (Arrays.stream(beans.getMBeanInfo(one).getAttributes())
+            .noneMatch(known -> known.getName().equals(attribute[0]))) {
+          continue;
+        }
         for (Attribute found : beans.getAttributes(one, attribute).asList()) {
           sum += found.getValue() instanceof Number number ? number.longValue() : 0;
         }
