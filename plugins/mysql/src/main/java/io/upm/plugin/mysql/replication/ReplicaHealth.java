@@ -55,8 +55,7 @@ record ReplicaHealth(
   private static final long REFETCH_SECONDS = 5;
 
   private static final int ACCESS_DENIED = 1045;
-  private static final String REBUILD =
-      "rebuild it: delete its data volume, or restore a copy of the source into it";
+  private static final String REBUILD = "re-clone it with upm rebuild";
 
   static ReplicaHealth of(
       MysqlSituation situation, ReachableServer source, ReachableServer replica) {
