@@ -1,7 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.engine.SavedSlots;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.SavedSlots;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.PreloadedLibrary;
 import io.upm.plugin.postgresql.config.SettingsFile;

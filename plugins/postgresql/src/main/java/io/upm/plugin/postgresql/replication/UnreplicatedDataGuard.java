@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.Participant;
-import io.upm.plugin.postgresql.engine.SavedSlots;
+import io.upm.plugin.postgresql.archive.SavedSlots;
 import io.upm.plugin.postgresql.engine.UnloggedRowsWatch;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.records.catalog.OmittedRows;

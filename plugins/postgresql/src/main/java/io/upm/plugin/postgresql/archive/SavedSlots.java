@@ -1,4 +1,4 @@
-package io.upm.plugin.postgresql.engine;
+package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.FileWork;
 import java.io.IOException;
@@ -68,12 +68,12 @@ public record SavedSlots(int count, List<String> logical) {
     }
   }
 
-  static boolean allowsLogical(Map<String, String> settings) {
+  public static boolean allowsLogical(Map<String, String> settings) {
     return "logical".equals(settings.get("wal_level"));
   }
 
   /** Returns the values that must override the configured ones for the server to start. */
-  Map<String, String> requiredOverrides(Map<String, String> configured) {
+  public Map<String, String> requiredOverrides(Map<String, String> configured) {
     var overrides = new TreeMap<String, String>();
     if (!logical.isEmpty() && !allowsLogical(configured)) {
       overrides.put("wal_level", "logical");
