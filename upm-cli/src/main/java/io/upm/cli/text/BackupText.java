@@ -2,7 +2,7 @@ package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
 import io.upm.view.SizeText;
-import io.upm.view.catalog.Namesakes;
+import io.upm.view.backup.Namesakes;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;

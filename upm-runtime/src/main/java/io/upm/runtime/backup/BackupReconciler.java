@@ -466,6 +466,11 @@ public final class BackupReconciler implements Reconciler<Backup> {
               Names.ANNOTATION_DEFINITION,
               SetDefinition.read(client, set)
                   .withVolumesCreated(volumesCreated(backup))
+                  .withAccessParameters(
+                      engines
+                          .find(set.getSpec().type())
+                          .map(Engine::accessParameters)
+                          .orElse(Set.of()))
                   .storedForm());
       call.setMetadata(call.getMetadata().edit().addToAnnotations(annotation).build());
       // The Backup has it too, so that a list of them tells the namesakes apart.

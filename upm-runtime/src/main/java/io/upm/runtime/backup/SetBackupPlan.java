@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -206,7 +207,8 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
   /**
    * Returns the value of {@link Names#ANNOTATION_BACKUP_TARGET}. It changes whenever the existing
    * backups no longer lead to the set's current data: in a recreated set, in another bucket, after
-   * a major upgrade or a promotion, and when log archiving starts.
+   * a major upgrade or a promotion, and when log archiving starts. It also changes with the limits
+   * on who may connect, because the copy of a lost set gets those that its backup records.
    */
   private String target(UnitSet set, BackupStoreSpec store) {
     String series =
@@ -215,15 +217,24 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
             .flatMap(engine.descriptor()::seriesOf)
             .map(EngineSeries::name)
             .orElse("");
-    return CanonicalJson.hash(
+    var inputs =
+        new ArrayList<Object>(
             List.of(
                 set.getMetadata().getUid() + (role.epoch() == 0 ? "" : " " + role.epoch()),
                 store.destination(),
                 Objects.requireNonNullElse(store.endpoint(), ""),
                 series,
                 action() + continuousProfile().map(_ -> " " + SetBackupSpec.CONTINUOUS).orElse(""),
-                backup.archivesLogs()))
-        .substring(0, TARGET_DIGITS);
+                backup.archivesLogs()));
+    Optional.ofNullable(spec.networkPolicy()).ifPresent(inputs::add);
+    Set<String> limitsLogins = engine.accessParameters();
+    new TreeMap<>(spec.parameters())
+        .forEach((name, value) -> {
+          if (limitsLogins.contains(name)) {
+            inputs.add(name + "=" + value.asText());
+          }
+        });
+    return CanonicalJson.hash(inputs).substring(0, TARGET_DIGITS);
   }
 
   /**

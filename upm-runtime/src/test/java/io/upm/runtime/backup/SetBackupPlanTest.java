@@ -202,6 +202,20 @@ class SetBackupPlanTest {
   }
 
   @Test
+  void anotherLimitOnWhoMayConnectIsANewTarget() {
+    Function<String, Optional<String>> targetWith =
+        fields ->
+            FirstBackup.target(
+                schedules(set("backup: {store: s3}, " + fields), STORE, List.of(), true)
+                    .getFirst());
+    Optional<String> open = targetWith.apply("parameters: {}");
+
+    assertThat(targetWith.apply("parameters: {buffer: 64M}")).isEqualTo(open);
+    assertThat(targetWith.apply("parameters: {checks: true}")).isNotEqualTo(open);
+    assertThat(targetWith.apply("networkPolicy: {}")).isNotEqualTo(open);
+  }
+
+  @Test
   void schedulesOfLongNamesAreShortEnoughAndDistinct() {
     String name = "a".repeat(49);
 

@@ -54,6 +54,9 @@ public record SetDefinition(JsonNode tree) {
   /** The names in {@code status.defaults.safety}. A set of 0.4.0 or earlier had none. */
   private static final String SAFETY = "safety";
 
+  /** The names of the set's parameters that limit logins. */
+  private static final String LIMITS_LOGINS = "limitsLogins";
+
   private static final String ADOPTED = "adopted";
 
   /** The kinds in the set's {@link Names#ANNOTATION_OMIT}. */
@@ -180,6 +183,16 @@ public record SetDefinition(JsonNode tree) {
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns a copy that knows which of its parameters limit logins. */
+  public SetDefinition withAccessParameters(Set<String> names) {
+    ObjectNode copy = tree.deepCopy();
+    names.stream()
+        .filter(tree.at("/spec/parameters")::has)
+        .sorted()
+        .forEach(name -> copy.withArrayProperty(LIMITS_LOGINS).add(name));
+    return new SetDefinition(copy);
   }
 
   /** Returns a copy that tells retained volumes from new ones. */
@@ -311,6 +324,11 @@ public record SetDefinition(JsonNode tree) {
         .withObjectProperty("spec")
         .remove(SpecFields.POLICIES)
         .setAll(policies.retain(SpecFields.POLICIES));
+    JsonNode laterParameters = later.tree.at("/spec/parameters");
+    later.names(LIMITS_LOGINS).stream()
+        .filter(laterParameters::has)
+        .forEach(
+            name -> merged.withObject("/spec/parameters").set(name, laterParameters.get(name)));
     later.safetyDefaults().forEach(merged.putArray(SAFETY)::add);
     later.names(ADOPTED).forEach(merged.putArray(ADOPTED)::add);
     later.omittedKinds().forEach(merged.putArray(OMITTED_KINDS)::add);

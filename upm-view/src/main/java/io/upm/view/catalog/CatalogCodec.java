@@ -199,7 +199,7 @@ public final class CatalogCodec {
     return logsUntil(file.position()).or(() -> Optional.of(file.time()).filter(_ -> keptUp));
   }
 
-  static DataOrigin originOf(StoredBackup backup) {
+  public static DataOrigin originOf(StoredBackup backup) {
     String text = backup.position().getOrDefault(BackupDescriptor.DEFINITION, "{}");
     JsonNode definition = parse(text.getBytes(StandardCharsets.UTF_8));
     return new DataOrigin(

@@ -48,7 +48,7 @@ public record DataOrigin(
         .max(Comparator.naturalOrder());
   }
 
-  boolean isSetNewerThan(StoredBackup backup) {
+  public boolean isSetNewerThan(StoredBackup backup) {
     return setCreated.filter(backup.time()::isBefore).isPresent();
   }
 
@@ -56,7 +56,7 @@ public record DataOrigin(
    * Whether the set has the volumes that a backup was taken from. If their age is unknown, they
    * count as old as the set.
    */
-  boolean hasVolumesOf(StoredBackup backup) {
+  public boolean hasVolumesOf(StoredBackup backup) {
     return volumesCreated
         .or(() -> setCreated)
         .filter(one -> !one.isAfter(backup.time()))

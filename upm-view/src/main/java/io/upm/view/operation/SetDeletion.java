@@ -93,7 +93,14 @@ public record SetDeletion(
     if (losesVolumes || claims.isEmpty()) {
       snapshot
           .recoveryWindow()
-          .ifPresent(window -> kept.add("What is in the bucket. " + window.describe()));
+          .ifPresent(window -> {
+            kept.add("What is in the bucket. " + window.describe());
+            if (window.until() == null) {
+              deleted.add(
+                  "The commits of the last minute or so, which are not in the bucket yet. To keep them, first run: upm run %s flush-log-archive -n %s"
+                      .formatted(name, set.getMetadata().getNamespace()));
+            }
+          });
     }
     SecretSpec secret = spec.secret();
     if (secret != null) {

@@ -12,12 +12,12 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.view.ViewException;
+import io.upm.view.backup.Namesakes;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.SpecFields;
 import io.upm.view.catalog.DataOrigin;
-import io.upm.view.catalog.Namesakes;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.plan.Risk;
@@ -104,19 +104,22 @@ public final class RestorePlanner {
     this.request = request;
     this.engine = engine;
     NamespaceReader cluster = target.cluster();
-    Optional<UnitSet> live =
+    Optional<UnitSet> withName =
         source
             .original()
             .filter(set ->
                 source.set().namespace().equals(cluster.namespace())
                     && !set.getMetadata().getName().equals(target.name()));
-    namesakes = Namesakes.of(source.set(), live.map(set -> originOf(set, cluster)));
+    namesakes = Namesakes.of(source.set(), withName.map(set -> originOf(set, cluster)));
     if (request.target() == Target.LATEST) {
       namesakes.requireUnambiguous(source.choice().base(), /* target= */ Optional.empty());
     } else if (request.target() == Target.TIME) {
       namesakes.requireUnambiguous(
           source.choice().base(), RestoreChoice.parseTime(source.choice().until()));
     }
+    // A later set of that name says nothing about who may reach these data.
+    Optional<UnitSet> live =
+        withName.filter(_ -> !namesakes.isOfEarlierDatabase(source.choice().base()));
     stored = live.isPresent() ? Optional.empty() : source.storedDefinition(cluster);
     definition =
         stored.or(() ->

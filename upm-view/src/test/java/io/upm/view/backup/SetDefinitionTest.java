@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.DatabaseUser;
 import io.upm.api.UnitSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +86,25 @@ class SetDefinitionTest {
       })
   void omitsAclRulesWithAPassword(String rules) {
     assertThat(withRules(rules).tree().toString()).doesNotContain("hidden");
+  }
+
+  @Test
+  void anEarlierBackupGetsTheLaterLimitsOfLoginsAndNoOtherParameter() {
+    UnitSet set =
+        Serialization.unmarshal(
+            "metadata: {name: db}\nspec: {type: acme, parameters: {cache: 2G, networks: none}}",
+            UnitSet.class);
+    SetDefinition later = SetDefinition.of(set, List.of()).withAccessParameters(Set.of("networks"));
+
+    var parameters =
+        SetDefinition.parse(STORED)
+            .orElseThrow()
+            .withPoliciesOf(later)
+            .specFor("copy")
+            .path("parameters");
+
+    assertThat(parameters.path("networks").asText()).isEqualTo("none");
+    assertThat(parameters.path("cache").asText()).isEqualTo("1G");
   }
 
   private static SetDefinition withRules(String rules) {

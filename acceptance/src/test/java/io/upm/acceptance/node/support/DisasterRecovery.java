@@ -200,7 +200,15 @@ public abstract class DisasterRecovery {
     List.of("store.yaml", "orders.yaml").forEach(this::apply);
     awaitFirstBackup();
 
-    upm("delete", "orders", "--delete-volumes", "--yes").expect(0);
+    assertThat(
+            upm("restore", "copy", "--from", "orders", "--backup", backupAfterTarget, "--dry-run")
+                .expect(0)
+                .err())
+        .as("the empty set is not the original")
+        .contains("an earlier database", "declared users are those of the backup");
+
+    assertThat(upm("delete", "orders", "--delete-volumes", "--yes").expect(0).out())
+        .contains("flush-log-archive");
     List<ObjectMeta> ofEmptyDatabase = backupObjects();
     String listing = follow("upm backups");
     assertThat(listing).contains("except between", "2 databases have had the name");

@@ -1,4 +1,4 @@
-package io.upm.view.catalog;
+package io.upm.view.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Unit;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.catalog.DataOrigin;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

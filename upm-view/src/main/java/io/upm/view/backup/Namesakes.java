@@ -1,7 +1,11 @@
-package io.upm.view.catalog;
+package io.upm.view.backup;
 
 import io.upm.view.SizeText;
 import io.upm.view.ViewException;
+import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.DataOrigin;
+import io.upm.view.catalog.StoredBackup;
+import io.upm.view.catalog.StoredSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
