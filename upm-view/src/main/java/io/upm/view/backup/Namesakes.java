@@ -41,11 +41,12 @@ public record Namesakes(StoredSet set, List<Namesake> databases) {
         return "The running one, %s, has no backup yet.".formatted(origin);
       }
       StoredBackup last = bases.getLast();
-      return "%s%s, last backup at %s with %s: --backup %s --until latest"
+      return "%s%s, last backup at %s (%s, %s): --backup %s --until latest"
           .formatted(
               origin.substring(0, 1).toUpperCase(Locale.ROOT),
               origin.substring(1),
               last.time().truncatedTo(ChronoUnit.SECONDS),
+              last.action(),
               SizeText.format(last.bytes()),
               last.id());
     }

@@ -95,11 +95,9 @@ public record SetDeletion(
           .recoveryWindow()
           .ifPresent(window -> {
             kept.add("What is in the bucket. " + window.describe());
-            if (window.until() == null) {
-              deleted.add(
-                  "The commits of the last minute or so, which are not in the bucket yet. To keep them, first run: upm run %s flush-log-archive -n %s"
-                      .formatted(name, set.getMetadata().getNamespace()));
-            }
+            deleted.add(
+                "The commits that are not in the bucket yet, usually those of the last minute. To keep them, first run: upm run %s flush-log-archive -n %s"
+                    .formatted(name, set.getMetadata().getNamespace()));
           });
     }
     SecretSpec secret = spec.secret();

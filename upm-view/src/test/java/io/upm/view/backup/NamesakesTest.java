@@ -65,8 +65,8 @@ class NamesakesTest {
         .hasMessage(
             """
             2 databases have had the name shop/orders:
-              Created at 2027-01-05T01:00:00Z, last backup at 2027-01-05T02:00:00Z with 2.0 KiB: --backup at-2 --until latest
-              Created at 2027-01-05T04:00:00Z, last backup at 2027-01-05T06:00:00Z with 6.0 KiB: --backup at-6 --until latest
+              Created at 2027-01-05T01:00:00Z, last backup at 2027-01-05T02:00:00Z (backup, 2.0 KiB): --backup at-2 --until latest
+              Created at 2027-01-05T04:00:00Z, last backup at 2027-01-05T06:00:00Z (backup, 6.0 KiB): --backup at-6 --until latest
             Choose one of them by its backup, or by a time at which it existed.\
             """);
   }

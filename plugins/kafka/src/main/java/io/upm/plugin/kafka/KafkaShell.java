@@ -44,12 +44,6 @@ final class KafkaShell {
         %s --bootstrap-server "$KAFKA_BROKER" %s "$HOME/client.properties" "$@"
       """;
 
-  /** The class has moved during the 4.x releases, and a jar lists its entries as text. */
-  private static final String CONFIG_COMMAND =
-      """
-      "$(grep -q tools/ConfigCommand.class "${KAFKA_HOME:-/opt/kafka}"/libs/kafka-tools-*.jar && echo org.apache.kafka.tools || echo kafka.admin).ConfigCommand"\
-      """;
-
   /** Logs go to standard error, so that they don't mix with consumed records. */
   private static final Map<String, String> LOG_FILES =
       Map.of(
@@ -125,7 +119,10 @@ final class KafkaShell {
             TOOLS_PACKAGE + "consumer.group.ConsumerGroupCommand",
             COMMAND_CONFIG),
         new Tool("kafka-get-offsets", TOOLS_PACKAGE + "GetOffsetShell", COMMAND_CONFIG),
-        new Tool("kafka-configs", CONFIG_COMMAND, COMMAND_CONFIG),
+        new Tool(
+            "kafka-configs",
+            (instance.version().atLeast("4.4") ? TOOLS_PACKAGE : "kafka.admin.") + "ConfigCommand",
+            COMMAND_CONFIG),
         new Tool(
             "kafka-acls", (moved ? TOOLS_PACKAGE : "kafka.admin.") + "AclCommand", COMMAND_CONFIG),
         new Tool("kafka-metadata-quorum", TOOLS_PACKAGE + "MetadataQuorumCommand", COMMAND_CONFIG));
