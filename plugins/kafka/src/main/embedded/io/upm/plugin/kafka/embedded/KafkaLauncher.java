@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import javax.management.Attribute;
 import javax.management.JMException;
@@ -66,23 +67,17 @@ public final class KafkaLauncher {
   private static String value(String path) throws JMException {
     String[] parts = path.split("/", -1);
     String name = parts[0] + ":type=" + parts[1] + (parts[2].isEmpty() ? "" : ",name=" + parts[2]);
-    String[] attribute = {parts[3]};
     MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
     try {
       if (beans.isRegistered(new ObjectName(name))) {
-        for (Attribute found : beans.getAttributes(new ObjectName(name), attribute).asList()) {
+        for (Attribute found : read(beans, new ObjectName(name), parts[3])) {
           return String.valueOf(found.getValue());
         }
       }
       Set<ObjectName> all = beans.queryNames(new ObjectName(name + ",*"), null);
       long sum = 0;
       for (ObjectName one : all) {
-        // Kafka logs a stack trace for each attribute that an MBean lacks.
-        if (Arrays.stream(beans.getMBeanInfo(one).getAttributes())
-            .noneMatch(known -> known.getName().equals(attribute[0]))) {
-          continue;
-        }
-        for (Attribute found : beans.getAttributes(one, attribute).asList()) {
+        for (Attribute found : read(beans, one, parts[3])) {
           sum += found.getValue() instanceof Number number ? number.longValue() : 0;
         }
       }
@@ -90,6 +85,15 @@ public final class KafkaLauncher {
     } catch (JMException | RuntimeException notYetOrGone) {
       return "";
     }
+  }
+
+  /** Kafka logs a stack trace if it is asked for an attribute that the MBean lacks. */
+  private static List<Attribute> read(MBeanServer beans, ObjectName bean, String attribute)
+      throws JMException {
+    boolean present =
+        Arrays.stream(beans.getMBeanInfo(bean).getAttributes())
+            .anyMatch(known -> known.getName().equals(attribute));
+    return present ? beans.getAttributes(bean, new String[] {attribute}).asList() : List.of();
   }
 
   /**
