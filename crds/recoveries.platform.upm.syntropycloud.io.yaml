@@ -58,6 +58,15 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
+              schemas:
+                description: "Schemas to recover with their tables, views, sequences, functions and types."
+                items:
+                  type: string
+                maxItems: 1000
+                type: array
+              skipMissing:
+                description: "Skips the tables and schemas that didn't exist at the target, and names them in the result."
+                type: boolean
               source:
                 description: "Instead of backup: the location of one in the set's BackupStore."
                 maxLength: 1024
@@ -73,6 +82,12 @@ spec:
                 maxLength: 512
                 minLength: 1
                 type: string
+              tables:
+                description: "Instead of table: the names of several."
+                items:
+                  type: string
+                maxItems: 1000
+                type: array
               unitSet:
                 description: UnitSet in the same namespace that gets the data. It needs spec.backup.
                 maxLength: 63

@@ -6,6 +6,9 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What to recover, and as of when. {@code upm recover} chooses the backup and the target. */
@@ -29,6 +32,18 @@ public record RecoverySpec(
         @JsonPropertyDescription(
             "Name of the table, optionally with its schema. By default the whole database is recovered.")
         @Nullable String table,
+    @Size(max = MAX_NAMES)
+        @JsonPropertyDescription("Instead of table: the names of several.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> tables,
+    @Size(max = MAX_NAMES)
+        @JsonPropertyDescription(
+            "Schemas to recover with their tables, views, sequences, functions and types.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> schemas,
+    @JsonPropertyDescription(
+            "Skips the tables and schemas that didn't exist at the target, and names them in the result.")
+        @Nullable Boolean skipMissing,
     @Required
         @Size(min = 1, max = 256)
         @JsonPropertyDescription(
@@ -53,8 +68,33 @@ public record RecoverySpec(
         @JsonPropertyDescription("Engine version of the backup. Defaults to the set's version.")
         @Nullable String version) {
 
+  public static final int MAX_NAMES = 1000;
+
+  private static final int MAX_SHOWN_NAMES = 5;
+
+  public RecoverySpec {
+    tables = Lists.copy(tables);
+    schemas = Lists.copy(schemas);
+  }
+
+  /** Returns the names in both fields for tables. */
+  public List<String> allTables() {
+    return Stream.concat(Stream.ofNullable(table), tables.stream()).toList();
+  }
+
   /** Names what is recovered, for the middle of a message. */
   public String subject() {
-    return (table == null ? "" : "table %s of ".formatted(table)) + "database " + database;
+    String parts =
+        Stream.of(describe("schema", schemas), describe("table", allTables()))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" and "));
+    return (parts.isEmpty() ? "" : parts + " of ") + "database " + database;
+  }
+
+  private static String describe(String kind, List<String> names) {
+    if (names.size() > MAX_SHOWN_NAMES) {
+      return "%d %ss".formatted(names.size(), kind);
+    }
+    return names.isEmpty() ? "" : kind + (names.size() > 1 ? "s " : " ") + String.join(", ", names);
   }
 }

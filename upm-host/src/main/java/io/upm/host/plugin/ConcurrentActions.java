@@ -12,6 +12,7 @@ public final class ConcurrentActions {
   public static boolean includes(String action) {
     return EngineActivity.SESSION_ACTIONS.contains(action)
         || RecoveryActions.onlyReads(action)
+        || action.equals(RecoveryActions.CREATE_RESTORE_POINT)
         || UpgradeActions.CHECK.equals(action);
   }
 }

@@ -3,31 +3,106 @@ package io.upm.records.recovery;
 import java.time.Instant;
 
 /**
- * A committed drop or truncation of one object. A statement with several tables has one for each.
+ * What a committed transaction has destroyed of one object. A statement with several tables has one
+ * for each. A named restore point is listed in the same form.
  *
  * @param time when it was committed
- * @param database empty if its name is unknown
- * @param table {@link TableName#NONE} for a database, and if the table's name is unknown
+ * @param database empty if its name is unknown, and for a restore point
+ * @param table {@link TableName#NONE} for a database or a restore point, and if the table's name is
+ *     unknown; for a schema, it has only that
  * @param transaction the transaction's id, as the engine shows it
  * @param target the restore's parameter {@code until} that stops just before the accident
+ * @param detail the name of the column, the partitions or the restore point; otherwise empty
+ * @param rows the rows that were updated or deleted, or an estimate of those that were dropped; 0
+ *     if that is unknown
  */
 public record Accident(
-    Instant time, Kind kind, String database, TableName table, String transaction, String target) {
+    Instant time,
+    Kind kind,
+    String database,
+    TableName table,
+    String transaction,
+    String target,
+    String detail,
+    long rows) {
+
+  /** Updating or deleting fewer rows is no accident, even if the table has no others. */
+  public static final int MIN_CHANGED_ROWS = 10;
 
   /** The kind of statement. */
   public enum Kind {
     DROP_TABLE,
     TRUNCATE,
-    DROP_DATABASE;
+    DROP_DATABASE,
+    DROP_SCHEMA,
+    DROP_COLUMN,
+    DROP_PARTITION,
+    /** Of at least half of a table's rows. */
+    UPDATE,
+    /** Of at least half of a table's rows. */
+    DELETE,
+    RESTORE_POINT;
 
     /** Returns its first words in SQL. */
     public String statement() {
       return name().replace('_', ' ');
     }
+
+    /** Whether its object is a table. */
+    public boolean hitsTable() {
+      return this != DROP_DATABASE && this != DROP_SCHEMA && this != RESTORE_POINT;
+    }
+
+    /** Whether it changes rows one by one, as applications also do all the time. */
+    public boolean changesRows() {
+      return this == UPDATE || this == DELETE;
+    }
+  }
+
+  /** Creates one without a detail and a row count. */
+  public Accident(
+      Instant time,
+      Kind kind,
+      String database,
+      TableName table,
+      String transaction,
+      String target) {
+    this(time, kind, database, table, transaction, target, /* detail= */ "", /* rows= */ 0);
+  }
+
+  /** Creates a restore point, which belongs to the whole server. */
+  public static Accident restorePoint(
+      Instant time, String name, String transaction, String target) {
+    return new Accident(
+        time,
+        Kind.RESTORE_POINT,
+        /* database= */ "",
+        TableName.NONE,
+        transaction,
+        target,
+        name,
+        /* rows= */ 0);
   }
 
   /** Whether the archive has the object's name. */
   public boolean hasName() {
-    return !database.isEmpty() && (kind == Kind.DROP_DATABASE || !table.equals(TableName.NONE));
+    return kind == Kind.RESTORE_POINT
+        || (!database.isEmpty() && (kind == Kind.DROP_DATABASE || !table.equals(TableName.NONE)));
+  }
+
+  /** Whether a user's text names its transaction, or the restore point that it is. */
+  public boolean isNamedBy(String typed) {
+    return typed.replaceAll("[\\s'\"]", "").equalsIgnoreCase(transaction)
+        || (kind == Kind.RESTORE_POINT && typed.strip().equalsIgnoreCase(detail));
+  }
+
+  /** Returns the name of its object within the database. It is not meant for SQL. */
+  public String objectName() {
+    return switch (kind) {
+      case DROP_DATABASE -> database;
+      case DROP_SCHEMA -> table.schema();
+      case RESTORE_POINT -> detail;
+      default -> detail.isEmpty() ? table.toString() : "%s (%s)".formatted(table, detail);
+    };
   }
 }

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The drops and truncations that a plugin has found.
+ * The accidents and restore points that a plugin has found.
  *
  * @param accidents sorted with the newest first
  * @param notes complete sentences about what the list may lack, such as the logs of an older

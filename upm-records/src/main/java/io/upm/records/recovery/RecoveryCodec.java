@@ -43,7 +43,9 @@ public final class RecoveryCodec {
                             one.table().schema(),
                             one.table().name(),
                             one.transaction(),
-                            one.target())),
+                            one.target(),
+                            one.detail(),
+                            Long.toString(one.rows()))),
                 NOTES,
                 lines(list.notes(), List::of)));
     if (list.incomplete()) {
@@ -69,6 +71,15 @@ public final class RecoveryCodec {
         DUMP, line(List.of(dump.location(), dump.digest(), Long.toString(dump.diskBytes()))));
   }
 
+  /** Encodes names. That of a schema has no table. */
+  public static String encodeNames(List<TableName> names) {
+    return lines(names, one -> List.of(one.schema(), one.name()));
+  }
+
+  public static List<TableName> decodeNames(Map<String, String> values, String key) {
+    return items(values, key, fields -> new TableName(fields.get(0), fields.get(1)));
+  }
+
   /** Returns the result of a step that has changed nothing, and that a retry would not help. */
   public static Map<String, String> encodeRefusal(String message) {
     return Map.of(REFUSAL, message);
@@ -90,7 +101,10 @@ public final class RecoveryCodec {
                     fields.get(2),
                     new TableName(fields.get(3), fields.get(4)),
                     fields.get(5),
-                    fields.get(6))),
+                    fields.get(6),
+                    // The journals of 0.4.0 end here.
+                    fields.size() > 7 ? fields.get(7) : "",
+                    fields.size() > 8 ? Long.parseLong(fields.get(8)) : 0)),
         items(values, NOTES, List::getFirst),
         values.containsKey(INCOMPLETE));
   }

@@ -35,7 +35,7 @@ public record TableName(String schema, String name) {
         .orElse(List.of());
   }
 
-  /** Returns the databases that a text may mean, by the same rules. */
+  /** Returns the databases or schemas that a text may mean, by the same rules. */
   public static List<String> findDatabase(String typed, Collection<String> databases) {
     return databases.contains(typed)
         ? List.of(typed)

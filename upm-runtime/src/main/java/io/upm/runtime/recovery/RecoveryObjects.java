@@ -85,6 +85,9 @@ record RecoveryObjects(Recovery recovery) {
             .put("id", id())
             .put("database", spec.database());
     Optional.ofNullable(spec.table()).ifPresent(table -> parameters.put("table", table));
+    spec.tables().forEach(table -> parameters.withArrayProperty("tables").add(table));
+    spec.schemas().forEach(schema -> parameters.withArrayProperty("schemas").add(schema));
+    Optional.ofNullable(spec.skipMissing()).ifPresent(skip -> parameters.put("skipMissing", skip));
     Optional.ofNullable(recovery.getStatus().dump())
         .ifPresent(dump ->
             parameters

@@ -1,7 +1,7 @@
 package io.upm.spi.action;
 
 /**
- * The actions with which an engine lets users recover one table or database into a running set. An
+ * The actions with which an engine lets users recover tables or a database into a running set. An
  * engine offers all of them, or none. The kit's {@code RecoverySteps} implements them, and {@code
  * upm-records} has the codec of their results.
  *
@@ -10,13 +10,13 @@ package io.upm.spi.action;
  * primary, so each must be idempotent.
  */
 public final class RecoveryActions {
-  /** Lists the drops and truncations in the archived logs. It may run beside any other action. */
+  /** Lists the accidents in the archived logs. It may run beside any other action. */
   public static final String LIST_ACCIDENTS = "list-accidents";
 
   /** Checks a unit's disk space, and changes nothing. It may run beside any other action. */
   public static final String CHECK = "recovery-check";
 
-  /** Dumps the table or database from the temporary server to the object store. */
+  /** Dumps the data from the temporary server to the object store. */
   public static final String EXPORT = "recovery-export";
 
   /** Loads that dump into the primary, and overwrites nothing. */
@@ -24,6 +24,19 @@ public final class RecoveryActions {
 
   /** Deletes the dump, and what an unfinished load has left in the primary. */
   public static final String DISCARD = "recovery-discard";
+
+  /**
+   * Writes a restore point into the primary's log, which {@link #LIST_ACCIDENTS} then lists. Its
+   * parameter is {@code name}. It may run beside any other action.
+   */
+  public static final String CREATE_RESTORE_POINT = "create-restore-point";
+
+  /** The pattern of a restore point's name, which can't be mistaken for a transaction's id. */
+  public static final String RESTORE_POINT_NAME = "[a-zA-Z][-a-zA-Z0-9_.]{0,39}";
+
+  /** That pattern in words. */
+  public static final String RESTORE_POINT_NAME_RULE =
+      "up to 40 letters, digits, hyphens, underscores and dots, starting with a letter";
 
   /**
    * The instance's setting that is {@code true} in the temporary set of a recovery or a test

@@ -53,7 +53,18 @@ class RecoveryPlannerTest {
     assertThat(specOf(plan))
         .isEqualTo(
             new RecoverySpec(
-                "orders", "shop", "public.items", "before:750", "s3", "noon", null, null, "1.2"));
+                "orders",
+                "shop",
+                "public.items",
+                List.of(),
+                List.of(),
+                null,
+                "before:750",
+                "s3",
+                "noon",
+                null,
+                null,
+                "1.2"));
     assertThat(plan.warnings()).singleElement().asString().contains("TRUNCATE", "--before 700");
   }
 

@@ -74,6 +74,6 @@ public final class AccidentBuffer {
   }
 
   private static List<?> objectOf(Accident accident) {
-    return List.of(accident.kind(), accident.database(), accident.table());
+    return List.of(accident.kind(), accident.database(), accident.table(), accident.detail());
   }
 }

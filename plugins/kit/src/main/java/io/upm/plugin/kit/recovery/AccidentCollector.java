@@ -50,7 +50,9 @@ public final class AccidentCollector {
             spelling.apply(found.database()),
             table,
             found.transaction(),
-            found.target());
+            found.target(),
+            found.detail(),
+            found.rows());
     if (!accident.hasName()) {
       note(
           "The logs don't have the names of some objects, which may also be indexes. To recover such a table, give its name and a time just before the entry.");
@@ -76,7 +78,7 @@ public final class AccidentCollector {
   /** Reports that the recovery window starts before the records do. */
   public void noteUnrecordedBefore(Instant time) {
     note(
-        "Drops and truncations before %s may be missing, because some earlier logs were archived without a record of them, as by UPM 0.3.0. To recover from one, choose a time with --until."
+        "Accidents before %s may be missing, because some earlier logs were archived without a record of them, as by UPM 0.3.0. To recover from one, choose a time with --until."
             .formatted(time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1)));
   }
 

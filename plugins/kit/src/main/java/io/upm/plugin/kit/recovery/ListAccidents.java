@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The action that lists the drops and truncations of a set's recovery window. */
+/** The action that lists the accidents of a set's recovery window. */
 public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Parameters> {
   /** An engine's archived and local logs. */
   public interface Logs {
@@ -45,15 +45,19 @@ public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Para
       @JsonPropertyDescription(BackupParameters.COMPRESSION) @Nullable String compression,
       @JsonPropertyDescription(WantedEncoding.DESCRIPTION) @Nullable String encryption,
       @JsonPropertyDescription("Lists only this database.") @Nullable String database,
-      @JsonPropertyDescription("Lists only this table, and dropped databases.")
-          @Nullable String table,
-      @JsonPropertyDescription("Lists only this transaction.") @Nullable String transaction) {
+      @JsonPropertyDescription("Lists no other table than this.") @Nullable String table,
+      @JsonPropertyDescription("Lists only this transaction or restore point.")
+          @Nullable String transaction) {
 
     private boolean selects(Accident one) {
-      return allows(
-              database, typed -> !TableName.findDatabase(typed, List.of(one.database())).isEmpty())
-          && allows(transaction, typed -> typed.strip().equalsIgnoreCase(one.transaction()))
-          && (one.kind() == Accident.Kind.DROP_DATABASE
+      boolean isOfDatabase =
+          one.kind() == Accident.Kind.RESTORE_POINT
+              || allows(
+                  database,
+                  typed -> !TableName.findDatabase(typed, List.of(one.database())).isEmpty());
+      return isOfDatabase
+          && allows(transaction, one::isNamedBy)
+          && (!one.kind().hitsTable()
               || allows(
                   table,
                   typed -> !TableName.find(typed, one.database(), List.of(one.table())).isEmpty()));
@@ -76,7 +80,7 @@ public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Para
 
   @Override
   public String description() {
-    return "Used by upm recover: lists the drops and truncations in the recovery window.";
+    return "Used by upm recover: lists the accidents in the recovery window.";
   }
 
   @Override
@@ -93,7 +97,6 @@ public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Para
         Place.ofSet("destination", parameters.destination(), context.instance().identity(), store);
     var collector = new AccidentCollector(parameters::selects);
     logs.search(new SetHistories(store, context).read(set), store, collector, context);
-    return new ActionResult(
-        "The drops and truncations are listed.", RecoveryCodec.encode(collector.result()));
+    return new ActionResult("The accidents are listed.", RecoveryCodec.encode(collector.result()));
   }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an engine contributes to the recovery of one table or database.
+ * What an engine contributes to the recovery of tables, schemas or a database.
  *
  * <p>A {@link io.upm.spi.PluginException} of kind USER or an {@link SQLException} ends the recovery
  * with its message, unless {@link #writableRunId} shows that the server was interrupted. Any other
@@ -26,9 +26,19 @@ public interface RecoveryEngine {
    * What is recovered, with the exact names that the temporary server has.
    *
    * @param id up to 16 hexadecimal digits that identify the recovery
-   * @param table empty for the whole database
+   * @param schemas those that are recovered with all their objects
+   * @param tables includes those of the schemas
    */
-  record Subject(String id, String database, Optional<TableName> table) {}
+  record Subject(String id, String database, List<String> schemas, List<TableName> tables) {
+    /** Whether the whole database is recovered. */
+    public boolean isDatabase() {
+      return schemas.isEmpty() && tables.isEmpty();
+    }
+
+    public Optional<TableName> table() {
+      return tables.stream().findFirst();
+    }
+  }
 
   /**
    * The result of an export.
@@ -50,6 +60,11 @@ public interface RecoveryEngine {
   /** Returns the databases that can be recovered. */
   List<String> databases(ActionContext context) throws SQLException;
 
+  /** Returns the schemas within a database; none if the engine has no such level. */
+  default List<String> schemas(String database, ActionContext context) throws SQLException {
+    return List.of();
+  }
+
   /** Returns the tables of a database that can be recovered. */
   List<TableName> tables(String database, ActionContext context) throws SQLException;
 
@@ -61,7 +76,7 @@ public interface RecoveryEngine {
 
   /**
    * Loads the dump into the primary. It overwrites nothing, and clients never see a partial table.
-   * If the name is taken, the copy gets another one.
+   * Each table whose name is free gets it, and the copies of the others get another one.
    *
    * <p>It is repeated after a crash, also on a new primary. If an earlier attempt has made the data
    * visible, it finishes that attempt and returns its result, without a second copy.
@@ -75,6 +90,16 @@ public interface RecoveryEngine {
    * @param database as the user named it; it need not exist
    */
   void discard(String id, String database, ActionContext context) throws SQLException;
+
+  /**
+   * Writes a restore point into the primary's log, where the engine's search for accidents finds
+   * it. It returns when the replicas that a commit waits for have it too.
+   *
+   * @param name matches {@link io.upm.spi.action.RecoveryActions#RESTORE_POINT_NAME}
+   */
+  default void createRestorePoint(String name, ActionContext context) throws SQLException {
+    throw io.upm.spi.PluginException.user("This engine has no restore points.");
+  }
 
   /** Returns the server's message, without secrets. */
   String describe(SQLException failure);

@@ -8,6 +8,7 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.spi.action.ActionContext;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of all steps of a recovery. The first five come from the BackupStore. */
@@ -31,6 +32,10 @@ public record RecoveryParameters(
     @JsonPropertyDescription("Name of the database.") @NotNull String database,
     @JsonPropertyDescription("Name of the table. The default is the whole database.")
         @Nullable String table,
+    @JsonPropertyDescription("Names of further tables.") @Nullable List<String> tables,
+    @JsonPropertyDescription("Names of schemas.") @Nullable List<String> schemas,
+    @JsonPropertyDescription("Skips the tables and schemas that didn't exist at that time.")
+        @Nullable Boolean skipMissing,
     @JsonPropertyDescription("Location of the dump, as the export reported it.")
         @Nullable String source,
     @JsonPropertyDescription("Digest of the dump, as the export reported it.")

@@ -3,11 +3,9 @@ package io.upm.plugin.kit.recovery;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
 import io.upm.records.recovery.ExportedDump;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -23,9 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /**
  * The actions that check, export, load and discard a recovery, on top of a {@link RecoveryEngine}.
@@ -34,11 +30,6 @@ import java.util.stream.Collectors;
  * can't succeed returns its refusal as a result.
  */
 public final class RecoverySteps {
-  private static final String DATABASE = "recovery.database";
-  private static final String SCHEMA = "recovery.schema";
-  private static final String TABLE = "recovery.table";
-  private static final int MAX_LISTED_NAMES = 20;
-
   private final EngineDescriptor descriptor;
   private final RecoveryEngine engine;
   private final InstantSource clock;
@@ -61,7 +52,7 @@ public final class RecoverySteps {
         new Step(
             RecoveryActions.EXPORT,
             Engine.RUNNING,
-            "dumps a table or a database from the temporary server.",
+            "dumps the data from the temporary server.",
             (parameters, context) -> onWritableServer(() -> export(parameters, context), context)),
         new Step(
             RecoveryActions.LOAD,
@@ -72,7 +63,8 @@ public final class RecoverySteps {
             RecoveryActions.DISCARD,
             Engine.RUNNING,
             "deletes the dump and the staging objects.",
-            this::discard));
+            this::discard),
+        new CreateRestorePoint(engine));
   }
 
   private record Step(
@@ -125,7 +117,7 @@ public final class RecoverySteps {
       throw PluginException.user(
           "This action may change its server, so it runs only in the temporary set of a Recovery.");
     }
-    Subject subject = findSubject(parameters, context);
+    FoundSubject found = FoundSubject.find(parameters, engine, context);
     try (NewBackup dump =
         NewBackup.temporary(
             descriptor,
@@ -134,12 +126,9 @@ public final class RecoverySteps {
             parameters.forBackup(),
             clock,
             context)) {
-      RecoveryEngine.Export export = engine.export(subject, dump, context);
+      RecoveryEngine.Export export = engine.export(found.subject(), dump, context);
       var position = new HashMap<>(export.position());
-      position.put(DATABASE, subject.database());
-      subject
-          .table()
-          .ifPresent(table -> position.putAll(Map.of(SCHEMA, table.schema(), TABLE, table.name())));
+      position.putAll(found.asPosition());
       dump.publish(position);
       String digest = DumpDigest.of(position, dump.objects());
       return new ActionResult(
@@ -147,47 +136,6 @@ public final class RecoverySteps {
           RecoveryCodec.encode(
               new ExportedDump(dump.place().toString(), digest, export.diskBytes())));
     }
-  }
-
-  private Subject findSubject(RecoveryParameters parameters, ActionContext context)
-      throws SQLException {
-    List<String> databases = engine.databases(context);
-    String database =
-        requireOne(
-            "Database " + parameters.database(),
-            TableName.findDatabase(parameters.database(), databases),
-            databases);
-    String typed = parameters.table();
-    if (typed == null) {
-      return new Subject(parameters.id(), database, Optional.empty());
-    }
-    List<TableName> tables = engine.tables(database, context);
-    TableName table =
-        requireOne(
-            "Table %s of database %s".formatted(typed, database),
-            TableName.find(typed, database, tables),
-            tables);
-    return new Subject(parameters.id(), database, Optional.of(table));
-  }
-
-  private static <T> T requireOne(String subject, List<T> found, List<T> existing) {
-    if (found.size() == 1) {
-      return found.getFirst();
-    }
-    throw PluginException.user(
-        found.isEmpty()
-            ? "%s didn't exist at that time. Choose another time%s."
-                .formatted(subject, existing.isEmpty() ? "" : ", or one of: " + list(existing))
-            : "%s is ambiguous. Choose one of: %s.".formatted(subject, list(found)));
-  }
-
-  private static String list(List<?> names) {
-    int more = names.size() - MAX_LISTED_NAMES;
-    return names.stream()
-        .map(Object::toString)
-        .sorted()
-        .limit(MAX_LISTED_NAMES)
-        .collect(Collectors.joining(", ", "", more > 0 ? " and %d more".formatted(more) : ""));
   }
 
   private ActionResult load(RecoveryParameters parameters, ActionContext context)
@@ -201,13 +149,8 @@ public final class RecoverySteps {
           "The dump %s was changed after its export. Check who can write to the bucket."
               .formatted(dump.place()));
     }
-    var subject =
-        new Subject(
-            parameters.id(),
-            position.getOrDefault(DATABASE, ""),
-            Optional.ofNullable(position.get(TABLE))
-                .map(name -> new TableName(position.getOrDefault(SCHEMA, ""), name)));
-    RecoveredData data = engine.load(subject, dump, context);
+    FoundSubject found = FoundSubject.fromPosition(parameters.id(), position);
+    RecoveredData data = found.withNotes(engine.load(found.subject(), dump, context));
     return new ActionResult("The data are loaded.", RecoveryCodec.encode(data));
   }
 

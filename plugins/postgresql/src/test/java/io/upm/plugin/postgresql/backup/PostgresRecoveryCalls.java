@@ -86,6 +86,9 @@ final class PostgresRecoveryCalls {
             id,
             database,
             table,
+            null,
+            null,
+            null,
             dump.location(),
             dump.digest(),
             dump.diskBytes());
