@@ -58,6 +58,9 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
+              inspect:
+                description: "Waits in the phase Inspecting after the restore, so that you can query the temporary set. Then a later spec.until moves it forward, and false loads the data."
+                type: boolean
               schemas:
                 description: "Schemas to recover with their tables, views, sequences, functions and types."
                 items:
@@ -111,8 +114,8 @@ spec:
             - until
             type: object
             x-kubernetes-validations:
-            - message: "spec can't be changed: create another Recovery"
-              rule: self == oldSelf
+            - message: "only spec.until and spec.inspect can be changed: create another Recovery"
+              rule: self.unitSet == oldSelf.unitSet && self.database == oldSelf.database && self.store == oldSelf.store && has(self.table) == has(oldSelf.table) && (!has(self.table) || self.table == oldSelf.table) && has(self.tables) == has(oldSelf.tables) && (!has(self.tables) || self.tables == oldSelf.tables) && has(self.schemas) == has(oldSelf.schemas) && (!has(self.schemas) || self.schemas == oldSelf.schemas) && has(self.skipMissing) == has(oldSelf.skipMissing) && (!has(self.skipMissing) || self.skipMissing == oldSelf.skipMissing) && has(self.backup) == has(oldSelf.backup) && (!has(self.backup) || self.backup == oldSelf.backup) && has(self.source) == has(oldSelf.source) && (!has(self.source) || self.source == oldSelf.source) && has(self.history) == has(oldSelf.history) && (!has(self.history) || self.history == oldSelf.history) && has(self.version) == has(oldSelf.version) && (!has(self.version) || self.version == oldSelf.version)
             - message: set exactly one of spec.backup and spec.source
               rule: has(self.backup) != has(self.source)
           status:
@@ -157,19 +160,37 @@ spec:
               failure:
                 description: Why the recovery has failed.
                 type: string
+              inspection:
+                description: "What the temporary set shows, with spec.inspect."
+                properties:
+                  expires:
+                    description: "When the Recovery ends without a load, unless its spec changes."
+                    type: string
+                  observedGeneration:
+                    description: Generation of the spec that was last applied or refused.
+                    type: integer
+                  refusal:
+                    description: Why that generation was refused.
+                    type: string
+                  until:
+                    description: Target up to which the logs are replayed.
+                    type: string
+                type: object
               message:
                 description: "The current step, or the outcome once the recovery has ended."
                 type: string
               phase:
-                description: "Pending, Checking, Archiving, Restoring, Exporting, Loading, CleaningUp, and then Succeeded or Failed."
+                description: "Pending, Checking, Archiving, Restoring, Exporting, Loading, CleaningUp, and then Succeeded or Failed. With spec.inspect, Inspecting and Replaying come before Exporting."
                 enum:
                 - Archiving
                 - Checking
                 - CleaningUp
                 - Exporting
                 - Failed
+                - Inspecting
                 - Loading
                 - Pending
+                - Replaying
                 - Restoring
                 - Succeeded
                 type: string
@@ -218,6 +239,8 @@ spec:
         x-kubernetes-validations:
         - message: spec is required
           rule: has(self.spec)
+        - message: spec.until and spec.inspect can be changed only in the phase Inspecting
+          rule: has(oldSelf.status) && oldSelf.status.phase == 'Inspecting' || self.spec.until == oldSelf.spec.until && (has(self.spec.inspect) && self.spec.inspect) == (has(oldSelf.spec.inspect) && oldSelf.spec.inspect)
         required:
         - spec
     served: true

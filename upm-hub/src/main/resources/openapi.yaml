@@ -3894,7 +3894,7 @@ components:
         created: {type: string, format: date-time}
         phase:
           type: string
-          enum: [Pending, Checking, Archiving, Restoring, Exporting, Loading, CleaningUp, Succeeded, Failed]
+          enum: [Pending, Checking, Archiving, Restoring, Inspecting, Replaying, Exporting, Loading, CleaningUp, Succeeded, Failed]
         deleting: {type: boolean}
         message: {type: string}
         problem: {type: string, description: Why it has failed.}

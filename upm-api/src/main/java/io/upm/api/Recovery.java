@@ -23,6 +23,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(name = "MESSAGE", jsonPath = ".status.message", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required")
+@ValidationRule(
+    value =
+        "has(oldSelf.status) && oldSelf.status.phase == 'Inspecting' || self.spec.until == oldSelf.spec.until"
+            + " && (has(self.spec.inspect) && self.spec.inspect) == (has(oldSelf.spec.inspect) && oldSelf.spec.inspect)",
+    message = "spec.until and spec.inspect can be changed only in the phase Inspecting")
 public final class Recovery extends UpmResource<RecoverySpec, RecoveryStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
@@ -30,5 +35,14 @@ public final class Recovery extends UpmResource<RecoverySpec, RecoveryStatus>
   /** Whether it has succeeded or failed, and its temporary objects are gone. */
   public boolean ended() {
     return getStatus() != null && getStatus().phase().isTerminal();
+  }
+
+  /** Whether its temporary set is ready for queries, and no change of its spec is pending. */
+  public boolean awaitsUser() {
+    RecoveryStatus status = getStatus();
+    return status != null
+        && status.phase() == RecoveryStatus.Phase.INSPECTING
+        && status.inspection() != null
+        && status.inspection().observedGeneration() == getMetadata().getGeneration();
   }
 }

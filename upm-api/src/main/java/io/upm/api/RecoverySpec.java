@@ -14,8 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** What to recover, and as of when. {@code upm recover} chooses the backup and the target. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-    value = "self == oldSelf",
-    message = "spec can't be changed: create another Recovery")
+    value =
+        "self.unitSet == oldSelf.unitSet && self.database == oldSelf.database && self.store == oldSelf.store"
+            + " && has(self.table) == has(oldSelf.table) && (!has(self.table) || self.table == oldSelf.table)"
+            + " && has(self.tables) == has(oldSelf.tables) && (!has(self.tables) || self.tables == oldSelf.tables)"
+            + " && has(self.schemas) == has(oldSelf.schemas) && (!has(self.schemas) || self.schemas == oldSelf.schemas)"
+            + " && has(self.skipMissing) == has(oldSelf.skipMissing) && (!has(self.skipMissing) || self.skipMissing == oldSelf.skipMissing)"
+            + " && has(self.backup) == has(oldSelf.backup) && (!has(self.backup) || self.backup == oldSelf.backup)"
+            + " && has(self.source) == has(oldSelf.source) && (!has(self.source) || self.source == oldSelf.source)"
+            + " && has(self.history) == has(oldSelf.history) && (!has(self.history) || self.history == oldSelf.history)"
+            + " && has(self.version) == has(oldSelf.version) && (!has(self.version) || self.version == oldSelf.version)",
+    message = "only spec.until and spec.inspect can be changed: create another Recovery")
 @ValidationRule(
     value = "has(self.backup) != has(self.source)",
     message = "set exactly one of spec.backup and spec.source")
@@ -66,7 +75,11 @@ public record RecoverySpec(
         @Nullable String history,
     @Size(min = 1, max = 63)
         @JsonPropertyDescription("Engine version of the backup. Defaults to the set's version.")
-        @Nullable String version) {
+        @Nullable String version,
+    @JsonPropertyDescription(
+            "Waits in the phase Inspecting after the restore, so that you can query the temporary set."
+                + " Then a later spec.until moves it forward, and false loads the data.")
+        @Nullable Boolean inspect) {
 
   public static final int MAX_NAMES = 1000;
 
@@ -75,6 +88,29 @@ public record RecoverySpec(
   public RecoverySpec {
     tables = Lists.copy(tables);
     schemas = Lists.copy(schemas);
+  }
+
+  /** Returns the same recovery, which waits for its user after the restore. */
+  public RecoverySpec withInspect() {
+    return new RecoverySpec(
+        unitSet,
+        database,
+        table,
+        tables,
+        schemas,
+        skipMissing,
+        until,
+        store,
+        backup,
+        source,
+        history,
+        version,
+        /* inspect= */ true);
+  }
+
+  /** Whether the user has yet to release the load. */
+  public boolean holdsLoad() {
+    return Boolean.TRUE.equals(inspect);
   }
 
   /** Returns the names in both fields for tables. */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record RecoveryStatus(
     @Required
         @JsonPropertyDescription(
-            "Pending, Checking, Archiving, Restoring, Exporting, Loading, CleaningUp, and then Succeeded or Failed.")
+            "Pending, Checking, Archiving, Restoring, Exporting, Loading, CleaningUp, and then Succeeded or Failed."
+                + " With spec.inspect, Inspecting and Replaying come before Exporting.")
         Phase phase,
     @Required @JsonPropertyDescription("When this phase began.") String since,
     @Required
@@ -23,6 +24,8 @@ public record RecoveryStatus(
     @JsonPropertyDescription(
             "UnitSet that the backup is restored into. It is deleted after the export.")
         @Nullable String temporarySet,
+    @JsonPropertyDescription("What the temporary set shows, with spec.inspect.")
+        @Nullable InspectionStatus inspection,
     @JsonPropertyDescription("The exported dump. It is deleted after the load.")
         @Nullable DumpStatus dump,
     @JsonPropertyDescription("What was recovered. The data can be used as soon as this is present.")
@@ -45,6 +48,10 @@ public record RecoveryStatus(
     ARCHIVING,
     @JsonProperty("Restoring")
     RESTORING,
+    @JsonProperty("Inspecting")
+    INSPECTING,
+    @JsonProperty("Replaying")
+    REPLAYING,
     @JsonProperty("Exporting")
     EXPORTING,
     @JsonProperty("Loading")
@@ -60,6 +67,16 @@ public record RecoveryStatus(
       return this == SUCCEEDED || this == FAILED;
     }
   }
+
+  /** The state of a temporary set that the user can query. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record InspectionStatus(
+      @JsonPropertyDescription("Target up to which the logs are replayed.") String until,
+      @JsonPropertyDescription("When the Recovery ends without a load, unless its spec changes.")
+          String expires,
+      @JsonPropertyDescription("Generation of the spec that was last applied or refused.")
+          long observedGeneration,
+      @JsonPropertyDescription("Why that generation was refused.") @Nullable String refusal) {}
 
   /** The dump in the object store. */
   public record DumpStatus(
@@ -103,40 +120,64 @@ public record RecoveryStatus(
         null,
         null,
         null,
+        null,
         List.of());
   }
 
   public RecoveryStatus withPhase(Phase next, Instant now) {
     return new RecoveryStatus(
-        next, Conditions.time(now), message, temporarySet, dump, recovered, failure, conditions);
+        next,
+        Conditions.time(now),
+        message,
+        temporarySet,
+        inspection,
+        dump,
+        recovered,
+        failure,
+        conditions);
   }
 
   public RecoveryStatus withMessage(String text) {
     return new RecoveryStatus(
-        phase, since, text, temporarySet, dump, recovered, failure, conditions);
+        phase, since, text, temporarySet, inspection, dump, recovered, failure, conditions);
   }
 
   public RecoveryStatus withTemporarySet(String name) {
-    return new RecoveryStatus(phase, since, message, name, dump, recovered, failure, conditions);
+    return new RecoveryStatus(
+        phase, since, message, name, inspection, dump, recovered, failure, conditions);
+  }
+
+  public RecoveryStatus withInspection(InspectionStatus shown) {
+    return new RecoveryStatus(
+        phase, since, message, temporarySet, shown, dump, recovered, failure, conditions);
   }
 
   public RecoveryStatus withDump(DumpStatus exported) {
     return new RecoveryStatus(
-        phase, since, message, temporarySet, exported, recovered, failure, conditions);
+        phase, since, message, temporarySet, inspection, exported, recovered, failure, conditions);
   }
 
   /** Also clears a failure: the load may finish after it was cancelled. */
   public RecoveryStatus withRecovered(RecoveredStatus data) {
     return new RecoveryStatus(
-        phase, since, message, temporarySet, dump, data, /* failure= */ null, conditions);
+        phase,
+        since,
+        message,
+        temporarySet,
+        inspection,
+        dump,
+        data,
+        /* failure= */ null,
+        conditions);
   }
 
   public RecoveryStatus withFailure(String cause) {
     return new RecoveryStatus(
-        phase, since, message, temporarySet, dump, recovered, cause, conditions);
+        phase, since, message, temporarySet, inspection, dump, recovered, cause, conditions);
   }
 
   public RecoveryStatus withConditions(List<Condition> all) {
-    return new RecoveryStatus(phase, since, message, temporarySet, dump, recovered, failure, all);
+    return new RecoveryStatus(
+        phase, since, message, temporarySet, inspection, dump, recovered, failure, all);
   }
 }

@@ -126,7 +126,7 @@ final class DecideRecovery {
       case RESTORING -> restore(set);
       case EXPORTING -> export(set);
       case LOADING -> load(set);
-      case CLEANING_UP, SUCCEEDED, FAILED -> status;
+      case INSPECTING, REPLAYING, CLEANING_UP, SUCCEEDED, FAILED -> status;
     };
   }
 

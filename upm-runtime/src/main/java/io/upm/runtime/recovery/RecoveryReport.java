@@ -30,6 +30,8 @@ record RecoveryReport(Recovery recovery, Instant now) {
           case CHECKING -> "Step 1 of 6, checking the disk space";
           case ARCHIVING -> "Step 2 of 6, archiving the newest logs";
           case RESTORING -> "Step 3 of 6, restoring into a temporary set";
+          case INSPECTING -> "The load is queued";
+          case REPLAYING -> "Step 3 of 6, updating the temporary set";
           case EXPORTING -> "Step 4 of 6, exporting the data";
           case LOADING -> "Step 5 of 6, loading the data into " + recovery.getSpec().unitSet();
           case CLEANING_UP, SUCCEEDED, FAILED -> "Step 6 of 6, cleaning up";

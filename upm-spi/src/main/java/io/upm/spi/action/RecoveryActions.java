@@ -16,6 +16,13 @@ public final class RecoveryActions {
   /** Checks a unit's disk space, and changes nothing. It may run beside any other action. */
   public static final String CHECK = "recovery-check";
 
+  /**
+   * Brings an {@linkplain #INSPECTED_SERVER inspected server} to a later target or the same one,
+   * and discards what its users have changed. It has the parameters of the engine's restore action.
+   * A refusal leaves the server's data as they were.
+   */
+  public static final String REPLAY = "recovery-replay";
+
   /** Dumps the data from the temporary server to the object store. */
   public static final String EXPORT = "recovery-export";
 
@@ -43,6 +50,12 @@ public final class RecoveryActions {
    * restore. Such a server must run no scheduled events, jobs or subscriptions.
    */
   public static final String TEMPORARY_SERVER = "UPM_TEMPORARY_SERVER";
+
+  /**
+   * The instance's setting that is {@code true} in a temporary set that a user queries before the
+   * load. Its restore must keep what {@link #REPLAY} needs, and let only UPM's accounts log in.
+   */
+  public static final String INSPECTED_SERVER = "UPM_INSPECTED_SERVER";
 
   private RecoveryActions() {}
 

@@ -280,7 +280,8 @@ public final class RecoveryPlanner {
         backups.fromBucket() ? null : base.id(),
         backups.fromBucket() ? base.location() : null,
         backups.stored().folderIfInherited(base).orElse(null),
-        version.isEmpty() ? null : version);
+        version.isEmpty() ? null : version,
+        /* inspect= */ null);
   }
 
   private Planned plan(RecoverySpec spec, RestoreChoice choice, String moment) {

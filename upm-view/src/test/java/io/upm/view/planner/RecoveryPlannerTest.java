@@ -64,7 +64,8 @@ class RecoveryPlannerTest {
                 "noon",
                 null,
                 null,
-                "1.2"));
+                "1.2",
+                null));
     assertThat(plan.warnings()).singleElement().asString().contains("TRUNCATE", "--before 700");
   }
 
