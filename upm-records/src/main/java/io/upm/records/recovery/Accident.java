@@ -1,6 +1,7 @@
 package io.upm.records.recovery;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
  * What a committed transaction has destroyed of one object. A statement with several tables has one
@@ -82,6 +83,16 @@ public record Accident(
         target,
         name,
         /* rows= */ 0);
+  }
+
+  /** Two scans of one log may differ in their counts, but not in the rest. */
+  public Accident withoutRows() {
+    return new Accident(time, kind, database, table, transaction, target, detail, /* rows= */ 0);
+  }
+
+  /** Returns a key that is equal for the same statement on the same object. */
+  public List<Object> statementKey() {
+    return List.of(kind, database, table, detail);
   }
 
   /** Whether the archive has the object's name. */

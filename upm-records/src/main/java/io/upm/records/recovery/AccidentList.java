@@ -1,7 +1,10 @@
 package io.upm.records.recovery;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The accidents and restore points that a plugin has found.
@@ -20,7 +23,14 @@ public record AccidentList(List<Accident> accidents, List<String> notes, boolean
   public AccidentList {
     accidents =
         accidents.stream()
-            .distinct()
+            .collect(
+                Collectors.toMap(
+                    Accident::withoutRows,
+                    one -> one,
+                    BinaryOperator.maxBy(Comparator.comparingLong(Accident::rows)),
+                    LinkedHashMap::new))
+            .values()
+            .stream()
             .sorted(Comparator.comparing(Accident::time).reversed())
             .toList();
     notes = List.copyOf(notes);

@@ -2,11 +2,13 @@ package io.upm.plugin.kit.recovery;
 
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.AccidentList;
+import io.upm.records.recovery.TableName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,11 +17,15 @@ import java.util.stream.Stream;
 /**
  * Keeps the most useful of any number of accidents in bounded memory. The last accident of each
  * object comes before any earlier one, and a transaction with many objects gets only a share of
- * each rank. So neither a frequent job nor a large schema hides another table. Not thread-safe.
+ * each rank. So neither a frequent job nor a large schema hides another table. Applications change
+ * most rows of a small table all the time, so it keeps only the first and the last of those
+ * changes, and doesn't count that as a cut. Not thread-safe.
  */
 public final class AccidentBuffer {
   private static final int CAPACITY = 4000;
   private static final int TRANSACTION_SHARE = 20;
+  private static final int FIRST_ROW_CHANGES = 5;
+  private static final int MAX_ROW_CHANGES = 20;
 
   /** Recoveries, imports and loads of dumps drop objects with these names. */
   private static final Pattern STAGING =
@@ -28,22 +34,55 @@ public final class AccidentBuffer {
               + RecoveryEngine.STAGING_PREFIX
               + "|upm_import_|upm_load_).*|upm_restore_in_progress");
 
-  private final Set<Accident> accidents = new LinkedHashSet<>();
+  /** The keys have no counts. */
+  private final Map<Accident, Accident> accidents = new LinkedHashMap<>();
+
+  private final Map<List<?>, List<Accident>> rowChanges = new HashMap<>();
   private boolean isCut;
 
   /** Adds an accident, unless its object is one of UPM's own. */
   public void add(Accident accident) {
     if (Stream.of(accident.database(), accident.table().schema(), accident.table().name())
         .noneMatch(STAGING.asMatchPredicate())) {
-      accidents.add(accident);
+      Accident key = accident.withoutRows();
+      if (accidents.putIfAbsent(key, accident) == null && key.kind().changesRows()) {
+        thinOut(key);
+      }
     }
     if (accidents.size() > CAPACITY) {
       cutTo(CAPACITY / 2);
     }
   }
 
+  private void thinOut(Accident added) {
+    List<Accident> same = rowChanges.computeIfAbsent(added.statementKey(), _ -> new ArrayList<>());
+    same.add(added);
+    if (same.size() > MAX_ROW_CHANGES) {
+      same.sort(Comparator.comparing(Accident::time));
+      accidents.remove(same.remove(FIRST_ROW_CHANGES));
+    }
+  }
+
+  /** Returns the tables of whose updates or deletions it may have left some out. */
+  List<TableName> oftenChanged() {
+    return rowChanges.values().stream()
+        .filter(same -> same.size() == MAX_ROW_CHANGES)
+        .map(same -> same.getFirst().table())
+        .distinct()
+        .toList();
+  }
+
   void cutTo(int size) {
-    isCut |= accidents.retainAll(ranked().stream().limit(size).collect(Collectors.toSet()));
+    isCut |=
+        accidents
+            .keySet()
+            .retainAll(
+                ranked().stream()
+                    .limit(size)
+                    .map(Accident::withoutRows)
+                    .collect(Collectors.toSet()));
+    rowChanges.values().forEach(same -> same.retainAll(accidents.keySet()));
+    rowChanges.values().removeIf(List::isEmpty);
   }
 
   boolean isCut() {
@@ -55,7 +94,7 @@ public final class AccidentBuffer {
   }
 
   long countObjects() {
-    return accidents.stream().map(AccidentBuffer::objectOf).distinct().count();
+    return accidents.keySet().stream().map(Accident::statementKey).distinct().count();
   }
 
   /** Returns the accidents with the most useful first. */
@@ -63,17 +102,13 @@ public final class AccidentBuffer {
     var ofObject = new HashMap<List<?>, Integer>();
     var ofTransaction = new HashMap<String, Integer>();
     var byRank = new TreeMap<Integer, List<Accident>>();
-    for (Accident one : new AccidentList(List.copyOf(accidents), List.of()).accidents()) {
+    for (Accident one : new AccidentList(List.copyOf(accidents.values()), List.of()).accidents()) {
       int rank =
           Math.max(
-              ofObject.merge(objectOf(one), 1, Integer::sum),
+              ofObject.merge(one.statementKey(), 1, Integer::sum),
               Math.ceilDiv(ofTransaction.merge(one.target(), 1, Integer::sum), TRANSACTION_SHARE));
       byRank.computeIfAbsent(rank, _ -> new ArrayList<>()).add(one);
     }
     return byRank.values().stream().flatMap(List::stream).toList();
-  }
-
-  private static List<?> objectOf(Accident accident) {
-    return List.of(accident.kind(), accident.database(), accident.table(), accident.detail());
   }
 }

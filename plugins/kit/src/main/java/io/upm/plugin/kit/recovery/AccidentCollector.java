@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Collects the result of {@link ListAccidents}, which must fit into a status. Not thread-safe. */
 public final class AccidentCollector {
@@ -97,6 +98,16 @@ public final class AccidentCollector {
   }
 
   AccidentList result() {
+    List<TableName> oftenChanged = accidents.oftenChanged();
+    if (!oftenChanged.isEmpty()) {
+      note(
+          "Only the first and the last updates and deletions are listed for tables that have them often. For another one, choose a time with --until. These tables are: %s."
+              .formatted(
+                  oftenChanged.stream()
+                      .map(TableName::toString)
+                      .sorted()
+                      .collect(Collectors.joining(", "))));
+    }
     var kept = new ArrayList<Accident>();
     var allNotes = new ArrayList<>(notes);
     int bytes = 0;

@@ -168,7 +168,7 @@ public record AccidentJournal(Place archive, ObjectStore store) {
             .forEach(collector::add);
         if (position.containsKey(CUT)) {
           collector.noteMissingEntries(
-              "Some drops and truncations were not recorded, because there were too many. The last ones of each object took precedence.");
+              "Some accidents were not recorded, because there were too many. The last ones of each object took precedence.");
         }
       }
     }
@@ -176,7 +176,7 @@ public record AccidentJournal(Place archive, ObjectStore store) {
         .last()
         .ifPresent(e ->
             collector.noteMissingEntries(
-                "Drops and truncations of %s may be missing. %s".formatted(day, e.getMessage())));
+                "Accidents of %s may be missing. %s".formatted(day, e.getMessage())));
     return read == pages.size();
   }
 

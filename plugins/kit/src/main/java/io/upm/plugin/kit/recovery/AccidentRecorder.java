@@ -66,7 +66,7 @@ public final class AccidentRecorder {
         stored = scanned;
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("A log is archived without a record of its drops and truncations: {}", e.toString());
+      LOG.warn("A log is archived without a record of its accidents: {}", e.toString());
     }
     return stored.map(AccidentCoverage::asPosition).orElse(Map.of());
   }

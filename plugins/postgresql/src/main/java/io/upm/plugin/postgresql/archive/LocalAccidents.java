@@ -98,8 +98,7 @@ final class LocalAccidents {
       return Optional.of(
           new AccidentRecorder.Log(start, end, accidents::forEach, archive::newestManifest));
     } catch (IOException | RuntimeException | LinkageError e) {
-      LOG.warn(
-          "WAL file {} can't be searched for drops and truncations: {}", segment, e.toString());
+      LOG.warn("WAL file {} can't be searched for accidents: {}", segment, e.toString());
       return Optional.empty();
     }
   }

@@ -42,8 +42,7 @@ public record WalAccidents(Supplier<WalArchiver> archiver) implements ListAccide
   public void search(
       SetHistory history, ObjectStore store, AccidentCollector collector, ActionContext context) {
     if (!ArchiveSettings.of(context.instance()).isEnabled()) {
-      collector.note(
-          "This set doesn't archive its WAL, so its drops and truncations are not recorded.");
+      collector.note("This set doesn't archive its WAL, so its accidents are not recorded.");
       return;
     }
     String generation = ArchiveGeneration.of(PostgresLayout.of(context.instance()).data());
@@ -71,8 +70,7 @@ public record WalAccidents(Supplier<WalArchiver> archiver) implements ListAccide
   private static boolean isOfGeneration(
       BasePoint base, String generation, AccidentCollector collector) {
     if (!base.generation().equals(generation)) {
-      collector.note(
-          "Drops and truncations before the last restore or major upgrade are not listed.");
+      collector.note("Accidents before the last restore or major upgrade are not listed.");
     }
     return base.generation().equals(generation);
   }
@@ -96,7 +94,7 @@ public record WalAccidents(Supplier<WalArchiver> archiver) implements ListAccide
         .forEach(collector::add);
     if (!local.reachesEnd()) {
       collector.noteMissingEntries(
-          "The newest drops and truncations may be missing, because the WAL that is not archived yet was searched only in part.");
+          "The newest accidents may be missing, because the WAL that is not archived yet was searched only in part.");
     }
     Function<String, WalArchive> archiveOf =
         folder -> new WalArchive(SetHistories.placeOf(folder), base.generation(), store);
@@ -138,7 +136,7 @@ public record WalAccidents(Supplier<WalArchiver> archiver) implements ListAccide
         PostgresSession.openLocal(context.instance(), context.accounts(), SQL_TIMEOUT)) {
       if (session.inRecovery()) {
         throw PluginException.user(
-            "%s is a standby. List the drops and truncations on the primary."
+            "%s is a standby. List the accidents on the primary."
                 .formatted(context.instance().identity().unit()));
       }
       return new WalEnd(

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,7 @@ final class CatalogFiles {
   /** A catalog's file has its OID as its number, until VACUUM FULL rewrites it. */
   enum Kind {
     CLASS(1259),
+    ATTRIBUTE(1249),
     NAMESPACE(2615),
     DATABASE(1262);
 
@@ -96,25 +98,29 @@ final class CatalogFiles {
     if (byDatabase.get(database) instanceof Map<Integer, Kind> known) {
       return known;
     }
-    Kind mapped = database == SHARED ? Kind.DATABASE : Kind.CLASS;
-    var files = new HashMap<>(Map.of(mapped.oid, mapped, Kind.NAMESPACE.oid, Kind.NAMESPACE));
+    List<Kind> mapped =
+        database == SHARED ? List.of(Kind.DATABASE) : List.of(Kind.CLASS, Kind.ATTRIBUTE);
+    var files = new HashMap<>(Map.of(Kind.NAMESPACE.oid, Kind.NAMESPACE));
+    mapped.forEach(kind -> files.put(kind.oid, kind));
     byDatabase.put(database, files);
     // A magic number and a count precede the pairs of OID and file number (relmapper.c).
     ByteBuffer map = read(directoryOf(database).resolve(MAP), 0);
     for (int at = Long.BYTES; at + Long.BYTES <= map.limit(); at += Long.BYTES) {
-      if (map.getInt(at) == mapped.oid && at <= map.getInt(Integer.BYTES) * Long.BYTES) {
-        files.put(map.getInt(at + Integer.BYTES), mapped);
+      for (Kind kind : mapped) {
+        if (map.getInt(at) == kind.oid && at <= map.getInt(Integer.BYTES) * Long.BYTES) {
+          files.put(map.getInt(at + Integer.BYTES), kind);
+        }
       }
     }
     if (readPage(WalBlocks.fileOf(database, Kind.NAMESPACE.oid), 0).isEmpty()) {
-      readRows(database, Kind.CLASS, Set.of(Kind.NAMESPACE.oid))
+      readRows(database, Kind.CLASS, row -> row.oid() == Kind.NAMESPACE.oid)
           .forEach(row -> files.put(row.fileNumber(), Kind.NAMESPACE));
     }
     return files;
   }
 
-  /** Returns all row versions with these OIDs that the server has written to a catalog's files. */
-  List<CatalogRow> readRows(int database, Kind kind, Set<Integer> oids) {
+  /** Returns the matching row versions that the server has written to a catalog's files. */
+  List<CatalogRow> readRows(int database, Kind kind, Predicate<CatalogRow> isWanted) {
     var rows = new ArrayList<CatalogRow>();
     filesOf(database)
         .forEach((number, itsKind) -> {
@@ -122,18 +128,23 @@ final class CatalogFiles {
           for (int block = 0;
               itsKind == kind && readPage(file, block).orElse(null) instanceof ByteBuffer page;
               block++) {
-            CatalogRow.allOf(page).values().stream()
-                .filter(row -> oids.contains(row.oid()))
-                .forEach(rows::add);
+            CatalogRow.allOf(page).values().stream().filter(isWanted).forEach(rows::add);
           }
         });
     return rows;
   }
 
+  /** Counts up to 1 GiB. It is 0 for a file that is gone, or is in another tablespace. */
+  long countPages(long file) {
+    return pathOf(file).toFile().length() / PageImage.PAGE_BYTES;
+  }
+
+  private Path pathOf(long file) {
+    return directoryOf(WalBlocks.databaseOf(file)).resolve(Integer.toUnsignedString((int) file));
+  }
+
   Optional<ByteBuffer> readPage(long file, int block) {
-    Path path =
-        directoryOf(WalBlocks.databaseOf(file)).resolve(Integer.toUnsignedString((int) file));
-    return Optional.of(read(path, Integer.toUnsignedLong(block) * PageImage.PAGE_BYTES))
+    return Optional.of(read(pathOf(file), Integer.toUnsignedLong(block) * PageImage.PAGE_BYTES))
         .filter(page -> page.limit() == PageImage.PAGE_BYTES);
   }
 

@@ -14,16 +14,23 @@ import java.util.SequencedMap;
  * needed. The records are described in heapam_xlog.h.
  */
 final class CatalogReplay {
+  static final int RM_HEAP2 = 9;
   static final int RM_HEAP = 10;
 
   /** They take about 4 MB. Other rows are looked up in the catalog's file. */
   private static final int MAX_ROWS = 16_000;
 
-  private static final int OPERATION_MASK = 0x70;
+  static final int OPERATION_MASK = 0x70;
+  static final int DELETE = 0x10;
+  static final int UPDATE = 0x20;
+  static final int HOT_UPDATE = 0x40;
+
   private static final int INSERT = 0x00;
-  private static final int DELETE = 0x10;
-  private static final int UPDATE = 0x20;
-  private static final int HOT_UPDATE = 0x40;
+  private static final int MULTI_INSERT = 0x50;
+  private static final int INITIALIZES_PAGE = 0x80;
+  private static final int ROW_COUNT = 2;
+  private static final int FIRST_ITEM = 4;
+  private static final int LOGGED_HEADER = 5;
   private static final int IN_PLACE = 0x70;
   private static final int OLD_ITEM = 4;
   private static final int UPDATE_FLAGS = 7;
@@ -32,8 +39,7 @@ final class CatalogReplay {
   private static final int HAS_SUFFIX = 0x40;
 
   private final CatalogFiles files;
-  private final CatalogNames names;
-  private final int majorVersion;
+  private final Listener listener;
   private final SequencedMap<Slot, Logged> rows = new LinkedHashMap<>();
 
   private record Slot(long file, int block, int item) {
@@ -43,6 +49,11 @@ final class CatalogReplay {
   }
 
   private record Logged(CatalogRow row, long position) {}
+
+  /** Gets each row version that the WAL has. */
+  interface Listener {
+    void accept(int database, CatalogFiles.Kind catalog, CatalogRow row);
+  }
 
   enum Operation {
     INSERTED,
@@ -65,10 +76,9 @@ final class CatalogReplay {
   /** Where DROP DATABASE has marked each database as invalid, which no rollback undoes. */
   private final Map<Integer, Long> invalidations = new HashMap<>();
 
-  CatalogReplay(CatalogFiles files, CatalogNames names, int majorVersion) {
+  CatalogReplay(CatalogFiles files, Listener listener) {
     this.files = files;
-    this.names = names;
-    this.majorVersion = majorVersion;
+    this.listener = listener;
   }
 
   /** Applies a record whose first block belongs to a catalog. */
@@ -81,12 +91,15 @@ final class CatalogReplay {
               CatalogRow.allOf(image.restore())
                   .forEach((item, row) -> keep(new Slot(block, item), row, catalog, entry)));
     }
+    int operation = entry.info() & OPERATION_MASK;
+    if (entry.resourceManager() == RM_HEAP2 && operation == MULTI_INSERT) {
+      insertSeveral(parsed, catalog, entry);
+    }
     if (entry.resourceManager() != RM_HEAP) {
       return Optional.empty();
     }
-    int operation = entry.info() & OPERATION_MASK;
-    if (operation == IN_PLACE && catalog == CatalogFiles.Kind.DATABASE) {
-      followInvalidation(parsed, entry);
+    if (operation == IN_PLACE) {
+      updateInPlace(parsed, catalog, entry);
     }
     return switch (operation) {
       case INSERT -> Optional.of(insert(parsed, catalog, entry));
@@ -119,6 +132,29 @@ final class CatalogReplay {
     return new Change(entry.start(), catalog, Operation.INSERTED, Optional.empty(), rowAt(slot));
   }
 
+  /** The server inserts a new table's columns in this way. */
+  private void insertSeveral(WalBlocks parsed, CatalogFiles.Kind catalog, WalRecords.Entry entry) {
+    WalBlocks.Block block = parsed.blocks().getFirst();
+    ByteBuffer data = block.data();
+    for (int index = 0;
+        block.image().isEmpty() && index < parsed.mainData().getChar(ROW_COUNT);
+        index++) {
+      int item =
+          (entry.info() & INITIALIZES_PAGE) != 0
+              ? index + 1
+              : parsed.mainData().getChar(FIRST_ITEM + index * Short.BYTES);
+      int bytes = LOGGED_HEADER + data.position(data.position() + data.position() % 2).getChar();
+      CatalogRow.ofLogged(
+              entry.xid(),
+              data.slice(data.position(), bytes),
+              /* old= */ Optional.empty(),
+              /* prefix= */ 0,
+              /* suffix= */ 0)
+          .ifPresent(row -> keep(new Slot(block, item), row, catalog, entry));
+      data.position(data.position() + bytes);
+    }
+  }
+
   private Change update(WalBlocks parsed, CatalogFiles.Kind catalog, WalRecords.Entry entry) {
     Optional<CatalogRow> old = oldRow(parsed, entry);
     WalBlocks.Block block = parsed.blocks().getFirst();
@@ -128,6 +164,16 @@ final class CatalogReplay {
       int prefix = (flags & HAS_PREFIX) == 0 ? 0 : block.data().getChar();
       int suffix = (flags & HAS_SUFFIX) == 0 ? 0 : block.data().getChar();
       rows.remove(slot);
+      if (old.isEmpty() && catalog == CatalogFiles.Kind.ATTRIBUTE) {
+        // The changed bytes still show a drop, but they are no row to keep.
+        return new Change(
+            entry.start(),
+            catalog,
+            Operation.UPDATED,
+            old,
+            CatalogRow.ofLogged(
+                entry.xid(), block.data(), Optional.of(CatalogRow.BLANK), prefix, suffix));
+      }
       CatalogRow.ofLogged(entry.xid(), block.data(), old, prefix, suffix)
           .ifPresent(row -> keep(slot, row, catalog, entry));
     }
@@ -143,7 +189,8 @@ final class CatalogReplay {
     return new Change(position, catalog, Operation.DELETED, old, Optional.empty());
   }
 
-  private void followInvalidation(WalBlocks parsed, WalRecords.Entry entry) {
+  /** It invalidates a database, or stores the statistics of a table. */
+  private void updateInPlace(WalBlocks parsed, CatalogFiles.Kind catalog, WalRecords.Entry entry) {
     WalBlocks.Block block = parsed.blocks().getFirst();
     var slot = new Slot(block, parsed.mainData().getChar(0));
     if (block.image().isEmpty()) {
@@ -151,11 +198,11 @@ final class CatalogReplay {
           slot,
           CatalogRow.ofColumns(
               rowAt(slot).map(CatalogRow::xmin).orElse(CatalogRow.FROZEN), block.data()),
-          CatalogFiles.Kind.DATABASE,
+          catalog,
           entry);
     }
     rowAt(slot)
-        .filter(CatalogRow::isInvalidDatabase)
+        .filter(row -> catalog == CatalogFiles.Kind.DATABASE && row.isInvalidDatabase())
         .ifPresent(row -> invalidations.putIfAbsent(row.oid(), entry.start()));
   }
 
@@ -187,8 +234,6 @@ final class CatalogReplay {
     if (rows.size() > MAX_ROWS) {
       rows.pollFirstEntry();
     }
-    if (catalog != CatalogFiles.Kind.CLASS || row.isPartitionedTable(majorVersion)) {
-      names.add(WalBlocks.databaseOf(slot.file()), catalog, row);
-    }
+    listener.accept(WalBlocks.databaseOf(slot.file()), catalog, row);
   }
 }

@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The first columns of a row version in pg_class, pg_namespace or pg_database. All three start with
- * the OID and the name. The layouts are those of bufpage.h, htup_details.h and the catalogs'
- * headers.
+ * The first columns of a row version in pg_class, pg_attribute, pg_namespace or pg_database. All
+ * start with an OID and a name. The layouts are those of bufpage.h, htup_details.h and the
+ * catalogs' headers.
  */
 final class CatalogRow {
   /** The {@link #xmin} of a row that is older than all transactions. */
   static final int FROZEN = 2;
 
-  private static final int KEPT_BYTES = 120;
+  /** Stands in for an old version that is unknown. All its columns are zero. */
+  static final CatalogRow BLANK = new CatalogRow(FROZEN, /* xmax= */ 0, PageImage.PAGE_BYTES);
+
+  private static final int KEPT_BYTES = 132;
   private static final int PAGE_LOWER = 12;
   private static final int PAGE_HEADER = 24;
   private static final int ITEM_NORMAL = 1;
@@ -30,11 +33,14 @@ final class CatalogRow {
   private static final int NAMESPACE = 68;
   private static final int FILE_NUMBER = 88;
   private static final int TABLESPACE = 92;
+  private static final int PAGES = 96;
+  private static final int TUPLES = 100;
   private static final int PERSISTENCE = 114;
   private static final int KIND = 115;
+  private static final int IS_PARTITION = 127;
   private static final int CONNECTION_LIMIT = 80;
   private static final int INVALID_DATABASE = -2;
-  private static final int FIRST_USER_OID = 16384;
+  static final int FIRST_USER_OID = 16384;
 
   private final int xmin;
   private final int xmax;
@@ -156,10 +162,41 @@ final class CatalogRow {
 
   /** Whether it is a plain or partitioned table, and not a temporary one. */
   boolean isUserTable(int majorVersion) {
-    // PostgreSQL 18 has added relallfrozen before these columns.
-    int shift = majorVersion >= 18 ? Integer.BYTES : 0;
     return Integer.compareUnsigned(oid(), FIRST_USER_OID) >= 0
-        && columns[PERSISTENCE + shift] != 't'
-        && (columns[KIND + shift] == 'r' || columns[KIND + shift] == 'p');
+        && !isTemporary(majorVersion)
+        && (flag(KIND, majorVersion) == 'r' || flag(KIND, majorVersion) == 'p');
+  }
+
+  /** Whether changes of its rows are logged, as are those of a TOAST table. */
+  boolean hasLoggedRows(int majorVersion) {
+    return !isTemporary(majorVersion) && "rtm".indexOf(flag(KIND, majorVersion)) >= 0;
+  }
+
+  boolean isPartition(int majorVersion) {
+    return flag(IS_PARTITION, majorVersion) != 0;
+  }
+
+  private boolean isTemporary(int majorVersion) {
+    return flag(PERSISTENCE, majorVersion) == 't';
+  }
+
+  /** PostgreSQL 18 has added relallfrozen before these columns. */
+  private byte flag(int offset, int majorVersion) {
+    return columns[offset + (majorVersion >= 18 ? Integer.BYTES : 0)];
+  }
+
+  /** Returns a table's rows at its last VACUUM or ANALYZE, or 0 if it had none. */
+  long estimatedRows() {
+    return Math.max(0, (long) Float.intBitsToFloat(WalRecords.intAt(columns, TUPLES)));
+  }
+
+  /** Returns a table's pages at that time. */
+  long estimatedPages() {
+    return Integer.toUnsignedLong(WalRecords.intAt(columns, PAGES));
+  }
+
+  /** The server renames a column that it drops (heap.c). */
+  boolean isDroppedColumn() {
+    return name().startsWith("........pg.dropped.");
   }
 }

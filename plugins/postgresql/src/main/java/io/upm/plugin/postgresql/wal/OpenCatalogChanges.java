@@ -22,12 +22,22 @@ final class OpenCatalogChanges {
 
   /** What a transaction has done. */
   static final class Work {
-    /** Its updates and deletions. */
-    final List<CatalogReplay.Change> changes = new ArrayList<>();
+    /** Its updates and deletions. Of those in pg_attribute, it has the drops of columns. */
+    private final List<CatalogReplay.Change> changes = new ArrayList<>();
 
     final Set<Integer> locked = new HashSet<>();
     boolean hasChangedCatalog;
     boolean isIncomplete;
+
+    List<CatalogReplay.Change> changesOf(CatalogFiles.Kind catalog) {
+      return changes.stream().filter(change -> change.catalog() == catalog).toList();
+    }
+
+    List<CatalogReplay.Change> deletions(CatalogFiles.Kind catalog) {
+      return changesOf(catalog).stream()
+          .filter(change -> change.operation() == CatalogReplay.Operation.DELETED)
+          .toList();
+    }
 
     private int entries() {
       return 1 + changes.size() + locked.size();
@@ -46,6 +56,7 @@ final class OpenCatalogChanges {
           change
               .before()
               .or(change::after)
+              .filter(_ -> change.catalog() != CatalogFiles.Kind.ATTRIBUTE)
               .ifPresent(row -> entries -= work.locked.remove(row.oid()) ? 1 : 0);
         });
   }

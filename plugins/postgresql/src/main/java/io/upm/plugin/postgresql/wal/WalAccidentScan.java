@@ -1,38 +1,39 @@
 package io.upm.plugin.postgresql.wal;
 
 import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.TableName;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 
 /**
- * Finds the committed drops and truncations in consecutive WAL segments. It has all names if it
- * starts before the checkpoint that precedes them; see {@link CatalogReplay}. Not thread-safe.
+ * Finds the committed accidents and the restore points in consecutive WAL segments. It has all
+ * names if it starts before the checkpoint that precedes them; see {@link CatalogReplay}. Not
+ * thread-safe.
  */
 public final class WalAccidentScan {
   private static final int RM_XLOG = 0;
   private static final int RM_RELMAP = 7;
-  private static final int RM_HEAP2 = 9;
   private static final int SHUTDOWN_CHECKPOINT = 0x00;
   private static final int ONLINE_CHECKPOINT = 0x10;
-  private static final int PUBLIC_SCHEMA = 2200;
+  private static final int RESTORE_POINT = 0x70;
 
   private final int majorVersion;
   private final WalRecords records;
   private final CatalogFiles files;
   private final CatalogNames names;
+  private final TableRows tables;
   private final CatalogReplay catalogs;
-  private final OpenCatalogChanges open = new OpenCatalogChanges();
 
-  /** They get their names at the end of a read, because a later record may have the only copy. */
-  private final List<Supplier<Found>> unnamed = new ArrayList<>();
+  /** The many rows of pg_attribute must not push those of the other catalogs out of memory. */
+  private final CatalogReplay columns;
+
+  private final OpenCatalogChanges open = new OpenCatalogChanges();
+  private final OpenRowChanges openRows = new OpenRowChanges();
+  private final CommitAccidents accidents;
 
   /**
    * An accident, whose target is a position. A transaction id wouldn't do, because DROP DATABASE
@@ -42,28 +43,17 @@ public final class WalAccidentScan {
    */
   public record Found(long end, Accident accident) {}
 
-  private record Commit(int xid, int database, Instant time, long start, long end) {
-    Found found(Accident.Kind kind, String databaseName, TableName table, long target) {
-      return new Found(
-          end,
-          new Accident(
-              time,
-              kind,
-              databaseName,
-              table,
-              Integer.toUnsignedString(xid),
-              WalRecords.formatPosition(target)));
-    }
-  }
-
   /**
    * @param start the start of a segment
    */
   public WalAccidentScan(Path data, int majorVersion, long start, long segmentBytes) {
     this.majorVersion = majorVersion;
     this.files = new CatalogFiles(data);
-    this.names = new CatalogNames(files);
-    this.catalogs = new CatalogReplay(files, names, majorVersion);
+    this.names = new CatalogNames(files, CatalogRow::oid);
+    this.tables = new TableRows(files, majorVersion);
+    this.catalogs = new CatalogReplay(files, this::keepName);
+    this.columns = new CatalogReplay(files, (_, _, _) -> {});
+    this.accidents = new CommitAccidents(names, tables, majorVersion);
     this.records = new WalRecords(start, segmentBytes, this::isNeeded);
   }
 
@@ -80,24 +70,40 @@ public final class WalAccidentScan {
   /** Continues in the segment with the current position, at most up to a flushed position. */
   public List<Found> read(Path segment, long limit) throws IOException {
     records.read(segment, limit, this::visit);
-    List<Found> found = unnamed.stream().map(Supplier::get).toList();
-    unnamed.clear();
-    return found;
+    return accidents.take();
   }
 
+  private void keepName(int database, CatalogFiles.Kind catalog, CatalogRow row) {
+    if (catalog == CatalogFiles.Kind.CLASS) {
+      tables.add(database, row);
+    } else {
+      names.add(database, catalog, row);
+    }
+  }
+
+  /** It counts the changes of users' rows, so that the reader can jump over them. */
   private boolean isNeeded(int resourceManager, int info, byte[] bytes, int body) {
     if (mayHaveHeapPage(resourceManager)) {
       long file = WalBlocks.firstFile(bytes, body);
-      return file == WalBlocks.NO_FILE ? resourceManager == RM_XLOG : files.isCatalog(file);
+      if (file == WalBlocks.NO_FILE) {
+        return resourceManager == RM_XLOG;
+      }
+      boolean isCatalog = files.isCatalog(file);
+      if (!isCatalog && resourceManager == CatalogReplay.RM_HEAP) {
+        openRows.count(WalRecords.xidOf(bytes, body), info, file, bytes, body);
+      }
+      return isCatalog;
     }
-    return resourceManager == StandbyRecord.RM_STANDBY
-        || resourceManager == RM_RELMAP
-        || (resourceManager == WalTransactionEnd.RM_XACT && !WalTransactionEnd.isPlainCommit(info));
+    if (resourceManager == WalTransactionEnd.RM_XACT) {
+      return !WalTransactionEnd.isPlainCommit(info)
+          || openRows.keepsIfLarge(WalRecords.xidOf(bytes, body));
+    }
+    return resourceManager == StandbyRecord.RM_STANDBY || resourceManager == RM_RELMAP;
   }
 
   private static boolean mayHaveHeapPage(int resourceManager) {
     return resourceManager == CatalogReplay.RM_HEAP
-        || resourceManager == RM_HEAP2
+        || resourceManager == CatalogReplay.RM_HEAP2
         || resourceManager == RM_XLOG;
   }
 
@@ -107,108 +113,70 @@ public final class WalAccidentScan {
     } else if (entry.resourceManager() == RM_XLOG
         && (entry.info() == SHUTDOWN_CHECKPOINT || entry.info() == ONLINE_CHECKPOINT)) {
       catalogs.forgetBefore(entry.mainData().getLong());
+      columns.forgetBefore(entry.mainData().getLong());
+    } else if (entry.resourceManager() == RM_XLOG && entry.info() == RESTORE_POINT) {
+      ByteBuffer data = entry.mainData();
+      Instant time = WalTransactionEnd.readTime(data);
+      String name = StandardCharsets.UTF_8.decode(data).toString().split("\0", -1)[0];
+      accidents.addRestorePoint(name, time, entry.start(), entry.end());
     } else if (mayHaveHeapPage(entry.resourceManager()) && entry.body().hasRemaining()) {
-      long file = WalBlocks.firstFile(entry.body().array(), entry.body().arrayOffset());
-      if (files.isCatalog(file)) {
-        catalogs
-            .apply(entry, files.kindOf(file).orElseThrow())
-            .ifPresent(change -> open.add(entry.xid(), change));
-      }
+      visitPage(entry);
     } else if (entry.resourceManager() == StandbyRecord.RM_STANDBY) {
       StandbyRecord.forEachLock(entry, open::addLock);
       StandbyRecord.oldestRunningXid(entry).ifPresent(open::removeBefore);
+      StandbyRecord.oldestRunningXid(entry).ifPresent(openRows::removeBefore);
     } else if (entry.resourceManager() == RM_RELMAP) {
       open.addMapChange(entry.xid());
     }
     return true;
   }
 
+  private void visitPage(WalRecords.Entry entry) {
+    byte[] bytes = entry.body().array();
+    long file = WalBlocks.firstFile(bytes, entry.body().arrayOffset());
+    if (!files.isCatalog(file)) {
+      if (entry.resourceManager() == CatalogReplay.RM_HEAP && file != WalBlocks.NO_FILE) {
+        openRows.count(entry.xid(), entry.info(), file, bytes, entry.body().arrayOffset());
+      }
+      return;
+    }
+    CatalogFiles.Kind catalog = files.kindOf(file).orElseThrow();
+    (catalog == CatalogFiles.Kind.ATTRIBUTE
+            ? columns.apply(entry, catalog).filter(WalAccidentScan::dropsColumn)
+            : catalogs.apply(entry, catalog))
+        .ifPresent(change -> open.add(entry.xid(), change));
+  }
+
+  private static boolean dropsColumn(CatalogReplay.Change change) {
+    return change.operation() == CatalogReplay.Operation.UPDATED
+        && change.after().filter(CatalogRow::isDroppedColumn).isPresent()
+        && change.before().filter(CatalogRow::isDroppedColumn).isEmpty();
+  }
+
   private void endTransaction(WalRecords.Entry entry) {
     WalTransactionEnd end = WalTransactionEnd.parse(entry);
-    var commit =
-        new Commit(
-            end.topLevelXid(majorVersion), end.database(), end.time(), entry.start(), entry.end());
+    int xid = end.topLevelXid(majorVersion);
     var xids = new HashSet<>(end.xids());
-    xids.add(commit.xid());
+    xids.add(xid);
     OpenCatalogChanges.Work work = open.remove(xids);
-    if (!work.hasChangedCatalog && end.droppedFiles().isEmpty()) {
-      return;
-    }
+    List<OpenRowChanges.Tally> rowChanges = openRows.remove(xids);
+    boolean hasDdl = work.hasChangedCatalog || !end.droppedFiles().isEmpty();
     if (!WalTransactionEnd.isCommit(entry)) {
-      xids.forEach(names::markAborted);
+      if (hasDdl) {
+        xids.forEach(names::markAborted);
+        xids.forEach(tables::markAborted);
+      }
       return;
     }
-    files.forget(end.database(), end.droppedFiles());
-    reportDatabases(commit, work.changes);
-    LostTables lost =
-        LostTables.of(
-            work.changes.stream()
-                .filter(change -> change.catalog() == CatalogFiles.Kind.CLASS)
-                .toList(),
-            xids,
-            end.droppedFiles(),
-            majorVersion);
-    if (lost.tables().containsValue(Accident.Kind.TRUNCATE)) {
-      reportPartitionedTables(commit, work);
+    var commit =
+        new CommitAccidents.Commit(
+            xid, xids, end.database(), end.time(), entry.start(), entry.end());
+    if (hasDdl) {
+      files.forget(end.database(), end.droppedFiles());
+      accidents.addCatalogChanges(commit, work, end.droppedFiles());
+      work.deletions(CatalogFiles.Kind.DATABASE)
+          .forEach(change -> change.before().ifPresent(row -> files.forgetDatabase(row.oid())));
     }
-    // The server drops partitions before their parent, but users are offered the first entry.
-    List.copyOf(lost.tables().entrySet()).reversed().stream()
-        .filter(table -> table.getKey().isPartitionedTable(majorVersion))
-        .forEach(table -> reportTable(commit, table.getValue(), Optional.of(table.getKey())));
-    lost.tables().entrySet().stream()
-        .filter(table -> !table.getKey().isPartitionedTable(majorVersion))
-        .forEach(table -> reportTable(commit, table.getValue(), Optional.of(table.getKey())));
-    lost.unknown().forEach(kind -> reportTable(commit, kind, Optional.empty()));
-    if (!end.droppedFiles().isEmpty() && (work.isIncomplete || !work.hasChangedCatalog)) {
-      reportTable(commit, Accident.Kind.DROP_TABLE, Optional.empty());
-    }
-  }
-
-  private void reportDatabases(Commit commit, List<CatalogReplay.Change> changes) {
-    for (CatalogReplay.Change change : changes) {
-      if (change.catalog() == CatalogFiles.Kind.DATABASE
-          && change.operation() == CatalogReplay.Operation.DELETED) {
-        unnamed.add(() ->
-            commit.found(
-                Accident.Kind.DROP_DATABASE,
-                change.before().map(CatalogRow::name).orElse(""),
-                TableName.NONE,
-                change.position()));
-        change.before().ifPresent(row -> files.forgetDatabase(row.oid()));
-      }
-    }
-  }
-
-  /** Truncating a partitioned table changes only its partitions, but locks it too. */
-  private void reportPartitionedTables(Commit commit, OpenCatalogChanges.Work work) {
-    work.changes.forEach(change -> change.before().ifPresent(row -> work.locked.remove(row.oid())));
-    names.findBefore(commit.xid(), commit.database(), CatalogFiles.Kind.CLASS, work.locked).stream()
-        .filter(row -> row.isPartitionedTable(majorVersion) && row.xmin() != commit.xid())
-        .forEach(row -> reportTable(commit, Accident.Kind.TRUNCATE, Optional.of(row)));
-  }
-
-  private void reportTable(Commit commit, Accident.Kind kind, Optional<CatalogRow> table) {
-    unnamed.add(() ->
-        commit.found(
-            kind,
-            nameBefore(commit, CatalogFiles.SHARED, CatalogFiles.Kind.DATABASE, commit.database())
-                .orElse(""),
-            table
-                .map(row -> new TableName(schemaOf(row, commit), row.name()))
-                .orElse(TableName.NONE),
-            commit.start()));
-  }
-
-  /** The catalog's file is gone if the database was dropped just after the table. */
-  private String schemaOf(CatalogRow table, Commit commit) {
-    return nameBefore(commit, commit.database(), CatalogFiles.Kind.NAMESPACE, table.namespace())
-        .orElse(table.namespace() == PUBLIC_SCHEMA ? "public" : "");
-  }
-
-  private Optional<String> nameBefore(
-      Commit commit, int database, CatalogFiles.Kind catalog, int oid) {
-    return names.findBefore(commit.xid(), database, catalog, Set.of(oid)).stream()
-        .map(CatalogRow::name)
-        .findFirst();
+    rowChanges.forEach(change -> accidents.addRowChange(commit, change));
   }
 }

@@ -48,14 +48,24 @@ record WalBlocks(List<Block> blocks, ByteBuffer mainData) {
     if ((bytes[body] & 0xFF) > MAX_BLOCK_ID) {
       return NO_FILE;
     }
+    int at = firstLocation(bytes, body);
+    return fileOf(
+        WalRecords.intAt(bytes, at + Integer.BYTES),
+        WalRecords.intAt(bytes, at + 2 * Integer.BYTES));
+  }
+
+  /** Returns the first block's number, if the record has a block. */
+  static int firstNumber(byte[] bytes, int body) {
+    return WalRecords.intAt(bytes, firstLocation(bytes, body) + 3 * Integer.BYTES);
+  }
+
+  private static int firstLocation(byte[] bytes, int body) {
     int at = body + BLOCK_HEADER;
     if ((bytes[body + 1] & HAS_IMAGE) != 0) {
       at +=
           IMAGE_HEADER + (PageImage.hasHoleLength(bytes[at + IMAGE_HEADER - 1]) ? Short.BYTES : 0);
     }
-    return fileOf(
-        WalRecords.intAt(bytes, at + Integer.BYTES),
-        WalRecords.intAt(bytes, at + 2 * Integer.BYTES));
+    return at;
   }
 
   /** The result is valid only until the next record is read. */

@@ -44,7 +44,7 @@ public final class WalRecords {
   private static final int READ_BYTES = 64 << 10;
 
   /** A record's header, and that of its first block. */
-  private static final int FILTERED_BYTES = 48;
+  private static final int FILTERED_BYTES = 56;
 
   private static final boolean IS_LITTLE_ENDIAN =
       ByteOrder.nativeOrder().equals(ByteOrder.LITTLE_ENDIAN);
@@ -60,7 +60,10 @@ public final class WalRecords {
 
   /** Lets the reader jump over most unneeded records, without copying or verifying them. */
   interface Filter {
-    /** Gets the offset of a record's body, of which only the first block's header may be read. */
+    /**
+     * Gets the offset of a record's body, of which only the first block's header may be read. It
+     * sees a skipped record once, and doesn't see one near the end of a page.
+     */
     boolean isNeeded(int resourceManager, int info, byte[] bytes, int body);
   }
 
@@ -209,6 +212,11 @@ public final class WalRecords {
       position = Math.min(end, address + at - page.arrayOffset());
     }
     return position < end;
+  }
+
+  /** Returns the transaction of a record that a {@link Filter} gets. */
+  static int xidOf(byte[] bytes, int body) {
+    return intAt(bytes, body - RECORD_HEADER + XID);
   }
 
   /** It is faster than a ByteBuffer in an agent, whose Java has no optimizing compiler. */

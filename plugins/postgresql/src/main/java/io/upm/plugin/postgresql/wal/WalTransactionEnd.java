@@ -62,7 +62,7 @@ public record WalTransactionEnd(
 
   public static WalTransactionEnd parse(WalRecords.Entry entry) {
     ByteBuffer data = entry.mainData();
-    Instant time = POSTGRES_EPOCH.plus(data.getLong(), ChronoUnit.MICROS);
+    Instant time = readTime(data);
     int flags = (entry.info() & HAS_FLAGS) == 0 ? 0 : data.getInt();
     int database = readIf(flags & HAS_DATABASE, data);
     skip(data, (flags & HAS_DATABASE) == 0 ? 0 : Integer.BYTES);
@@ -80,6 +80,10 @@ public record WalTransactionEnd(
       files.add(data.getInt());
     }
     return new WalTransactionEnd(time, entry.end(), flags, database, xids, files, data);
+  }
+
+  static Instant readTime(ByteBuffer data) {
+    return POSTGRES_EPOCH.plus(data.getLong(), ChronoUnit.MICROS);
   }
 
   /** Returns the transaction's id, also if it was prepared. */

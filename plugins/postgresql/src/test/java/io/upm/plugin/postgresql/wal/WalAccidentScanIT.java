@@ -7,6 +7,7 @@ import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.records.recovery.Accident;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class WalAccidentScanIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void findsExactlyTheCommittedDropsAndTruncations(String image) throws Exception {
+  void findsExactlyTheCommittedAccidents(String image) throws Exception {
     try (var created = new PostgresUnit(image)) {
       unit = created;
       unit.parameters()
@@ -53,6 +54,9 @@ class WalAccidentScanIT {
       startScan();
       ignoresHarmlessStatements();
       findsTables();
+      findsColumns();
+      findsChangesOfMostRows();
+      findsRestorePoints();
       readsCompressedImages();
       followsRewrittenCatalogs();
       findsDatabases();
@@ -102,9 +106,51 @@ class WalAccidentScanIT {
         .startsWith("q");
     expect(
         "ALTER SCHEMA s RENAME TO r; DROP SCHEMA r CASCADE; VACUUM pg_namespace; CHECKPOINT",
+        "DROP_SCHEMA postgres r",
         "DROP_TABLE postgres r.old",
         "DROP_TABLE postgres r.p",
         "DROP_TABLE postgres r.p1");
+  }
+
+  private void findsColumns() throws IOException {
+    expect(
+        "CREATE TABLE c (a int, b text, größe int, d int, e int); ALTER TABLE c DROP b, DROP COLUMN größe",
+        "DROP_COLUMN postgres public.c (b)",
+        "DROP_COLUMN postgres public.c (größe)");
+    expect(
+        "CHECKPOINT; ALTER TABLE c RENAME d TO f; ALTER TABLE c RENAME TO c2; ALTER TABLE c2 DROP f; ALTER TABLE c2 RENAME TO c; VACUUM pg_attribute; CHECKPOINT",
+        "DROP_COLUMN postgres public.c2 (f)");
+    expect(
+        "BEGIN; ALTER TABLE c DROP e; ROLLBACK; ALTER TABLE c ALTER e SET NOT NULL; BEGIN; CREATE TABLE n (a int); ALTER TABLE n DROP a; COMMIT");
+    expect(
+        "CREATE TEMP TABLE t (a int, b int); ALTER TABLE t DROP a; CREATE TYPE pair AS (a int, b int); ALTER TYPE pair DROP ATTRIBUTE a; BEGIN; CREATE SCHEMA e; DROP SCHEMA e; COMMIT");
+    expect(
+        "CREATE TABLE cp (a int, b int) PARTITION BY LIST (a); CREATE TABLE cp1 PARTITION OF cp DEFAULT; ALTER TABLE cp DROP b",
+        "DROP_COLUMN postgres public.cp (b)");
+  }
+
+  private void findsChangesOfMostRows() throws IOException {
+    expect(
+        "CREATE TABLE m WITH (autovacuum_enabled = off) AS SELECT n, 0 AS v FROM generate_series(1, 20000) n; UPDATE m SET v = 1 WHERE n <= 100");
+    expect("UPDATE m SET v = 2", "UPDATE postgres public.m 20000");
+    expect("VACUUM ANALYZE m; UPDATE m SET v = 3 WHERE n % 3 = 0; BEGIN; DELETE FROM m; ROLLBACK");
+    expect(
+        "VACUUM FULL m; BEGIN; UPDATE m SET v = 4 WHERE n <= 6000; SAVEPOINT a; UPDATE m SET v = 4 WHERE n > 14000; SAVEPOINT b; DELETE FROM m; ROLLBACK TO b; COMMIT",
+        "UPDATE postgres public.m 12000");
+    expect(
+        "CHECKPOINT; DELETE FROM m WHERE n > 5000; VACUUM ANALYZE m; DROP TABLE m; VACUUM pg_class; CHECKPOINT",
+        "DELETE postgres public.m 15000",
+        "DROP_TABLE postgres public.m 5000");
+    expect(
+        "BEGIN; CREATE TABLE m AS SELECT generate_series(1, 50) n; UPDATE m SET n = -n; COMMIT; UPDATE m SET n = 0 WHERE n > -10");
+    expect(
+        "CREATE TABLE wide (t text); ALTER TABLE wide ALTER t SET STORAGE EXTERNAL; INSERT INTO wide SELECT repeat('x', 100000); DELETE FROM wide");
+  }
+
+  private void findsRestorePoints() throws IOException {
+    expect(
+        "SELECT pg_create_restore_point('Before-42'); CREATE TABLE flushes ()",
+        "RESTORE_POINT  Before-42");
   }
 
   private void readsCompressedImages() throws IOException {
@@ -144,6 +190,13 @@ class WalAccidentScanIT {
     expect("COMMIT PREPARED 'p'", "DROP_TABLE postgres");
   }
 
+  private static String describe(Accident one) {
+    String object = one.kind() == Accident.Kind.DROP_DATABASE ? "" : one.objectName();
+    boolean hasRows = one.table().name().equals("m");
+    return (one.kind() + " " + one.database() + " " + object + (hasRows ? " " + one.rows() : ""))
+        .strip();
+  }
+
   private void startScan() {
     long start =
         Math.ceilDiv(BasePoint.lsn(unit.value("SELECT pg_switch_wal()")), SEGMENT_BYTES)
@@ -171,7 +224,7 @@ class WalAccidentScanIT {
         .assertThat(found)
         .as(script)
         .extracting(WalAccidentScan.Found::accident)
-        .extracting(one -> (one.kind() + " " + one.database() + " " + one.table()).strip())
+        .extracting(WalAccidentScanIT::describe)
         .containsExactlyInAnyOrder(accidents);
     return found;
   }
