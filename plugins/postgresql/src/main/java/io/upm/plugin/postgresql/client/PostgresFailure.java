@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** Classifies the driver's exceptions. The codes are those of appendix A of PostgreSQL's manual. */
 public final class PostgresFailure {
@@ -72,6 +74,14 @@ public final class PostgresFailure {
                 .findFirst()
                 .orElse("")
                 .replaceFirst("^(ERROR|FATAL): ", ""));
+  }
+
+  /** Returns the message with the server's advice, such as the parameter to raise. */
+  public static String messageWithHint(SQLException failure) {
+    ServerErrorMessage error =
+        failure instanceof PSQLException known ? known.getServerErrorMessage() : null;
+    String hint = error == null ? null : error.getHint();
+    return hint == null ? message(failure) : message(failure) + ". " + hint.replace('\n', ' ');
   }
 
   /** Returns the exception to throw when a retry may succeed. */

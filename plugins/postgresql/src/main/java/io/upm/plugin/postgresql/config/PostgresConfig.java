@@ -87,10 +87,8 @@ public final class PostgresConfig implements ConfigRenderer {
     Map<String, String> userSettings =
         PostgresValues.normalize(PostgresParameters.of(instance.version()), input.parameters());
     var settings = new TreeMap<>(DEFAULTS);
-    settings.putAll(
-        PostgresSizing.settings(
-            instance.limits(),
-            Long.parseLong(userSettings.getOrDefault("max_connections", "100"))));
+    long connections = Long.parseLong(userSettings.getOrDefault("max_connections", "100"));
+    settings.putAll(PostgresSizing.settings(instance.limits(), connections));
     if (ArchiveSettings.of(instance).isEnabled()) {
       settings.put("archive_timeout", ArchiveSettings.defaultTimeout(instance));
     }
@@ -98,6 +96,13 @@ public final class PostgresConfig implements ConfigRenderer {
       settings.putAll(Map.of("sync_replication_slots", "on", "hot_standby_feedback", "on"));
     }
     settings.putAll(userSettings);
+    if (RecoverySteps.isTemporaryServer(instance)) {
+      long locks =
+          Math.max(
+              Long.parseLong(settings.getOrDefault("max_locks_per_transaction", "64")),
+              PostgresSizing.locksForExport(instance.limits()) / connections);
+      settings.put("max_locks_per_transaction", Long.toString(locks));
+    }
     return settings;
   }
 

@@ -10,12 +10,22 @@ import java.util.Map;
 final class PostgresSizing {
   private static final long AGENT_MIB = 192;
   private static final long WITHOUT_LIMIT_MIB = 1024;
+  private static final long BYTES_PER_LOCK = 400;
+  private static final long MAX_LOCKS = 500_000;
 
   private PostgresSizing() {}
 
   /** Returns the memory that remains for the server after the agent's share. */
   static long memoryMiB(Limits limits) {
     return (limits.memoryBytes() == 0 ? WITHOUT_LIMIT_MIB : limits.memoryMiB()) - AGENT_MIB;
+  }
+
+  /**
+   * Returns the size of a temporary server's lock table, because an export locks all its tables at
+   * once. A sixteenth of the memory is enough: the session needs far more for each table.
+   */
+  static long locksForExport(Limits limits) {
+    return Math.min((memoryMiB(limits) << 20) / 16 / BYTES_PER_LOCK, MAX_LOCKS);
   }
 
   static Map<String, String> settings(Limits limits, long connections) {

@@ -138,7 +138,20 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
   }
 
   @Override
+  public void createRestorePoint(String name, ActionContext context) throws SQLException {
+    try (PostgresRecoverySession session =
+        PostgresRecoverySession.asSuperuser(PostgresLogin.MAINTENANCE, context)) {
+      session.sql().within(Duration.ofMinutes(1));
+      session.run(
+          "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'");
+      // A commit waits for the disk and the standbys only if its own transaction has both an id
+      // and a WAL record.
+      session.sql().run("SELECT pg_create_restore_point(?), pg_current_xact_id()", name);
+    }
+  }
+
+  @Override
   public String describe(SQLException failure) {
-    return PostgresFailure.message(failure);
+    return PostgresFailure.messageWithHint(failure);
   }
 }

@@ -59,6 +59,12 @@ class PostgresTemporaryServerIT {
       assertThat(primary.value(launchers)).isEqualTo("2");
       assertThat(temporary.value(launchers)).isEqualTo("0");
       assertThat(temporary.value("SHOW max_worker_processes")).isEqualTo("0");
+      assertThat(
+              Long.parseLong(
+                  temporary.value(
+                      "SELECT current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int")))
+          .as("locks for a dump of many tables")
+          .isGreaterThan(40_000);
       assertThat(temporary.box().log()).contains("too many background workers");
 
       primary.sql("COMMIT PREPARED 'accident'");
