@@ -122,6 +122,22 @@ func TestAProgramGetsItsInputAndItsEnvironment(t *testing.T) {
 	}
 }
 
+func TestAProgramsFirstErrorOutlastsALongStatement(t *testing.T) {
+	for _, cause := range []string{
+		"pg_dump: error: query failed: ERROR:  out of shared memory\nHINT:  Increase a parameter.",
+		"ERROR 1064 (42000) at line 1: The syntax is wrong.",
+	} {
+		failing := command("sh", "-c", `{ seq 3000; echo "$0"; seq 9000; echo 'error: the last'; } >&2; exit 1`, cause)
+
+		_, err := failing.produce(t.Context(), io.Discard)
+
+		if err == nil || !strings.Contains(err.Error(), "exit status 1: "+cause+"\n...\n") ||
+			!strings.HasSuffix(err.Error(), "9000\nerror: the last") || len(err.Error()) > saidBytes+errorBytes {
+			t.Errorf("said: %v", err)
+		}
+	}
+}
+
 func TestOfAProgramThatFailsNothingIsStored(t *testing.T) {
 	server := startServer(t)
 	wanted := task{

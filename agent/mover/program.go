@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -18,6 +19,8 @@ import (
 const (
 	// How much of the end of a program's messages is kept.
 	saidBytes = 4 << 10
+	// How much is kept of a first error that precedes that end.
+	errorBytes = 1 << 10
 	// How much of the start of its data is reported.
 	headBytes = 64 << 10
 	// The grace period between asking a program to exit and killing it.
@@ -187,18 +190,30 @@ func (p *program) explain(err error, said *tail) error {
 	return &failedError{fmt.Sprintf("%s ended with %s: %s", p.Command[0], ended.ProcessState, last)}
 }
 
-// tail keeps the last bytes that are written to it.
-type tail struct{ kept []byte }
+// firstError matches the first line that reports an error, and the hint after it.
+var firstError = regexp.MustCompile(`(?im)^.*\b(error|fatal|panic)( \d+.*)?:.*(\nhint:.*)?`)
+
+// tail keeps the last bytes that are written to it, and the first error if they lack it. A program may print a long
+// statement after its error.
+type tail struct {
+	cause string
+	kept  []byte
+}
 
 func (t *tail) Write(data []byte) (int, error) {
 	t.kept = append(t.kept, data...)
 	if excess := len(t.kept) - saidBytes; excess > 0 {
+		if t.cause == "" {
+			if at := firstError.FindIndex(t.kept); at != nil && at[0] < excess {
+				t.cause = string(t.kept[at[0]:min(at[1], at[0]+errorBytes)]) + "\n...\n"
+			}
+		}
 		t.kept = append(t.kept[:0], t.kept[excess:]...)
 	}
 	return len(data), nil
 }
 
-func (t *tail) String() string { return string(t.kept) }
+func (t *tail) String() string { return t.cause + string(t.kept) }
 
 // head keeps the first bytes that are written to it.
 type head struct{ kept []byte }
