@@ -1601,7 +1601,7 @@ paths:
     get:
       operationId: listAccidents
       tags: [Backups]
-      summary: Lists the drops and truncations that the latest search with this filter has found, newest first.
+      summary: Lists the accidents and restore points that the latest search with this filter has found, newest first.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}
@@ -1643,6 +1643,30 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/AccidentList'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/restore-points:
+    post:
+      operationId: createRestorePoint
+      tags: [Backups]
+      summary: Gives the present moment in the UnitSet's log a name. The next search lists it.
+      description: Its action for approval rules and the audit log is restore-point.create.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewRestorePoint'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/recoveries:
     get:
       operationId: listRecoveries
@@ -1662,7 +1686,7 @@ paths:
     post:
       operationId: recover
       tags: [Backups]
-      summary: Recovers a table or a database into the running UnitSet, and overwrites nothing.
+      summary: Recovers tables, schemas or a database into the running UnitSet, and overwrites nothing.
       description: Its action for approval rules and the audit log is unitset.restore.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
@@ -3826,19 +3850,45 @@ components:
       additionalProperties: false
     Accident:
       type: object
-      description: A drop or truncation of one object. A name that the logs don't have is empty.
+      description: What one transaction has destroyed of one object, or a restore point. A name that the logs don't have is empty.
       required: [time, kind, database, schema, table, qualifiedTable, transaction, target]
       properties:
         time: {type: string, format: date-time}
         kind:
           type: string
-          enum: [DROP_TABLE, TRUNCATE, DROP_DATABASE]
+          enum: [DROP_TABLE, TRUNCATE, DROP_DATABASE, DROP_SCHEMA, DROP_COLUMN, DROP_PARTITION, UPDATE, DELETE, RESTORE_POINT]
         database: {type: string}
         schema: {type: string}
         table: {type: string}
         qualifiedTable: {type: string, description: The value for a recovery's field table.}
         transaction: {type: string}
         target: {type: string, description: The position in the logs at which a restore stops.}
+        detail: {type: string, description: 'The name of the column, the partitions or the restore point.'}
+        rows: {type: integer, description: 'The updated or deleted rows, or an estimate of the dropped ones. It is 0 if that is unknown.'}
+      additionalProperties: false
+    AccidentGroup:
+      type: object
+      description: The entries of one database that belong together, and what they have hit. A restore point has what was hit since. Without schemas and tables, that is the whole database.
+      required: [statements, database, schemas, tables, routine]
+      properties:
+        statements:
+          type: array
+          items: {type: integer}
+          description: Indexes of the list's items, the oldest first. A recovery of the whole accident stops before the first.
+        database: {type: string, description: 'Empty if it is unknown, or if no database or several were hit since a restore point.'}
+        schemas:
+          type: array
+          items: {type: string}
+        tables:
+          type: array
+          items: {type: string}
+        routine: {type: boolean, description: Whether it is one run of a job that changes the same tables again and again.}
+    NewRestorePoint:
+      type: object
+      description: A restore point to create.
+      required: [name]
+      properties:
+        name: {type: string, description: 'Up to 40 letters, digits, hyphens, underscores and dots, starting with a letter.'}
       additionalProperties: false
     AccidentFilter:
       type: object
@@ -3850,11 +3900,15 @@ components:
     AccidentList:
       type: object
       description: The result of the latest successful search. It is kept for an hour.
-      required: [items, notes, searching]
+      required: [items, groups, incomplete, notes, searching]
       properties:
         items:
           type: array
           items: {$ref: '#/components/schemas/Accident'}
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/AccidentGroup'}
+        incomplete: {type: boolean, description: 'Whether entries may be missing, so that a group may not be the whole accident.'}
         notes:
           type: array
           items: {type: string}
@@ -3868,7 +3922,17 @@ components:
       required: [database]
       properties:
         database: {type: string}
-        table: {type: string, description: 'Optionally with its schema. Without it, the whole database is recovered.'}
+        table: {type: string, description: 'Optionally with its schema. Without any table or schema, the whole database is recovered.'}
+        tables:
+          type: array
+          items: {type: string}
+          description: Several tables.
+        schemas:
+          type: array
+          items: {type: string}
+          description: Schemas to recover with all their objects.
+        skipMissing: {type: boolean, description: 'With before: skips the tables and schemas that did not exist yet, and names them in the result.'}
+        inspect: {type: boolean, description: 'Waits before the load, so that the temporary server can be queried and moved forward.'}
         before: {$ref: '#/components/schemas/Accident', description: 'A listed accident, unchanged.'}
         until: {type: string, description: A time with its zone.}
       additionalProperties: false
@@ -3885,11 +3949,18 @@ components:
     Recovery:
       type: object
       description: The progress and the result of a recovery.
-      required: [name, database, until, created, phase, deleting, message, warnings]
+      required: [name, database, tables, schemas, until, created, phase, deleting, message, warnings]
       properties:
         name: {type: string}
         database: {type: string}
         table: {type: string}
+        tables:
+          type: array
+          items: {type: string}
+          description: All named tables.
+        schemas:
+          type: array
+          items: {type: string}
         until: {type: string, description: A time or a position in the logs.}
         created: {type: string, format: date-time}
         phase:

@@ -5,6 +5,7 @@ import io.upm.cli.backup.BackupCommand;
 import io.upm.cli.backup.BackupsCommand;
 import io.upm.cli.backup.RecoverCommand;
 import io.upm.cli.backup.RestoreCommand;
+import io.upm.cli.backup.RestorePointCommand;
 import io.upm.cli.change.AdoptDefaultsCommand;
 import io.upm.cli.change.CreateCommand;
 import io.upm.cli.change.DeleteCommand;
@@ -125,8 +126,9 @@ final class CommandCatalog {
                   new Entry("backup", BackupCommand.class, "Back up a set now"),
                   new Entry("backups", BackupsCommand.class, "List the backups in a bucket"),
                   new Entry("restore", RestoreCommand.class, "Create a set from a backup"),
+                  new Entry("recover", RecoverCommand.class, "Undo an accident in a running set"),
                   new Entry(
-                      "recover", RecoverCommand.class, "Bring back a dropped table or database"),
+                      "restore-point", RestorePointCommand.class, "Name a moment to return to"),
                   new Entry(
                       "import",
                       ImportCommand.class,

@@ -20,33 +20,43 @@ import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Printable;
 import io.upm.cli.support.SuggestedCommands;
 import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.AccidentText;
 import io.upm.cli.text.RecoveryText;
+import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.AccidentList;
+import io.upm.view.backup.AccidentChooser;
+import io.upm.view.backup.AccidentGroup;
 import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.RecoveryChoice;
+import io.upm.view.backup.RecoveryScope;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.KnownEngine;
 import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.RecoveryPlanner;
+import io.upm.view.planner.RecoveryPlanner.Load;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 
 /** {@code upm recover}. */
 @Command(
     name = "recover",
     description = {
-      "Brings a dropped table or database back into a running set. Without --database, it lists the drops"
-          + " and truncations in the recovery window. Nothing is overwritten: if the name is taken, the copy gets another one."
+      "Brings dropped or changed tables, schemas or a database back into a running set. Without options, it lists the"
+          + " accidents and restore points in the recovery window. Nothing is overwritten: if a name is taken, the copy gets another one."
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -57,11 +67,45 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  upm recover demo",
-      "  upm recover demo --database shop --table items",
+      "  upm recover demo --accident 755",
+      "  upm recover demo --restore-point before-v42",
+      "  upm recover demo --database shop --table items --table orders",
       "  upm recover demo --database shop --until 2026-11-22T14:03:59Z"
     })
 public final class RecoverCommand extends BaseCommand {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final List<String> TARGET_OPTIONS =
+      List.of("--accident", "--before", "--restore-point", "--until");
+  private static final List<String> SELECTING_OPTIONS =
+      Stream.concat(Stream.of("--database", "--schema", "--table"), TARGET_OPTIONS.stream())
+          .toList();
+
+  /**
+   * The list as JSON or YAML.
+   *
+   * @param groups the entries that belong together
+   */
+  private record Listing(
+      List<Accident> accidents, List<Group> groups, List<String> notes, boolean incomplete) {}
+
+  private record Group(
+      String time,
+      String database,
+      List<String> schemas,
+      List<String> tables,
+      List<String> transactions,
+      boolean routine) {
+    static Group of(AccidentGroup group) {
+      RecoveryScope scope = group.scope();
+      return new Group(
+          group.first().time().toString(),
+          scope.database(),
+          scope.schemas(),
+          scope.tables(),
+          group.statements().stream().map(Accident::transaction).distinct().toList(),
+          group.isRoutine());
+    }
+  }
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -72,23 +116,51 @@ public final class RecoverCommand extends BaseCommand {
   private String name;
 
   @Option(
+      names = "--accident",
+      paramLabel = "TRANSACTION",
+      description =
+          "Recovers everything that the accident with this listed transaction has hit. With the name of a"
+              + " restore point: everything that was hit since.")
+  private @Nullable String accident;
+
+  @Option(
       names = "--database",
       paramLabel = "DATABASE",
-      description = "Database to recover, or the one that had the table.")
+      description = "Database to recover, or the one that had the tables or schemas.")
   private @Nullable String database;
+
+  @Option(
+      names = "--schema",
+      paramLabel = "SCHEMA",
+      description =
+          "Schema to recover, with its tables, views, sequences, functions and types. It can be repeated.")
+  private List<String> schemas = new ArrayList<>();
 
   @Option(
       names = "--table",
       paramLabel = "[SCHEMA.]TABLE",
-      description = "Table to recover. Default: the whole database.")
-  private @Nullable String table;
+      description = "Table to recover. It can be repeated. Default: the whole database.")
+  private List<String> tables = new ArrayList<>();
 
   @Option(
       names = "--before",
       paramLabel = "TRANSACTION",
       description =
-          "Recovers the state just before this listed transaction. Default: the last drop or truncation.")
+          "Recovers the state just before this listed transaction. Default: the accident of the named objects.")
   private @Nullable String before;
+
+  @Option(
+      names = "--restore-point",
+      paramLabel = "NAME",
+      description =
+          "Recovers the state at this restore point. Without --database: of everything that was hit since.")
+  private @Nullable String restorePoint;
+
+  @Option(
+      names = "--inspect",
+      description =
+          "Waits before the load, so that you can query the temporary server and move it forward.")
+  private boolean inspect;
 
   @Option(
       names = "--until",
@@ -126,40 +198,64 @@ public final class RecoverCommand extends BaseCommand {
                   .map(KnownEngine::spec),
               () -> readBucket(runner.cluster(), set),
               Instant.now());
-      if (database == null) {
+      if (database == null && accident == null && restorePoint == null) {
         list(runner, planner, set);
-      } else if (until != null) {
-        recover(runner, planner.atTime(database, Optional.ofNullable(table), until));
+      } else if (database != null && until != null) {
+        recover(runner, planner.atTime(scope(database), until, Load.of(inspect)));
       } else {
-        var search =
-            new AccidentSearch(
-                set,
-                Optional.of(database),
-                Optional.ofNullable(table),
-                Optional.ofNullable(before));
-        recover(
-            runner,
-            planner.beforeAccident(search, search.runWithWholeTransaction(client, progress())));
+        recover(runner, planner.beforeAccident(choose(set, client), Load.of(inspect)));
       }
       return ExitCodes.OK;
     }
   }
 
+  private RecoveryScope scope(String typedDatabase) {
+    return new RecoveryScope(typedDatabase, schemas, tables);
+  }
+
+  private RecoveryChoice choose(UnitSet set, KubernetesClient client) throws InterruptedException {
+    if (database != null && accident == null) {
+      Optional<String> named = Optional.ofNullable(before != null ? before : restorePoint);
+      return new AccidentChooser(
+              set, AccidentSearch.runFor(set, scope(database), named, client, progress()))
+          .objects(scope(database), named);
+    }
+    String named = Objects.requireNonNull(accident != null ? accident : restorePoint);
+    Optional<String> within = Optional.ofNullable(database);
+    return new AccidentChooser(
+            set, AccidentSearch.runAround(set, named, within, client, progress()))
+        .wholeAccident(named, within);
+  }
+
   private void checkOptions() {
-    for (String option : List.of("--database", "--table", "--before", "--until")) {
-      String value = spec.findOption(option).getValue();
+    ParseResult parsed = spec.commandLine().getParseResult();
+    for (String option : SELECTING_OPTIONS) {
       // A script's unset variable must not select the whole database, or another time.
-      if (value != null && value.isBlank()) {
+      if (spec.findOption(option).stringValues().stream().anyMatch(String::isBlank)) {
         throw new CliException(ExitCodes.USAGE, option + ": the value is empty.");
       }
-      if (value != null && database == null) {
+    }
+    List<String> given = SELECTING_OPTIONS.stream().filter(parsed::hasMatchedOption).toList();
+    List<String> targets = given.stream().filter(TARGET_OPTIONS::contains).toList();
+    if (targets.size() > 1) {
+      throw new CliException(
+          ExitCodes.USAGE, "use either %s or %s.".formatted(targets.get(0), targets.get(1)));
+    }
+    if (accident != null && !(schemas.isEmpty() && tables.isEmpty())) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--accident chooses the tables and schemas itself. To name them, use --before instead.");
+    }
+    for (String option : List.of("--schema", "--table", "--before", "--until")) {
+      if (database == null && given.contains(option)) {
         throw new CliException(
             ExitCodes.USAGE,
-            "%s needs --database. To list what was dropped, omit both.".formatted(option));
+            "%s needs --database. To list the accidents, omit both.".formatted(option));
       }
     }
-    if (before != null && until != null) {
-      throw new CliException(ExitCodes.USAGE, "use either --before or --until.");
+    if (inspect && given.isEmpty()) {
+      throw new CliException(
+          ExitCodes.USAGE, "--inspect needs --accident, --restore-point or --database.");
     }
   }
 
@@ -187,9 +283,10 @@ public final class RecoverCommand extends BaseCommand {
   private void list(PlanRunner runner, RecoveryPlanner planner, UnitSet set)
       throws InterruptedException {
     AccidentList list = AccidentSearch.forAll(set).run(runner.cluster().client(), progress());
-    var lines = new ArrayList<>(RecoveryText.accidents(set, list, planner.window()));
+    var lines = new ArrayList<>(AccidentText.list(set, list, planner.window()));
     lines.addAll(RecoveryText.recoveries(planner.recoveries()));
-    print(runner, list, lines);
+    List<Group> groups = AccidentGroup.of(list.accidents()).stream().map(Group::of).toList();
+    print(runner, new Listing(list.accidents(), groups, list.notes(), list.incomplete()), lines);
   }
 
   private void recover(PlanRunner runner, RecoveryPlanner.Planned planned)
@@ -230,10 +327,13 @@ public final class RecoverCommand extends BaseCommand {
             .find(Recovery.class, name)
             .orElseThrow(() ->
                 new CliException(ExitCodes.FAILURE, "Recovery %s was deleted.".formatted(name)));
+    boolean isDone =
+        recovery.ended()
+            || (recovery.getStatus() != null
+                && recovery.getSpec().holdsLoad()
+                && recovery.getStatus().phase() == RecoveryStatus.Phase.INSPECTING);
     return new Poller.Result<>(
-        recovery,
-        recovery.ended(),
-        recovery.ended() ? "" : RecoveryText.progress(recovery, Instant.now()));
+        recovery, isDone, isDone ? "" : RecoveryText.progress(recovery, Instant.now()));
   }
 
   private void print(PlanRunner runner, Object data, List<String> text) {

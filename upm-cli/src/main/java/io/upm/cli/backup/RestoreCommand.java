@@ -22,6 +22,7 @@ import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.records.recovery.Accident;
+import io.upm.view.backup.AccidentChooser;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
@@ -114,10 +115,10 @@ public final class RestoreCommand implements Callable<Integer> {
   private String until = "";
 
   @Option(
-      names = "--before",
-      paramLabel = "TRANSACTION",
+      names = {"--before", "--restore-point"},
+      paramLabel = "TRANSACTION|NAME",
       description =
-          "Stops just before a transaction that upm recover lists. The original set must be running.")
+          "Stops just before a transaction that upm recover lists, or at a restore point. The original set must be running.")
   private String before = "";
 
   @Option(
@@ -311,8 +312,10 @@ public final class RestoreCommand implements Callable<Integer> {
             new CliException(
                 ExitCodes.NOT_FOUND,
                 "--before: the original set must search its logs, and this namespace doesn't have it. Name it with --from, or choose a time with --until."));
-    AccidentSearch search = AccidentSearch.forTransaction(set, before);
-    return search.matches(search.run(client, spec.commandLine().getErr())).getFirst();
+    return new AccidentChooser(
+            set,
+            AccidentSearch.forTransaction(set, before).run(client, spec.commandLine().getErr()))
+        .entry(before);
   }
 
   /** The restore is already running, so a failure is only reported. */

@@ -1,24 +1,16 @@
 package io.upm.cli.text;
 
-import static io.upm.view.ShellWords.quoteIfNeeded;
-
 import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus;
-import io.upm.api.UnitSet;
 import io.upm.cli.support.Printable;
 import io.upm.cli.text.Table.Column;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
-import io.upm.view.catalog.RecoveryWindow;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Formats accidents and recoveries. Database users choose the names, so each is made printable. */
+/** Formats recoveries. Database users choose the names, so each is made printable. */
 public final class RecoveryText {
   private static final int LISTED_RECOVERIES = 5;
   private static final Duration START_DELAY = Duration.ofSeconds(10);
@@ -26,61 +18,6 @@ public final class RecoveryText {
       "The runtime has not begun. If you installed the CRD for Recoveries after its start, restart it.";
 
   private RecoveryText() {}
-
-  /** Returns a table of the accidents, what it may lack, and the command for the newest one. */
-  public static List<String> accidents(
-      UnitSet set, AccidentList list, Optional<RecoveryWindow> window) {
-    var table =
-        new Table(
-            Column.of("TIME"),
-            Column.of("STATEMENT"),
-            Column.of("DATABASE"),
-            Column.of("TABLE"),
-            Column.of("TRANSACTION"));
-    for (Accident one : list.accidents()) {
-      table.row(
-          one.time().truncatedTo(ChronoUnit.SECONDS).toString(),
-          one.kind().statement(),
-          orUnknown(one.database()),
-          one.kind() == Accident.Kind.DROP_DATABASE ? "" : orUnknown(one.table().toString()),
-          Printable.line(one.transaction()));
-    }
-    var lines =
-        new ArrayList<>(
-            list.accidents().isEmpty()
-                ? List.of(
-                    "No drop or truncation was found in the logs of %s."
-                        .formatted(set.getMetadata().getName()))
-                : table.lines(Integer.MAX_VALUE));
-    lines.add("");
-    window.map(RecoveryWindow::describe).ifPresent(lines::add);
-    list.notes().stream().map(Printable::line).forEach(lines::add);
-    lines.add(Printable.line(advice(set, list)));
-    return lines;
-  }
-
-  private static String orUnknown(String name) {
-    return name.isEmpty() ? "(unknown)" : Printable.line(name);
-  }
-
-  private static String advice(UnitSet set, AccidentList list) {
-    String command =
-        "upm recover %s -n %s --database "
-            .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace());
-    if (list.accidents().isEmpty()) {
-      return "To recover a table as of a time, run: %sDATABASE --table TABLE --until TIME"
-          .formatted(command);
-    }
-    Accident newest = list.accidents().getFirst();
-    boolean isTable = newest.kind() != Accident.Kind.DROP_DATABASE;
-    return "To recover the newest, run: "
-        + command
-        + (newest.database().isEmpty() ? "DATABASE" : quoteIfNeeded(newest.database()))
-        + (isTable
-            ? " --table " + (newest.hasName() ? quoteIfNeeded(newest.table().toString()) : "TABLE")
-            : "")
-        + (newest.hasName() ? "" : " --before " + quoteIfNeeded(newest.transaction()));
-  }
 
   /** Returns the state of the newest Recoveries, for a user whose terminal was closed. */
   public static List<String> recoveries(List<Recovery> newestFirst) {

@@ -71,6 +71,7 @@ record ApprovalRule(
           "project.create",
           "project.delete",
           "recovery.delete",
+          "restore-point.create",
           "role.grant",
           "role.revoke",
           "unitset.change",

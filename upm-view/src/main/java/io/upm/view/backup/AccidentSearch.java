@@ -22,31 +22,28 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Asks a set's primary for the drops and truncations in its logs, and picks the one that a user
- * means. Each name is as the user has typed it.
- */
+/** Asks a set's primary for the accidents in its logs. Each name is as the user has typed it. */
 public record AccidentSearch(
-    UnitSet set, Optional<String> database, Optional<String> table, Optional<String> transaction) {
+    UnitSet set, Optional<String> database, List<String> tables, Optional<String> transaction) {
   private static final Duration DEADLINE = Duration.ofSeconds(120);
   private static final Duration KEEP_CALL = Duration.ofHours(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   public static AccidentSearch forAll(UnitSet set) {
-    return new AccidentSearch(set, Optional.empty(), Optional.empty(), Optional.empty());
+    return new AccidentSearch(set, Optional.empty(), List.of(), Optional.empty());
+  }
+
+  public static AccidentSearch forDatabase(UnitSet set, String database) {
+    return new AccidentSearch(set, Optional.of(database), List.of(), Optional.empty());
   }
 
   public static AccidentSearch forTransaction(UnitSet set, String transaction) {
-    return new AccidentSearch(set, Optional.empty(), Optional.empty(), Optional.of(transaction));
+    return new AccidentSearch(set, Optional.empty(), List.of(), Optional.of(transaction));
   }
 
   /** Whether an engine's plugin can list accidents and recover tables. */
@@ -84,9 +81,12 @@ public record AccidentSearch(
         });
     ObjectNode parameters = JsonNodeFactory.instance.objectNode();
     database.ifPresent(name -> parameters.put("database", name));
-    // A table can also be recovered as of another object's accident.
-    table.filter(_ -> transaction.isEmpty()).ifPresent(name -> parameters.put("table", name));
-    transaction.ifPresent(id -> parameters.put("transaction", normalized(id)));
+    if (tables.size() == 1) {
+      parameters.put("table", tables.getFirst());
+    } else {
+      tables.forEach(name -> parameters.withArrayProperty("tables").add(name));
+    }
+    transaction.ifPresent(id -> parameters.put("transaction", id));
     String primary = LogFlush.primaryOf(set);
     var call = new GrpcCall();
     call.setMetadata(
@@ -131,18 +131,59 @@ public record AccidentSearch(
             .value());
   }
 
-  /** Like {@link #run}, and adds the other tables of the likeliest accident's transaction. */
-  public AccidentList runWithWholeTransaction(KubernetesClient client, PrintWriter progress)
+  /**
+   * Searches for the accidents of some objects, or for a named transaction. A filter finds them in
+   * logs of any size. A second search adds what else has happened in the database.
+   */
+  public static AccidentList runFor(
+      UnitSet set,
+      RecoveryScope scope,
+      Optional<String> transaction,
+      KubernetesClient client,
+      PrintWriter progress)
       throws InterruptedException {
-    AccidentList own = run(client, progress);
-    if (table.isEmpty() || transaction.isPresent()) {
+    AccidentSearch ofDatabase = forDatabase(set, scope.database());
+    if (transaction.isEmpty() && (scope.tables().isEmpty() || !scope.schemas().isEmpty())) {
+      return ofDatabase.run(client, progress);
+    }
+    AccidentList own =
+        (transaction.isPresent()
+                ? forTransaction(set, transaction.get())
+                : new AccidentSearch(set, ofDatabase.database(), scope.tables(), Optional.empty()))
+            .run(client, progress);
+    if (scope.coversDatabase()) {
       return own;
     }
-    AccidentList whole =
-        forTransaction(set, matches(own).getFirst().transaction())
-            .run(client, new PrintWriter(Writer.nullWriter()));
+    // A table that differs only in case must not be taken for one that has no entry.
+    Stream<Accident> others =
+        ofDatabase.run(client, new PrintWriter(Writer.nullWriter())).accidents().stream()
+            .filter(one ->
+                scope.tables().stream()
+                    .allMatch(typed ->
+                        TableName.find(typed, one.database(), List.of(one.table())).isEmpty()));
+    return new AccidentList(Stream.concat(own.accidents().stream(), others).toList(), own.notes());
+  }
+
+  /** Searches for all that belongs to a transaction's accident, or has followed a restore point. */
+  public static AccidentList runAround(
+      UnitSet set,
+      String transaction,
+      Optional<String> database,
+      KubernetesClient client,
+      PrintWriter progress)
+      throws InterruptedException {
+    AccidentList all = forAll(set).run(client, progress);
+    if (!all.incomplete()) {
+      return all;
+    }
+    // Another database's many entries may have used up the list.
+    AccidentList own = forTransaction(set, transaction).run(client, progress);
+    String name = database.orElse(new AccidentChooser(set, own).entry(transaction).database());
+    AccidentList around = name.isEmpty() ? all : forDatabase(set, name).run(client, progress);
     return new AccidentList(
-        Stream.concat(own.accidents().stream(), whole.accidents().stream()).toList(), own.notes());
+        Stream.concat(own.accidents().stream(), around.accidents().stream()).toList(),
+        around.notes(),
+        around.incomplete());
   }
 
   /**
@@ -163,122 +204,14 @@ public record AccidentSearch(
                 status == null ? "the runtime doesn't answer." : status.message()));
   }
 
-  /**
-   * Returns the accidents that match, with the likeliest first: the newest of the object itself,
-   * and then those of its database or of its tables.
-   *
-   * @throws ViewException if none matches, or if a name is ambiguous
-   */
-  public List<Accident> matches(AccidentList list) {
-    List<Accident> candidates =
-        list.accidents().stream()
-            .filter(one ->
-                transaction
-                    .map(id -> normalized(id).equalsIgnoreCase(one.transaction()))
-                    .orElse(true))
-            .toList();
-    List<Accident> named = database.map(name -> ofObject(name, candidates)).orElse(candidates);
-    List<Accident> found = named.isEmpty() && transaction.isPresent() ? candidates : named;
-    if (found.isEmpty()) {
-      throw notFound(list);
-    }
-    return found;
-  }
-
-  /**
-   * Returns the one of the {@link #matches} before which the recovery stops.
-   *
-   * @throws ViewException if several could be meant
-   */
-  public Accident meant(AccidentList list) {
-    List<Accident> matches = matches(list);
-    if (transaction.isPresent()) {
-      return matches.getFirst();
-    }
-    if (table.isPresent()) {
-      return MeantAccident.ofTable(matches);
-    }
-    if (list.incomplete()) {
-      throw new ViewException(
-          ViewException.Kind.REFUSED,
-          "UPM can't tell where the accident began. %s The earliest entry is %s. Choose a time with --until, or a transaction with --before."
-              .formatted(
-                  String.join(" ", list.notes()),
-                  describe(
-                      matches.stream().min(Comparator.comparing(Accident::time)).orElseThrow())));
-    }
-    return MeantAccident.ofDatabase(matches);
-  }
-
-  private List<Accident> ofObject(String typedDatabase, List<Accident> all) {
-    List<String> databases =
-        requireUnambiguous(
-            typedDatabase,
-            TableName.findDatabase(typedDatabase, all.stream().map(Accident::database).toList()));
-    Map<Boolean, List<Accident>> dropsDatabase =
-        all.stream()
-            .filter(one -> databases.contains(one.database()))
-            .collect(Collectors.partitioningBy(one -> one.kind() == Accident.Kind.DROP_DATABASE));
-    List<Accident> ofDatabase = dropsDatabase.getOrDefault(true, List.of());
-    List<Accident> ofTables = dropsDatabase.getOrDefault(false, List.of());
-    if (table.isEmpty() || databases.isEmpty()) {
-      return Stream.concat(ofDatabase.stream(), ofTables.stream()).toList();
-    }
-    List<TableName> tables =
-        requireUnambiguous(
-            table.get(),
-            TableName.find(
-                table.get(),
-                databases.getFirst(),
-                ofTables.stream().map(Accident::table).toList()));
-    return Stream.concat(
-            ofTables.stream().filter(one -> tables.contains(one.table())), ofDatabase.stream())
-        .toList();
-  }
-
-  private static <T> List<T> requireUnambiguous(String typed, List<T> found) {
-    if (found.size() > 1) {
-      throw new ViewException(
-          ViewException.Kind.INVALID,
-          "The name %s is ambiguous. Use one of: %s"
-              .formatted(
-                  typed, found.stream().map(Object::toString).collect(Collectors.joining(", "))));
-    }
-    return found;
-  }
-
-  private ViewException notFound(AccidentList list) {
-    String subject =
-        transaction
-            .map("by transaction %s"::formatted)
-            .orElseGet(() ->
-                table.map("of table %s "::formatted).orElse("")
-                    + "in database "
-                    + database.orElse(""));
-    return new ViewException(
-        ViewException.Kind.NOT_FOUND,
-        "The logs of %1$s show no drop or truncation %2$s. %3$sChoose a time with --until, or list the accidents with: upm recover %1$s -n %4$s"
-            .formatted(
-                set.getMetadata().getName(),
-                subject,
-                list.notes().stream().map(note -> note + " ").collect(Collectors.joining()),
-                set.getMetadata().getNamespace()));
-  }
-
-  private static String normalized(String transaction) {
-    return transaction.replaceAll("[\\s'\"]", "").toLowerCase(Locale.ROOT);
-  }
-
   /** Describes an accident, for the middle of a message. */
   public static String describe(Accident accident) {
-    String object =
-        accident.kind() == Accident.Kind.DROP_DATABASE
-            ? accident.database()
-            : accident.table().toString();
     return "%s %s at %s (transaction %s)"
         .formatted(
-            accident.kind().statement(),
-            accident.hasName() ? object : "with an unknown name",
+            accident.kind() == Accident.Kind.RESTORE_POINT
+                ? "restore point"
+                : accident.kind().statement(),
+            accident.hasName() ? accident.objectName() : "with an unknown name",
             accident.time().truncatedTo(ChronoUnit.SECONDS),
             accident.transaction());
   }

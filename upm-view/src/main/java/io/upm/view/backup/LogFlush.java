@@ -98,7 +98,7 @@ public record LogFlush(
         : Optional.empty();
   }
 
-  static String primaryOf(UnitSet set) {
+  public static String primaryOf(UnitSet set) {
     return Optional.ofNullable(set.getStatus())
         .map(UnitSetStatus::primary)
         .filter(unit -> !unit.isEmpty())

@@ -1,95 +1,127 @@
 package io.upm.view.backup;
 
 import io.upm.records.recovery.Accident;
+import io.upm.records.recovery.Accident.Kind;
+import io.upm.records.recovery.TableName;
 import io.upm.view.ViewException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds the transaction before which a recovery stops if the user has named none. Has no side
- * effects.
+ * Finds the statement before which a recovery stops if the user has named only objects. It refuses
+ * with the candidates if several could be meant. Has no side effects.
  *
- * <p>A dump or a migration drops one table after the other, and the state between those is damaged.
- * So transactions that follow closely are one accident, unless they hit an object again, as a
- * routine job does.
+ * @param accidents those of one database, the newest first
  */
-final class MeantAccident {
-  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+record MeantAccident(List<AccidentGroup> accidents) {
   private static final int MAX_LISTED = 10;
 
-  private MeantAccident() {}
+  /** Returns the first statement of the database's only accident. */
+  Optional<Accident> ofDatabase() {
+    return only(hitting(_ -> true));
+  }
 
-  /**
-   * Returns the first statement of a database's only accident.
-   *
-   * @param matches its drops and truncations, the newest first
-   * @throws ViewException if it had several accidents
-   */
-  static Accident ofDatabase(List<Accident> matches) {
-    List<List<Accident>> accidents = group(matches);
-    if (accidents.size() > 1) {
-      throw refusal(accidents);
-    }
-    return accidents.getFirst().getFirst();
+  /** Returns the first statement that has hit a schema in the accident that dropped it last. */
+  Optional<Accident> ofSchema(String schema) {
+    List<List<Accident>> hits =
+        hitting(one -> one.kind() == Kind.DROP_DATABASE || one.table().schema().equals(schema));
+    return !hits.isEmpty() && hits.getFirst().stream().anyMatch(is(Kind.DROP_SCHEMA))
+        ? Optional.of(hits.getFirst().getFirst())
+        : only(hits);
   }
 
   /**
-   * Returns a table's last drop or truncation, or else the last drop of its database.
-   *
-   * @param matches those of the table and then those of the database, each with the newest first
-   * @throws ViewException if the database was dropped later, because the table may have had new
-   *     rows
+   * Returns a table's last drop or truncation, or else its only accident. There is no answer if
+   * something else has hit the table afterwards, or just before: either state may be the damaged
+   * one.
    */
-  static Accident ofTable(List<Accident> matches) {
-    Accident last = matches.getFirst();
-    List<List<Accident>> accidents = group(matches);
-    if (accidents.getLast().contains(last)) {
-      return last;
+  Optional<Accident> ofTable(TableName table) {
+    List<List<Accident>> hits =
+        hitting(one ->
+            one.kind() == Kind.DROP_DATABASE
+                || (one.kind().hitsTable() && one.table().equals(table)));
+    if (hits.isEmpty()) {
+      return Optional.empty();
     }
-    throw refusal(accidents);
-  }
-
-  /** Returns the accidents and their statements, both with the oldest first. */
-  private static List<List<Accident>> group(List<Accident> statements) {
-    var accidents = new ArrayList<List<Accident>>();
-    for (Accident statement :
-        statements.reversed().stream().sorted(Comparator.comparing(Accident::time)).toList()) {
-      if (accidents.isEmpty() || !continues(accidents.getLast(), statement)) {
-        accidents.add(new ArrayList<>());
-      }
-      accidents.getLast().add(statement);
+    List<Accident> last = hits.getFirst();
+    Optional<Accident> drop = last.stream().filter(AccidentGroup::emptiesTable).findFirst();
+    if (drop.isEmpty()) {
+      return hits.stream().flatMap(List::stream).allMatch(is(Kind.DROP_DATABASE))
+          ? Optional.of(last.getFirst())
+          : only(hits);
     }
-    return accidents;
+    if (!drop.get().transaction().equals(last.getFirst().transaction())) {
+      throw refusal(List.of(List.of(drop.get()), List.of(last.getFirst())));
+    }
+    return drop;
   }
 
-  private static boolean continues(List<Accident> accident, Accident next) {
-    Accident last = accident.getLast();
-    return last.transaction().equals(next.transaction())
-        || (!next.time().isAfter(last.time().plus(MAX_PAUSE))
-            && last.kind() != Accident.Kind.DROP_DATABASE
-            && next.kind() != Accident.Kind.DROP_DATABASE
-            && accident.stream().noneMatch(one -> one.table().equals(next.table())));
+  /** Returns the earliest of the statements that were found for several objects. */
+  Accident ofSeveral(List<Accident> meant) {
+    List<List<Accident>> hits = hitting(meant::contains, /* withRoutine= */ true);
+    if (hits.size() > 1) {
+      throw refusal(hits);
+    }
+    return meant.stream().min(Comparator.comparing(Accident::time)).orElseThrow();
   }
 
-  private static ViewException refusal(List<List<Accident>> accidents) {
-    return new ViewException(
-        ViewException.Kind.REFUSED,
-        accidents.reversed().stream()
+  /** An application's regular updates count only if nothing else has happened. */
+  private List<List<Accident>> hitting(Predicate<Accident> isHit) {
+    List<List<Accident>> unusual = hitting(isHit, /* withRoutine= */ false);
+    return unusual.isEmpty() ? hitting(isHit, /* withRoutine= */ true) : unusual;
+  }
+
+  private List<List<Accident>> hitting(Predicate<Accident> isHit, boolean withRoutine) {
+    return accidents.stream()
+        .filter(group -> withRoutine || !group.isRoutine() || !changesOnlyRows(group.statements()))
+        .map(group -> group.statements().stream().filter(isHit).toList())
+        .filter(statements -> !statements.isEmpty())
+        .toList();
+  }
+
+  /** Earlier updates and deletions don't compete with a drop, because they are usually intended. */
+  private static Optional<Accident> only(List<List<Accident>> hits) {
+    var candidates = new ArrayList<>(hits);
+    if (!hits.isEmpty() && !changesOnlyRows(hits.getFirst())) {
+      candidates.removeIf(MeantAccident::changesOnlyRows);
+    }
+    if (candidates.size() > 1) {
+      throw refusal(candidates);
+    }
+    return candidates.stream().findFirst().map(List::getFirst);
+  }
+
+  private static boolean changesOnlyRows(List<Accident> statements) {
+    return statements.stream().allMatch(one -> one.kind().changesRows());
+  }
+
+  private static Predicate<Accident> is(Kind kind) {
+    return one -> one.kind() == kind;
+  }
+
+  /** Lists the candidates, each of which has its statements with the oldest first. */
+  static ViewException refusal(List<List<Accident>> newestFirst) {
+    Stream<String> lines =
+        newestFirst.stream()
             .limit(MAX_LISTED)
             .map(one ->
                 "  %s%s: --before %s"
                     .formatted(
                         AccidentSearch.describe(one.getFirst()),
                         one.size() == 1 ? "" : " and %d more".formatted(one.size() - 1),
-                        one.getFirst().transaction()))
-            .collect(
-                Collectors.joining(
-                    "\n",
-                    "The logs have %d accidents that could be meant. The newest is first:\n"
-                        .formatted(accidents.size()),
-                    "\nAdd the option of the one to undo, or a time with --until.")));
+                        one.getFirst().transaction()));
+    return new ViewException(
+        ViewException.Kind.REFUSED,
+        lines.collect(
+            Collectors.joining(
+                "\n",
+                "The logs have %d accidents that could be meant. The newest is first:\n"
+                    .formatted(newestFirst.size()),
+                "\nAdd the option of the one to undo, or a time with --until.")));
   }
 }

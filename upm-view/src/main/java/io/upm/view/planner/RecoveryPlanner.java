@@ -14,10 +14,10 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
-import io.upm.records.recovery.TableName;
 import io.upm.view.ViewException;
 import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.RecoveryChoice;
+import io.upm.view.backup.RecoveryScope;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
@@ -32,10 +32,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Plans a Recovery, which brings one table or database back into a running set. */
+/** Plans a Recovery, which brings tables, schemas or a database back into a running set. */
 public final class RecoveryPlanner {
   private static final int MAX_PREFIX_LENGTH = 50;
-  private static final int MAX_NAMED_TABLES = 10;
 
   /**
    * A planned recovery.
@@ -44,6 +43,20 @@ public final class RecoveryPlanner {
    * @param steps complete sentences that say what will happen
    */
   public record Planned(OperationPlan plan, List<String> steps) {}
+
+  /** When the data are copied from the temporary set. */
+  public enum Load {
+    AT_ONCE,
+    AFTER_INSPECTION;
+
+    public static Load of(boolean inspects) {
+      return inspects ? AFTER_INSPECTION : AT_ONCE;
+    }
+
+    private RecoverySpec applyTo(RecoverySpec spec) {
+      return this == AT_ONCE ? spec : spec.withInspect();
+    }
+  }
 
   /** The backups that lead to a time, and whether they were read from the bucket. */
   private record Backups(StoredSet stored, boolean fromBucket) {}
@@ -109,13 +122,26 @@ public final class RecoveryPlanner {
           throw refusal(message);
         });
     store = Objects.requireNonNull(set.getSpec().backup()).store();
+    inCluster = backupsInCluster(found, set, store);
+  }
+
+  private static StoredSet backupsInCluster(Surroundings found, UnitSet set, String store) {
+    String name = set.getMetadata().getName();
     List<Backup> backups =
         found.backups().stream()
             .filter(
                 backup -> CatalogCodec.setOf(backup).equals(name) && isIn(store, backup.getSpec()))
             .toList();
-    inCluster =
-        CatalogCodec.fromObjects(namespace, name, backups, found.units()).assumingLogsUntilNow();
+    return CatalogCodec.fromObjects(set.getMetadata().getNamespace(), name, backups, found.units())
+        .assumingLogsUntilNow();
+  }
+
+  /** Whether a set has a backup from which a recovery could start. */
+  public static boolean hasWindow(NamespaceReader cluster, UnitSet set) {
+    return Optional.ofNullable(set.getSpec().backup())
+        .map(backup -> backupsInCluster(Surroundings.read(cluster, set), set, backup.store()))
+        .flatMap(RecoveryWindow::of)
+        .isPresent();
   }
 
   /** The logs are only in the set's own store. */
@@ -139,84 +165,24 @@ public final class RecoveryPlanner {
         .toList();
   }
 
-  /**
-   * Plans the recovery of a search's object, as it was just before the accident that it matches.
-   *
-   * @param search it must name the database
-   */
-  public Planned beforeAccident(AccidentSearch search, AccidentList list) {
-    List<Accident> matches = search.matches(list);
-    Accident accident = search.meant(list);
-    String typed = search.database().orElseThrow();
-    String database =
-        TableName.findDatabase(typed, List.of(accident.database())).stream()
-            .findFirst()
-            .orElse(typed);
-    Optional<String> table =
-        search
-            .table()
-            .map(text ->
-                TableName.find(text, database, List.of(accident.table())).isEmpty()
-                    ? text
-                    : accident.table().toString());
+  /** Plans a recovery that stops just before an accident or a restore point. */
+  public Planned beforeAccident(RecoveryChoice chosen, Load load) {
+    Accident accident = chosen.before();
     Backups backups = backupsFor(accident.time());
     RestoreChoice choice = RestoreChoice.before(backups.stored(), accident);
     Planned planned =
         plan(
-            spec(database, table, backups, choice),
+            load.applyTo(spec(chosen.scope(), chosen.skipsMissing(), backups, choice)),
             choice,
-            "just before " + AccidentSearch.describe(accident));
+            (accident.kind() == Accident.Kind.RESTORE_POINT ? "at " : "just before ")
+                + AccidentSearch.describe(accident));
     checkWindow(planned.plan(), backups, choice, accident.time());
-    if (table.isPresent()) {
-      warnOfOtherTables(planned.plan(), accident, list);
-    }
-    long transactions = matches.stream().map(Accident::transaction).distinct().count();
-    planned
-        .plan()
-        .warnIf(
-            table.isEmpty() && transactions > 1,
-            "That is the first of %d transactions that follow closely, and the copy is from before all of them. To stop at a later one, add --before."
-                .formatted(transactions));
-    matches.stream()
-        .filter(other -> table.isPresent() && !other.transaction().equals(accident.transaction()))
-        .findFirst()
-        .ifPresent(other ->
-            planned
-                .plan()
-                .warn(
-                    "The logs also have %s. To go back to that, add: --before %s"
-                        .formatted(AccidentSearch.describe(other), other.transaction())));
-    planned
-        .plan()
-        .warnIf(
-            table.isPresent() && accident.kind() == Accident.Kind.DROP_DATABASE,
-            "Database %s was dropped. Create it first, or recover the whole database."
-                .formatted(database));
+    chosen.warnings().forEach(planned.plan()::warn);
     return planned;
   }
 
-  /** CASCADE reaches tables that the user may not think of. */
-  private static void warnOfOtherTables(OperationPlan plan, Accident accident, AccidentList list) {
-    List<String> others =
-        list.accidents().stream()
-            .filter(other ->
-                other.target().equals(accident.target())
-                    && !other.equals(accident)
-                    && other.hasName())
-            .map(other -> other.table().toString())
-            .toList();
-    plan.warnIf(
-        !others.isEmpty(),
-        "That transaction also dropped or truncated %s%s. Recover each that is no partition of this table too, or recover the database."
-            .formatted(
-                String.join(", ", others.stream().limit(MAX_NAMED_TABLES).toList()),
-                others.size() > MAX_NAMED_TABLES
-                    ? " and %d more".formatted(others.size() - MAX_NAMED_TABLES)
-                    : ""));
-  }
-
-  /** Plans the recovery of a table or database, as it was at a time that the user has typed. */
-  public Planned atTime(String database, Optional<String> table, String until) {
+  /** Plans the recovery of data as they were at a time that the user has typed. */
+  public Planned atTime(RecoveryScope scope, String until, Load load) {
     Instant time =
         RestoreChoice.parseTime(until.strip())
             .orElseThrow(() ->
@@ -229,7 +195,11 @@ public final class RecoveryPlanner {
     }
     Backups backups = backupsFor(time);
     RestoreChoice choice = RestoreChoice.of(backups.stored(), /* id= */ "", time.toString(), now);
-    Planned planned = plan(spec(database, table, backups, choice), choice, "at " + time);
+    Planned planned =
+        plan(
+            load.applyTo(spec(scope, /* skipsMissing= */ false, backups, choice)),
+            choice,
+            "at " + time);
     checkWindow(planned.plan(), backups, choice, time);
     return planned;
   }
@@ -264,17 +234,23 @@ public final class RecoveryPlanner {
   }
 
   private RecoverySpec spec(
-      String database, Optional<String> table, Backups backups, RestoreChoice choice) {
+      RecoveryScope scope, boolean skipsMissing, Backups backups, RestoreChoice choice) {
+    if (!scope.fitsSpec()) {
+      throw refusal(
+          "A recovery can name at most %d tables and as many schemas. Recover their schema or their database instead."
+              .formatted(RecoverySpec.MAX_NAMES));
+    }
+    boolean isOneTable = scope.tables().size() == 1 && scope.schemas().isEmpty();
     StoredBackup base = choice.base();
     // The temporary set has the original's edition, which a backup's version may end in.
     String version = base.version().replaceFirst("\\+[a-z][a-z0-9-]*$", "");
     return new RecoverySpec(
         name,
-        database,
-        table.orElse(null),
-        List.of(),
-        List.of(),
-        null,
+        scope.database(),
+        isOneTable ? scope.tables().getFirst() : null,
+        isOneTable ? List.of() : scope.tables(),
+        scope.schemas(),
+        skipsMissing ? Boolean.TRUE : null,
         choice.until(),
         store,
         backups.fromBucket() ? null : base.id(),
@@ -307,8 +283,11 @@ public final class RecoveryPlanner {
             "UPM recovers %s as it was %s.".formatted(spec.subject(), moment),
             "It restores backup %s into a temporary set, which needs the memory and disk space of one unit."
                 .formatted(choice.base().id()),
-            "It copies the data from there into %s, whose clients keep working.".formatted(name),
-            "Nothing is overwritten. If the name is taken, the copy gets another one."));
+            (spec.holdsLoad()
+                    ? "It then waits, so that you can query that set and move it forward. On your command, it copies the data into %s."
+                    : "It copies the data from there into %s, whose clients keep working.")
+                .formatted(name),
+            "Nothing is overwritten. If a name is taken, the copy gets another one."));
   }
 
   private static void checkAgainst(Recovery other, RecoverySpec spec, OperationPlan plan) {

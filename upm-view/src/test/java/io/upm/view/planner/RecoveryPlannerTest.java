@@ -19,12 +19,14 @@ import io.upm.records.recovery.Accident.Kind;
 import io.upm.records.recovery.AccidentList;
 import io.upm.records.recovery.TableName;
 import io.upm.view.ViewException;
-import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.AccidentChooser;
+import io.upm.view.backup.RecoveryScope;
 import io.upm.view.catalog.CatalogCodec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveryPlannerTest {
   private static final Instant NOW = at("23:00");
+  private static final RecoveryScope SHOP = RecoveryScope.ofDatabase("shop");
   private static final Accident TRUNCATION =
       accident("03:00", Kind.TRUNCATE, "public", "items", "700");
   private static final Accident DROP = accident("15:00", Kind.DROP_TABLE, "public", "items", "750");
@@ -76,7 +79,7 @@ class RecoveryPlannerTest {
     assertThat(recover("shop", "items", null, TRUNCATION, cascaded).warnings())
         .singleElement()
         .asString()
-        .contains("also dropped or truncated public.payments.");
+        .contains("also hit public.payments.", "--accident 700");
     assertThat(recover("shop", null, null, TRUNCATION, cascaded).warnings()).isEmpty();
   }
 
@@ -126,11 +129,10 @@ class RecoveryPlannerTest {
 
   @Test
   void refusesToGuessFromAnIncompleteList() {
-    var search = new AccidentSearch(set, Optional.of("shop"), Optional.empty(), Optional.empty());
     var list =
         new AccidentList(List.of(DROP), List.of("There were too many."), /* incomplete= */ true);
 
-    assertThatThrownBy(() -> planner().beforeAccident(search, list))
+    assertThatThrownBy(() -> new AccidentChooser(set, list).objects(SHOP, Optional.empty()))
         .hasMessageContainingAll("too many", "transaction 750");
   }
 
@@ -155,7 +157,7 @@ class RecoveryPlannerTest {
 
     assertThatThrownBy(() -> recover("shop", "itmes", null, DROP))
         .hasMessageContainingAll(
-            "no drop or truncation of table itmes in database shop", "upm recover orders -n sales");
+            "no accident of table itmes in database shop", "upm recover orders -n sales");
     assertThatThrownBy(() -> recover("shop", "items", null, DROP, other))
         .hasMessageEndingWith("old.items, public.items");
   }
@@ -169,7 +171,7 @@ class RecoveryPlannerTest {
     "latest, a time with its zone"
   })
   void refusesATimeThatCannotBeReached(String until, String message) {
-    assertThatThrownBy(() -> planner().atTime("shop", Optional.empty(), until))
+    assertThatThrownBy(() -> planner().atTime(SHOP, until, RecoveryPlanner.Load.AT_ONCE))
         .isInstanceOf(ViewException.class)
         .hasMessageContaining(message);
   }
@@ -177,7 +179,10 @@ class RecoveryPlannerTest {
   @Test
   void acceptsATimeBeforeAGap() {
     assertThat(
-            specOf(planner().atTime("shop", Optional.empty(), "2026-11-22 10:00 +01").plan())
+            specOf(
+                    planner()
+                        .atTime(SHOP, "2026-11-22 10:00 +01", RecoveryPlanner.Load.AT_ONCE)
+                        .plan())
                 .until())
         .isEqualTo("2026-11-22T09:00:00Z");
   }
@@ -228,12 +233,11 @@ class RecoveryPlannerTest {
       Accident... accidents) {
     return planner()
         .beforeAccident(
-            new AccidentSearch(
-                set,
-                Optional.of(database),
-                Optional.ofNullable(table),
-                Optional.ofNullable(transaction)),
-            new AccidentList(List.of(accidents), List.of()))
+            new AccidentChooser(set, new AccidentList(List.of(accidents), List.of()))
+                .objects(
+                    new RecoveryScope(database, List.of(), Stream.ofNullable(table).toList()),
+                    Optional.ofNullable(transaction)),
+            RecoveryPlanner.Load.AT_ONCE)
         .plan();
   }
 

@@ -74,12 +74,12 @@ public abstract class TableRecoveryScenario {
     assertThat(listing).containsPattern("DROP TABLE +shop +(public.)?items");
     String[] suggested =
         listing
-            .substring(listing.indexOf("--database"))
+            .substring(listing.indexOf("--accident"))
             .lines()
             .findFirst()
             .orElseThrow()
             .split(" ");
-    Tool.Result result = set.recover(Arrays.copyOf(suggested, 4)).expect(0);
+    Tool.Result result = set.recover(suggested).expect(0);
 
     assertThat(result.err()).contains("just before DROP TABLE", "Step 3 of 6");
     assertThat(result.out()).contains("1,039 rows");
@@ -171,7 +171,7 @@ public abstract class TableRecoveryScenario {
     int recoveries = set.recoveries().list().getItems().size();
 
     assertThat(set.recoverTable("prizes").expect(3).err())
-        .contains("no drop or truncation of table prizes");
+        .contains("no accident of table prizes");
     assertThat(set.recoverTable("prices", "--until", "2020-01-01T00:00:00Z").expect(1).err())
         .contains("is the earliest");
     assertThat(set.recoverTable(" ").expect(2).err()).contains("--table: the value is empty");

@@ -238,7 +238,7 @@ public final class MysqlPlugin implements EnginePlugin {
                 new PhysicalBackup(context.clock()),
                 new FullBackup(context.clock()),
                 new BinlogBackup(context.clock()),
-                new ListAccidents(new BinlogAccidents()),
+                new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(news)),
                 new FlushBinlogs(() -> archiver.orElseThrow()),
                 new VerifyBackup(MysqlEngine.DESCRIPTOR),
                 new MysqlDemote(() -> archiver.orElseThrow()),

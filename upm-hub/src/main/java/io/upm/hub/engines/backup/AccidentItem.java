@@ -21,7 +21,9 @@ public record AccidentItem(
     String table,
     String qualifiedTable,
     String transaction,
-    String target) {
+    String target,
+    String detail,
+    long rows) {
   public static final String FIELD = "before";
   private static final int MAX_ID_LENGTH = 256;
 
@@ -32,9 +34,11 @@ public record AccidentItem(
         accident.database(),
         accident.table().schema(),
         accident.table().name(),
-        accident.table().toString(),
+        accident.kind().hitsTable() ? accident.table().toString() : "",
         accident.transaction(),
-        accident.target());
+        accident.target(),
+ accident.detail(),
+ accident.rows());
   }
 
   /** Reads the accident before which a request stops. */
@@ -57,7 +61,7 @@ public record AccidentItem(
                 "table",
                 "qualifiedTable",
                 "transaction",
-                "target");
+                "target", "detail", "rows");
     return Optional.of(
         new Accident(
             fields
@@ -76,6 +80,8 @@ public record AccidentItem(
             fields
                 .text("transaction", MAX_ID_LENGTH)
                 .orElseThrow(() -> fields.missing("transaction")),
-            fields.text("target", MAX_ID_LENGTH).orElseThrow(() -> fields.missing("target"))));
+            fields.text("target", MAX_ID_LENGTH).orElseThrow(() -> fields.missing("target")),
+ fields.verbatim("detail").orElse(""),
+ /* rows= */ 0));
   }
 }

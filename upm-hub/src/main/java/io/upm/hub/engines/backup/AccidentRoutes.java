@@ -1,5 +1,16 @@
 package io.upm.hub.engines.backup;
 
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.ObjectWrite;
+import io.upm.records.recovery.Accident;
+import java.util.HashMap;
+import java.util.function.BiConsumer;
+import io.upm.view.backup.AccidentGroup;
+import io.upm.view.backup.RecoveryScope;
+import io.upm.view.planner.RestorePoint;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -22,7 +33,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drops and truncations in a UnitSet's logs. A search is a GrpcCall that only reads, so it
+ * The accidents and restore points in a UnitSet's logs. A search is a GrpcCall that only reads, so it
  * needs no ticket. Everyone who may view the set sees the result of the latest one.
  */
 public record AccidentRoutes(RequestedSet.Finder sets) {
@@ -30,14 +41,29 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
 
   private record SearchResult(
       List<AccidentItem> items,
+      List<GroupItem> groups,
+      boolean incomplete,
       List<String> notes,
       @Nullable String searched,
       boolean searching,
       @Nullable String problem) {}
 
+  /**
+   * The schema {@code AccidentGroup}.
+   *
+   * @param statements indexes of the list's items, the oldest first
+   */
+  private record GroupItem(
+      List<Integer> statements,
+      String database,
+      List<String> schemas,
+      List<String> tables,
+      boolean routine) {}
+
   public void addTo(ClusterRoutes routes) {
     routes.get(ACCIDENTS, this::list);
     routes.query(ACCIDENTS + "/search", this::search);
+    routes.post(ClusterRoutes.UNIT_SET + "/restore-points", this::createRestorePoint);
   }
 
   private ApiReply list(ApiCall call) {
@@ -69,7 +95,7 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
     return new AccidentSearch(
             set.set(),
             filter.apply("database"),
-            filter.apply("table"),
+            filter.apply("table").stream().toList(),
             /* transaction= */ Optional.empty())
         .call();
   }
@@ -110,6 +136,8 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
         AccidentList list = AccidentSearch.resultOf(call);
         return new SearchResult(
             list.accidents().stream().map(AccidentItem::of).toList(),
+ groupsOf(list.accidents()),
+ list.incomplete(),
             list.notes(),
             created(call).toString(),
             searching,
@@ -120,7 +148,49 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
         }
       }
     }
-    return new SearchResult(List.of(), List.of(), /* searched= */ null, searching, problem);
+    return new SearchResult(List.of(), List.of(), /* incomplete= */ false, List.of(), /* searched= */ null, searching, problem);
+  }
+
+  /** A restore point's group has what was hit since, if that was in one database. */
+  private static List<GroupItem> groupsOf(List<Accident> entries) {
+    var indexes = new HashMap<Accident, Integer>();
+    entries.forEach(entry -> indexes.put(entry, indexes.size()));
+    var items = new ArrayList<GroupItem>();
+    BiConsumer<List<Accident>, Optional<AccidentGroup>> add =
+        (statements, hit) -> {
+          RecoveryScope scope =
+              hit.map(AccidentGroup::scope).orElse(RecoveryScope.ofDatabase(/* database= */ ""));
+          items.add(
+              new GroupItem(
+                  statements.stream().map(one -> indexes.getOrDefault(one, 0)).toList(),
+                  scope.database(),
+                  scope.schemas(),
+                  scope.tables(),
+                  hit.filter(AccidentGroup::isRoutine).isPresent()));
+        };
+    AccidentGroup.of(entries).forEach(group -> add.accept(group.statements(), Optional.of(group)));
+    for (Accident entry : entries) {
+      if (entry.kind() == Accident.Kind.RESTORE_POINT) {
+        List<AccidentGroup> since = AccidentGroup.since(entry, entries);
+        add.accept(List.of(entry), since.stream().findFirst().filter(_ -> since.size() == 1));
+      }
+    }
+    items.sort(Comparator.comparing(item -> item.statements().getFirst()));
+    return items;
+  }
+
+  private PlannedChange createRestorePoint(ApiCall call) {
+    String name = call.fields("name").requiredText("name");
+    RequestedSet set = sets.of(call);
+    GrpcCall requested =
+        KubernetesErrors.forField(
+            "name", () -> RestorePoint.call(set.cluster().reader(set.project()), set.set(), Optional.of(set.requireEngine()), name));
+    return set.change("restore-point.create")
+        .following(new OperationPlan().write(ObjectWrite.create(GrpcCall.class, requested)))
+        .takingTime()
+        .describe(
+            "Create restore point %s in %s.".formatted(name, set.name()),
+            ShellCommand.upm("restore-point", set.name(), name).in(set.project()));
   }
 
   /** Without a runtime, nothing ends a call at its deadline. */

@@ -1,5 +1,9 @@
 package io.upm.hub.engines.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.view.backup.AccidentChooser;
+import io.upm.view.backup.RecoveryChoice;
+import io.upm.view.backup.RecoveryScope;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Conditions;
@@ -32,7 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Recovers a table or a database into a running UnitSet, as {@code upm recover} does. */
+/** Recovers tables, schemas or a database into a running UnitSet, as {@code upm recover} does. */
 public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   /** The action of recoveries too, so that each approval rule for restores covers them. */
   public static final String RESTORE_ACTION = "unitset.restore";
@@ -44,6 +48,8 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
       String name,
       String database,
       @Nullable String table,
+      List<String> tables,
+      List<String> schemas,
       String until,
       String created,
       RecoveryStatus.Phase phase,
@@ -119,6 +125,8 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
         recovery.getMetadata().getName(),
         spec.database(),
         spec.table(),
+ spec.allTables(),
+ spec.schemas(),
         spec.until(),
         recovery.getMetadata().getCreationTimestamp(),
         status.phase(),
@@ -133,9 +141,15 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   }
 
   private PlannedChange create(ApiCall call) {
-    RequestFields fields = call.fields("database", "table", "until", AccidentItem.FIELD);
-    String database = name(fields, "database").orElseThrow(() -> fields.missing("database"));
-    Optional<String> table = name(fields, "table");
+    RequestFields fields =
+        call.fields(
+            "database", "table", "tables", "schemas", "skipMissing", "inspect", "until", AccidentItem.FIELD);
+    var scope =
+        new RecoveryScope(
+            name(fields, "database").orElseThrow(() -> fields.missing("database")),
+            names(fields, "schemas"),
+            Stream.concat(name(fields, "table").stream(), names(fields, "tables").stream()).toList());
+    boolean inspects = fields.flag("inspect").orElse(false);
     Optional<Accident> accident = AccidentItem.read(fields);
     Optional<String> transaction = accident.map(Accident::transaction);
     RequestedSet set = sets.of(call);
@@ -150,10 +164,12 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
     RecoveryPlanner.Planned planned =
         accident.isPresent()
             ? planner.beforeAccident(
-                new AccidentSearch(set.set(), Optional.of(database), table, transaction),
-                new AccidentList(List.of(accident.get()), List.of()))
+                choose(set, scope, accident.get(), fields), RecoveryPlanner.Load.of(inspects))
             : KubernetesErrors.forField(
-                "until", () -> planner.atTime(database, table, fields.requiredText("until")));
+                "until",
+                () ->
+                    planner.atTime(
+                        scope, fields.requiredText("until"), RecoveryPlanner.Load.of(inspects)));
     // The requester has described the accident, so an approver must also see what takes effect.
     String target =
         accident.map(one -> " Its target in the logs is %s.".formatted(one.target())).orElse("");
@@ -163,12 +179,34 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
         .blame("spec.", "")
         .describe(
             planned.steps().getFirst() + target,
-            ShellCommand.upm("recover", set.name(), "--database", database)
-                .option("--table", table)
+            ShellCommand.upm("recover", set.name())
+                .add(scope.asOptions().toArray(String[]::new))
                 .option("--before", transaction)
                 .option("--until", fields.text("until"))
+ .flag("--inspect", inspects)
                 .in(set.project()))
         .explain(planned.steps().subList(1, planned.steps().size()));
+  }
+
+  private static RecoveryChoice choose(
+      RequestedSet set, RecoveryScope scope, Accident before, RequestFields fields) {
+    RecoveryChoice choice =
+        new AccidentChooser(set.set(), new AccidentList(List.of(before), List.of()))
+            .objects(scope, Optional.of(before.transaction()));
+    return new RecoveryChoice(
+        choice.scope(), before, fields.flag("skipMissing").orElse(false), choice.warnings());
+  }
+
+  /** A name from the logs is exact, even if it ends with a space. */
+  private static List<String> names(RequestFields fields, String field) {
+    if (!fields.has(field)) {
+      return List.of();
+    }
+    List<String> names = fields.tree().path(field).valueStream().map(JsonNode::asText).toList();
+    if (fields.texts(field).isEmpty() || names.stream().anyMatch(String::isBlank)) {
+      throw ApiProblem.invalid(field, "The list or one of its names is empty.");
+    }
+    return names;
   }
 
   /** A script's unset variable must not select the whole database. */

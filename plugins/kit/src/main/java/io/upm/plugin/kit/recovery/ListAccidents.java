@@ -10,6 +10,7 @@ import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.records.recovery.TableName;
 import io.upm.records.standby.SetHistory;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -18,12 +19,21 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.store.ObjectStore;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The action that lists the accidents of a set's recovery window. */
-public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Parameters> {
+/**
+ * The action that lists the accidents of a set's recovery window.
+ *
+ * @param live a name that the server has doesn't select an entry that differs from it in case
+ */
+public record ListAccidents(Logs logs, ServerNames live)
+    implements AgentAction<ListAccidents.Parameters> {
   /** An engine's archived and local logs. */
   public interface Logs {
     /**
@@ -46,27 +56,9 @@ public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Para
       @JsonPropertyDescription(WantedEncoding.DESCRIPTION) @Nullable String encryption,
       @JsonPropertyDescription("Lists only this database.") @Nullable String database,
       @JsonPropertyDescription("Lists no other table than this.") @Nullable String table,
+      @JsonPropertyDescription("Lists no other tables than these.") @Nullable List<String> tables,
       @JsonPropertyDescription("Lists only this transaction or restore point.")
-          @Nullable String transaction) {
-
-    private boolean selects(Accident one) {
-      boolean isOfDatabase =
-          one.kind() == Accident.Kind.RESTORE_POINT
-              || allows(
-                  database,
-                  typed -> !TableName.findDatabase(typed, List.of(one.database())).isEmpty());
-      return isOfDatabase
-          && allows(transaction, one::isNamedBy)
-          && (!one.kind().hitsTable()
-              || allows(
-                  table,
-                  typed -> !TableName.find(typed, one.database(), List.of(one.table())).isEmpty()));
-    }
-
-    private static boolean allows(@Nullable String typed, Predicate<String> matches) {
-      return typed == null || typed.isEmpty() || matches.test(typed);
-    }
-  }
+          @Nullable String transaction) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -95,8 +87,54 @@ public record ListAccidents(Logs logs) implements AgentAction<ListAccidents.Para
             .store(context);
     Place set =
         Place.ofSet("destination", parameters.destination(), context.instance().identity(), store);
-    var collector = new AccidentCollector(parameters::selects);
+    var collector = new AccidentCollector(selection(parameters, context));
     logs.search(new SetHistories(store, context).read(set), store, collector, context);
     return new ActionResult("The accidents are listed.", RecoveryCodec.encode(collector.result()));
+  }
+
+  private Predicate<Accident> selection(Parameters parameters, ActionContext context) {
+    String database = Objects.toString(parameters.database(), "");
+    String transaction = Objects.toString(parameters.transaction(), "");
+    List<String> tables =
+        Stream.concat(
+                Stream.ofNullable(parameters.table()),
+                Stream.ofNullable(parameters.tables()).flatMap(List::stream))
+            .filter(typed -> !typed.isEmpty())
+            .toList();
+    var liveDatabases = new ArrayList<String>();
+    var liveTables = new ArrayList<TableName>();
+    try {
+      if (!database.isEmpty()) {
+        liveDatabases.addAll(TableName.findDatabase(database, live.databases(context)));
+      }
+      if (liveDatabases.size() == 1 && !tables.isEmpty()) {
+        List<TableName> all = live.tables(liveDatabases.getFirst(), context);
+        tables.forEach(
+            typed -> liveTables.addAll(TableName.find(typed, liveDatabases.getFirst(), all)));
+      }
+    } catch (SQLException e) {
+      throw PluginException.retryable("The server's names can't be read: " + live.describe(e), e);
+    }
+    Predicate<Accident> isOfDatabase =
+        one ->
+            database.isEmpty()
+                || one.kind() == Accident.Kind.RESTORE_POINT
+                || TableName.findDatabase(database, with(liveDatabases, one.database()))
+                    .contains(one.database());
+    Predicate<Accident> isOfTables =
+        one ->
+            tables.isEmpty()
+                || !one.kind().hitsTable()
+                || tables.stream()
+                    .anyMatch(typed ->
+                        TableName.find(typed, one.database(), with(liveTables, one.table()))
+                            .contains(one.table()));
+    return isOfDatabase
+        .and(isOfTables)
+        .and(one -> transaction.isEmpty() || one.isNamedBy(transaction));
+  }
+
+  private static <T> List<T> with(List<T> names, T another) {
+    return Stream.concat(names.stream(), Stream.of(another)).toList();
   }
 }

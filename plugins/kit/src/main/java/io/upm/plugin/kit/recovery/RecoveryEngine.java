@@ -18,7 +18,7 @@ import java.util.Optional;
  * with its message, unless {@link #writableRunId} shows that the server was interrupted. Any other
  * failure is retried.
  */
-public interface RecoveryEngine {
+public interface RecoveryEngine extends ServerNames {
   /** The start of the names of all staging objects. Dropping one is no accident. */
   String STAGING_PREFIX = "upm_recovery_";
 
@@ -57,17 +57,6 @@ public interface RecoveryEngine {
   /** Returns a directory on the volume that has the server's transaction logs. */
   Path logDirectory(ActionContext context);
 
-  /** Returns the databases that can be recovered. */
-  List<String> databases(ActionContext context) throws SQLException;
-
-  /** Returns the schemas within a database; none if the engine has no such level. */
-  default List<String> schemas(String database, ActionContext context) throws SQLException {
-    return List.of();
-  }
-
-  /** Returns the tables of a database that can be recovered. */
-  List<TableName> tables(String database, ActionContext context) throws SQLException;
-
   /**
    * Puts the dump's objects, which the caller then publishes. It runs only on a temporary server,
    * and may change that, provided that it can be repeated after a crash.
@@ -100,7 +89,4 @@ public interface RecoveryEngine {
   default void createRestorePoint(String name, ActionContext context) throws SQLException {
     throw io.upm.spi.PluginException.user("This engine has no restore points.");
   }
-
-  /** Returns the server's message, without secrets. */
-  String describe(SQLException failure);
 }

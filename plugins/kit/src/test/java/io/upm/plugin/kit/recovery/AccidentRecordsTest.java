@@ -17,6 +17,7 @@ import io.upm.spi.store.Encoding;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.ObjectStore;
 import java.lang.reflect.Proxy;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -169,15 +170,79 @@ class AccidentRecordsTest {
     journal.read(START, (branch, _) -> branch.equals("1"), collector);
   }
 
+  private final List<String> liveDatabases = new ArrayList<>();
+  private final List<TableName> liveTables = new ArrayList<>();
+
+  private record LiveNames(List<String> databases, List<TableName> tables) implements ServerNames {
+    @Override
+    public List<String> databases(ActionContext context) {
+      return databases;
+    }
+
+    @Override
+    public List<TableName> tables(String database, ActionContext context) {
+      return tables;
+    }
+
+    @Override
+    public String describe(SQLException failure) {
+      return failure.toString();
+    }
+  }
+
+  @Test
+  void aLiveNameSelectsNoEntryThatDiffersInCase() {
+    Accident ofDatabase =
+        new Accident(minute(1), Accident.Kind.DROP_DATABASE, "SHOP", TableName.NONE, "1", "1");
+    Consumer<AccidentCollector> logs =
+        collector -> List.of(ofDatabase, drop(2, "Items")).forEach(collector::add);
+    assertThat(list("items", logs).accidents()).hasSize(2);
+
+    liveDatabases.add("shop");
+    liveTables.add(new TableName("", "items"));
+
+    assertThat(list("items", logs).accidents()).isEmpty();
+    assertThat(list("Items", logs).accidents()).containsExactly(drop(2, "Items"));
+  }
+
+  @Test
+  void aQueueThatIsEmptiedAllTheTimeHidesNothing() {
+    AccidentList list =
+        list(
+            "",
+            collector -> {
+              collector.add(drop(7, "items"));
+              for (int run = 0; run < 10_000; run++) {
+                collector.add(deletion(run, 10));
+                collector.add(deletion(run, 11));
+              }
+            });
+
+    assertThat(list.incomplete()).isFalse();
+    assertThat(list.accidents())
+        .hasSize(21)
+        .contains(drop(7, "items"), deletion(0, 10), deletion(9999, 10));
+    assertThat(list.notes()).singleElement().asString().contains("These tables are: queue.");
+  }
+
+  private static Accident deletion(int minute, int rows) {
+    String id = "q" + minute;
+    return new Accident(
+        minute(minute), Accident.Kind.DELETE, "shop", new TableName("", "queue"), id, id, "", rows);
+  }
+
   private AccidentList list() {
     return list("", this::readJournal);
   }
 
   private AccidentList list(String table, Consumer<AccidentCollector> logs) {
     var parameters =
-        new ListAccidents.Parameters("s3://backups/", null, null, null, null, "shop", table, null);
+        new ListAccidents.Parameters(
+            "s3://backups/", null, null, null, null, "shop", table, null, null);
     return RecoveryCodec.decodeAccidents(
-        new ListAccidents((_, _, collector, _) -> logs.accept(collector))
+        new ListAccidents(
+                (_, _, collector, _) -> logs.accept(collector),
+                new LiveNames(liveDatabases, liveTables))
             .run(parameters, bucket)
             .values());
   }

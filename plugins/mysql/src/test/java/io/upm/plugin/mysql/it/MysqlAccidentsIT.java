@@ -2,6 +2,8 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -148,9 +150,9 @@ class MysqlAccidentsIT {
 
   private AccidentList list() {
     var parameters =
-        new ListAccidents.Parameters(DESTINATION, null, null, null, null, null, null, null);
+        new ListAccidents.Parameters(DESTINATION, null, null, null, null, null, null, null, null);
     return RecoveryCodec.decodeAccidents(
-        new ListAccidents(new BinlogAccidents()).run(parameters, context()).values());
+        new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(new EventRefresh())).run(parameters, context()).values());
   }
 
   private ActionContext context() {

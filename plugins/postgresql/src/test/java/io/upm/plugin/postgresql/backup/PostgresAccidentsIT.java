@@ -140,7 +140,7 @@ class PostgresAccidentsIT {
             null,
             null,
             "AES256",
-            null,
+ null, null,
             null,
             null);
     return RecoveryCodec.decodeAccidents(

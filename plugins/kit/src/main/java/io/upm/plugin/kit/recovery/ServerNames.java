@@ -1,0 +1,21 @@
+package io.upm.plugin.kit.recovery;
+
+import io.upm.records.recovery.TableName;
+import io.upm.spi.action.ActionContext;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Reads the names of what can be recovered from a unit's server. */
+public interface ServerNames {
+  List<String> databases(ActionContext context) throws SQLException;
+
+  /** Returns the schemas within a database; none if the engine has no such level. */
+  default List<String> schemas(String database, ActionContext context) throws SQLException {
+    return List.of();
+  }
+
+  List<TableName> tables(String database, ActionContext context) throws SQLException;
+
+  /** Returns the server's message, without secrets. */
+  String describe(SQLException failure);
+}
