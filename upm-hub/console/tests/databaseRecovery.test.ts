@@ -34,6 +34,10 @@ test('a dropped table is recovered from the timeline, and that recovery is stopp
 test('an accident without a name asks for it, and a time or a new database can be chosen instead', async () => {
   const page = await openAs('olivia', BACKUPS);
   const dialog = page.getByRole('dialog');
+  await page
+    .getByRole('button', { name: /^Show.*more/ })
+    .nth(1)
+    .click();
   await button(page, 'Recover: DROP TABLE (name unknown)').click();
   await see(dialog.getByRole('button', { name: 'Review', disabled: true }));
   await button(dialog, 'Cancel').click();
@@ -51,16 +55,46 @@ test('an accident without a name asks for it, and a time or a new database can b
   await see(dialog.getByText(/up to xid:869, just before DROP DATABASE blog/));
 });
 
+test('a migration is one accident, and a restore point offers all that has followed it', async () => {
+  const page = await openAs('olivia', BACKUPS);
+  const dialog = page.getByRole('dialog');
+  await see(row(page, 'DROP COLUMN public.users (email)').getByText('12,500 rows'));
+  await button(page, 'Recover: UPDATE public.prices and 3 more').click();
+  await see(dialog.getByText('before all 3 transactions'));
+  await checkPage(page, 'recovery-whole');
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText(/schema crm and tables public.prices, public.users of database shop/));
+  await button(dialog, 'Cancel').click();
+
+  await button(page, 'Recover: Restore point before-v42').click();
+  await field(dialog, 'Database').fill('shop');
+  await field(dialog, 'Tables').fill('items\n\n users ');
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText(/tables items, users of database shop as it was at restore point before-v42/));
+  await button(dialog, 'Cancel').click();
+
+  await button(page, 'Create restore point…').click();
+  await field(dialog, 'Name').fill('before-v43');
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText('Create restore point before-v43 in orders.'));
+});
+
 test('a viewer sees progress, results and accidents, and can start nothing', async () => {
   const page = await openAs('vera', BACKUPS);
   await see(page.getByText('Step 3 of 6'));
-  await page.getByRole('button', { name: /^Show.*more/ }).click();
+  await page
+    .getByRole('button', { name: /^Show.*more/ })
+    .first()
+    .click();
   await see(row(page, 'public.prices_recovered').getByText('12,500'));
   await see(page.getByText('Database shop had no table itmes.'));
   await see(row(page, '<b>${cart}').getByRole('button', { name: /^Recover/, disabled: true }));
   await checkPage(page, 'recovery-results');
-  await page.getByRole('button', { name: '2 drops and truncations' }).click();
+  await page
+    .getByRole('button', { name: /^2 entries/ })
+    .first()
+    .click();
   await expect
-    .poll(() => page.getByRole('table', { name: 'Drops and truncations' }).locator('tbody tr').count())
+    .poll(() => page.getByRole('table', { name: 'Accidents and restore points' }).locator('tbody tr').count())
     .toBe(2);
 });

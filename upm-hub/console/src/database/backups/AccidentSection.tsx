@@ -6,36 +6,43 @@ import { ActionButton } from '../../shared/ActionButton';
 import { Alert } from '../../shared/Alert';
 import { DataTable } from '../../shared/DataTable';
 import { optional, useForm } from '../../shared/form';
+import { useFormat } from '../../shared/format';
 import { ProblemAlert } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDenial } from '../context';
-import { keyOf, useAccidentText, type AccidentSearch } from './accidents';
+import { keyOf, useAccidentText, useWholeAccidentText, type AccidentSearch, type WholeAccident } from './accidents';
+import { RestorePointDialog } from './RestorePointDialog';
 import { WindowTimeline } from './WindowTimeline';
 
 const FIRST_ROWS = 5;
 const MORE_ROWS = 50;
+const FIRST_STATEMENTS = 6;
+
+const keyOfWhole = ({ statements }: WholeAccident) => keyOf(statements[0]);
 
 interface Props {
   list: BackupList;
   search: AccidentSearch;
-  onOpen: (dialog: { kind: 'recover' | 'restore'; accident?: Accident }) => void;
+  onOpen: (dialog: { kind: 'recover' | 'restore'; accident?: WholeAccident }) => void;
 }
 
 export function AccidentSection({ list, search, onOpen }: Props) {
   const { t } = useTranslation('database');
-  const describe = useAccidentText();
+  const describe = useWholeAccidentText();
   const notOwner = useDenial('own');
+  const notOperator = useDenial('operate');
+  const [createsPoint, setCreatesPoint] = useState(false);
   const [selection, setSelection] = useState<string[]>([]);
   const [limit, setLimit] = useState(FIRST_ROWS);
-  const { accidents, result } = search;
-  const selected = accidents.filter((one) => selection.includes(keyOf(one)));
+  const { wholeAccidents: accidents, result } = search;
+  const selected = accidents.filter((one) => selection.includes(keyOfWhole(one)));
   const rows = selected.length > 0 ? selected : accidents;
-  const select = (marked: Accident[]) =>
+  const select = (marked: WholeAccident[]) =>
     marked.length === 1 && !notOwner
       ? onOpen({ kind: 'recover', accident: marked[0] })
-      : setSelection(marked.map(keyOf));
-  const actions = (accident: Accident) =>
+      : setSelection(marked.map(keyOfWhole));
+  const actions = (accident: WholeAccident) =>
     (['recover', 'restore'] as const).map((kind) => (
       <ActionButton
         key={kind}
@@ -53,9 +60,14 @@ export function AccidentSection({ list, search, onOpen }: Props) {
       title={t('recovery.title')}
       description={t('recovery.help')}
       actions={
-        <ActionButton variant="secondary" disabledReason={notOwner} onClick={() => onOpen({ kind: 'recover' })}>
-          {t('recovery.toTime')}
-        </ActionButton>
+        <>
+          <ActionButton variant="secondary" disabledReason={notOperator} onClick={() => setCreatesPoint(true)}>
+            {t('recovery.point.open')}
+          </ActionButton>
+          <ActionButton variant="secondary" disabledReason={notOwner} onClick={() => onOpen({ kind: 'recover' })}>
+            {t('recovery.toTime')}
+          </ActionButton>
+        </>
       }
     >
       {list.restorableFrom && (
@@ -72,11 +84,11 @@ export function AccidentSection({ list, search, onOpen }: Props) {
         <DataTable
           label={t('recovery.accidents')}
           rows={rows.slice(0, limit)}
-          rowKey={keyOf}
+          rowKey={keyOfWhole}
           columns={[
             {
               title: t('column.time'),
-              cell: ({ time }) => (
+              cell: ({ statements: [{ time }] }) => (
                 <>
                   <Time value={time} />
                   <div className="upm-subtle upm-small">
@@ -85,9 +97,13 @@ export function AccidentSection({ list, search, onOpen }: Props) {
                 </>
               ),
             },
-            { title: t('recovery.statement'), cell: (one) => <code>{describe(one)}</code> },
-            { title: t('recovery.database'), cell: (one) => one.database || t('recovery.unknownName') },
-            { title: t('recovery.transaction'), cell: (one) => one.transaction },
+            { title: t('recovery.statement'), cell: (one) => <Statements statements={one.statements} /> },
+            {
+              title: t('recovery.database'),
+              cell: ({ statements: [first] }) =>
+                first.kind !== 'RESTORE_POINT' && (first.database || t('recovery.unknownName')),
+            },
+            { title: t('recovery.transaction'), cell: ({ statements }) => statements[0].transaction },
             { title: t('common.actions'), kind: 'actions', cell: actions },
           ]}
         />
@@ -109,7 +125,36 @@ export function AccidentSection({ list, search, onOpen }: Props) {
       {result?.notes.map((note) => (
         <Alert key={note} variant="info" isInline isPlain component="p" title={note} />
       ))}
+      {createsPoint && <RestorePointDialog onDone={search.repeat} onClose={() => setCreatesPoint(false)} />}
     </Section>
+  );
+}
+
+function Statements({ statements }: { statements: Accident[] }) {
+  const { t } = useTranslation('database');
+  const describe = useAccidentText();
+  const format = useFormat();
+  const [limit, setLimit] = useState(FIRST_STATEMENTS);
+  return (
+    <>
+      {statements.slice(0, limit).map((one) => (
+        <div key={keyOf(one)}>
+          <code>{describe(one)}</code>{' '}
+          {Boolean(one.rows) && (
+            <span className="upm-subtle upm-small">
+              {t(['UPDATE', 'DELETE'].includes(one.kind) ? 'recovery.changedRows' : 'recovery.estimatedRows', {
+                rows: format.number(one.rows ?? 0),
+              })}
+            </span>
+          )}
+        </div>
+      ))}
+      {statements.length > limit && (
+        <Button variant="link" isInline onClick={() => setLimit(limit + MORE_ROWS)}>
+          {t('showMore', { remaining: statements.length - limit })}
+        </Button>
+      )}
+    </>
   );
 }
 

@@ -2,14 +2,7 @@ import { Button, Label } from '@patternfly/react-core';
 import ArchiveIcon from '@patternfly/react-icons/dist/esm/icons/archive-icon';
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  discardBackup,
-  listBackups,
-  listBackupSchedules,
-  type Accident,
-  type Backup,
-  type BackupList,
-} from '../../api';
+import { discardBackup, listBackups, listBackupSchedules, type Backup, type BackupList } from '../../api';
 import { labelOf } from '../../forms/schema';
 import { ActionButton } from '../../shared/ActionButton';
 import { ChangeDialog } from '../../shared/ChangeDialog';
@@ -25,7 +18,7 @@ import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial } from '../context';
 import { Duration, PhaseLabel } from '../controls';
-import { useAccidentSearch } from './accidents';
+import { useAccidentSearch, type WholeAccident } from './accidents';
 import { AccidentSection } from './AccidentSection';
 import { BackupDialog } from './BackupDialog';
 import { firstWholeSecond } from './pointInTime';
@@ -39,7 +32,7 @@ import './backups.css';
 
 type OpenDialog =
   | { kind: 'backup' }
-  | { kind: 'restore' | 'recover'; backup?: Backup; accident?: Accident }
+  | { kind: 'restore' | 'recover'; backup?: Backup; accident?: WholeAccident }
   | { kind: 'discard'; backup: Backup };
 
 function useBackups(cursor?: string) {
@@ -98,12 +91,19 @@ export default function BackupsTab() {
           list={list}
           backup={dialog.backup}
           accidents={search.accidents}
-          accident={dialog.accident}
+          accident={dialog.accident?.statements[0]}
           scheduled={Boolean(schedules.data?.policy)}
           onClose={close}
         />
       )}
-      {dialog?.kind === 'recover' && <RecoverDialog list={list} accident={dialog.accident} onClose={close} />}
+      {dialog?.kind === 'recover' && (
+        <RecoverDialog
+          list={list}
+          accident={dialog.accident}
+          hasSchemas={search.accidents.some(({ schema }) => schema)}
+          onClose={close}
+        />
+      )}
       {dialog?.kind === 'discard' && (
         <ChangeDialog
           title={t('backups.discardTitle', { name: dialog.backup.name })}

@@ -71,8 +71,15 @@ function RecoveryView({
   const { t } = useTranslation('database');
   const describe = useAccidentText();
   const notOwner = useDenial('own');
-  const { name, database, table, until, created, phase, deleting, message, problem, warnings, recovered } = recovery;
-  const title = table ? t('recovery.ofTable', { table, database }) : t('recovery.ofDatabase', { database });
+  const { name, database, tables, schemas, until, created, phase, deleting, message, problem, warnings, recovered } =
+    recovery;
+  const names = [...schemas.map((schema) => t('recovery.schemaNamed', { name: schema })), ...tables];
+  const [table] = names;
+  const several =
+    table && (names.length > 1 ? t('recovery.andMore', { statement: table, number: names.length - 1 }) : table);
+  const title = !table
+    ? t('recovery.ofDatabase', { database })
+    : t(schemas.length > 0 ? 'recovery.ofObjects' : 'recovery.ofTable', { table: several, database });
   const candidates = accidents.filter(({ target }) => target === until);
   const accident = candidates.find(({ qualifiedTable }) => qualifiedTable === table) ?? candidates[0];
   const step = STEPS.indexOf(phase) + 1;
@@ -89,8 +96,12 @@ function RecoveryView({
           <strong className="upm-break">{title}</strong>
           <PhaseLabel phase={deleting ? 'Discarding' : step > 0 ? 'Running' : phase} />
           <span className="upm-subtle upm-small upm-break">
-            {accident ? t('recovery.before', { statement: describe(accident) }) : t('recovery.asOf', { until })} ·{' '}
-            {name} · <Time value={created} />
+            {accident?.kind === 'RESTORE_POINT'
+              ? describe(accident)
+              : accident
+                ? t('recovery.before', { statement: describe(accident) })
+                : t('recovery.asOf', { until })}{' '}
+            · {name} · <Time value={created} />
           </span>
         </div>
         <ActionButton

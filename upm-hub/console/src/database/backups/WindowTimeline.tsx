@@ -1,25 +1,27 @@
 import { useTranslation } from 'react-i18next';
-import type { Accident, BackupList } from '../../api';
+import type { BackupList } from '../../api';
 import { useFormat } from '../../shared/format';
 import { useNow } from '../../shared/Time';
 import { useWidth } from '../useWidth';
-import { keyOf, useAccidentText } from './accidents';
+import { keyOf, useWholeAccidentText, type WholeAccident } from './accidents';
 import { percentAt, toMarkers } from './timeline';
 
 const MARKER_PIXELS = 32;
 
+const isRestorePoint = ({ statements }: WholeAccident) => statements[0].kind === 'RESTORE_POINT';
+
 interface Props {
   list: BackupList;
   start: string;
-  accidents: Accident[];
-  onSelect: (accidents: Accident[]) => void;
+  accidents: WholeAccident[];
+  onSelect: (accidents: WholeAccident[]) => void;
 }
 
 /** Draws the recovery window until now, with its backups, gaps and accidents. */
 export function WindowTimeline({ list, start, accidents, onSelect }: Props) {
   const { t } = useTranslation('database');
   const format = useFormat();
-  const describe = useAccidentText();
+  const describe = useWholeAccidentText();
   const [measured, width] = useWidth();
   const now = useNow();
   const at = (time: string) => percentAt(time, Date.parse(start), now);
@@ -28,7 +30,7 @@ export function WindowTimeline({ list, start, accidents, onSelect }: Props) {
     ...(list.gaps ?? []),
     ...(uncertainFrom ? [{ from: uncertainFrom, until: new Date(now).toISOString() }] : []),
   ];
-  const markers = toMarkers(accidents, ({ time }) => at(time), (100 * MARKER_PIXELS) / width);
+  const markers = toMarkers(accidents, ({ statements }) => at(statements[0].time), (100 * MARKER_PIXELS) / width);
   return (
     <div role="group" aria-label={t('recovery.timeline')}>
       <div ref={measured} className="upm-db-window">
@@ -54,18 +56,20 @@ export function WindowTimeline({ list, start, accidents, onSelect }: Props) {
         )}
         {markers.toReversed().map(({ percent, items }) => {
           const what = items.length > 1 ? t('recovery.several', { number: items.length }) : describe(items[0]);
-          const label = `${what} · ${format.time(items[0].time)}`;
+          const [first] = items[0].statements;
+          const label = `${what} · ${format.time(first.time)}`;
+          const isPoint = items.every(isRestorePoint);
           return (
             <button
-              key={keyOf(items[0])}
+              key={keyOf(first)}
               type="button"
-              className="upm-db-window-accident"
+              className={isPoint ? 'upm-db-window-point' : 'upm-db-window-accident'}
               style={{ left: `${percent}%` }}
               title={label}
               aria-label={label}
               onClick={() => onSelect(items)}
             >
-              {items.length > 1 ? items.length : '!'}
+              {items.length > 1 ? items.length : isPoint ? '◆' : '!'}
             </button>
           );
         })}
@@ -73,7 +77,12 @@ export function WindowTimeline({ list, start, accidents, onSelect }: Props) {
       <div className="upm-row upm-spread upm-subtle upm-small">
         <span>{format.time(start)}</span>
         <span className="upm-row upm-db-window-legend">
-          {['backup', 'accident', ...(gaps.length > 0 ? ['gap'] : [])].map((kind) => (
+          {[
+            'backup',
+            'accident',
+            ...(accidents.some(isRestorePoint) ? ['point'] : []),
+            ...(gaps.length > 0 ? ['gap'] : []),
+          ].map((kind) => (
             <span key={kind}>
               <span className={`upm-db-window-${kind}`} /> {t(`recovery.legend.${kind}`)}
             </span>

@@ -1,19 +1,56 @@
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { listAccidents, searchAccidents, type Accident, type AccidentFilter } from '../../api';
+import {
+  listAccidents,
+  searchAccidents,
+  type Accident,
+  type AccidentFilter,
+  type AccidentGroup,
+  type AccidentList,
+} from '../../api';
 import { keys } from '../../shared/keys';
 import { queryClient, useApi } from '../../shared/queries';
 import { useDatabase, useDenial } from '../context';
 
-export const keyOf = ({ target, kind, database, qualifiedTable }: Accident) =>
-  JSON.stringify([target, kind, database, qualifiedTable]);
+export const keyOf = ({ target, kind, database, schema, qualifiedTable, detail }: Accident) =>
+  JSON.stringify([target, kind, database, schema, qualifiedTable, detail]);
+
+/** The statements that belong together, the oldest first, and what they have hit. */
+export interface WholeAccident extends Omit<AccidentGroup, 'statements'> {
+  statements: [Accident, ...Accident[]];
+  /** False if the list may lack some of its statements. */
+  isComplete: boolean;
+}
+
+const toWholeAccidents = ({ groups, items, incomplete }: AccidentList, filter: AccidentFilter): WholeAccident[] =>
+  groups.flatMap((group) => {
+    const [first, ...others] = group.statements.flatMap((index) => items[index] ?? []);
+    return first ? { ...group, statements: [first, ...others], isComplete: !incomplete && !filter.table } : [];
+  });
+
+function objectOf({ kind, database, schema, qualifiedTable, detail }: Accident) {
+  if (kind === 'DROP_DATABASE') return database;
+  if (kind === 'DROP_SCHEMA') return schema;
+  if (kind === 'RESTORE_POINT') return detail;
+  return qualifiedTable && detail ? `${qualifiedTable} (${detail})` : qualifiedTable;
+}
 
 /** Returns an accident in the words of its statement, such as "DROP TABLE public.items". */
 export function useAccidentText() {
   const { t } = useTranslation('database');
-  return ({ kind, database, qualifiedTable }: Accident) =>
-    `${kind.replace('_', ' ')} ${(kind === 'DROP_DATABASE' ? database : qualifiedTable) || t('recovery.unknownName')}`;
+  return (accident: Accident) =>
+    accident.kind === 'RESTORE_POINT'
+      ? t('recovery.point.named', { name: accident.detail })
+      : `${accident.kind.replace('_', ' ')} ${objectOf(accident) || t('recovery.unknownName')}`;
+}
+
+/** Names a whole accident after its first statement. */
+export function useWholeAccidentText() {
+  const { t } = useTranslation('database');
+  const describe = useAccidentText();
+  return ({ statements: [first, ...others] }: WholeAccident) =>
+    others.length > 0 ? t('recovery.andMore', { statement: describe(first), number: others.length }) : describe(first);
 }
 
 /** Reads the latest search. It also starts one if the user may, because the accident is usually seconds old. */
@@ -43,9 +80,11 @@ export function useAccidentSearch(enabled: boolean) {
   return {
     result: data,
     accidents: (enabled && data?.items) || [],
+    wholeAccidents: enabled && data ? toWholeAccidents(data, filter) : [],
     error: start.error ?? error,
     searching: start.isPending || Boolean(data?.searching),
     denial,
+    repeat: () => setFilter({ ...filter }),
     /** Each call starts a search, also with an equal filter. */
     run: (next: AccidentFilter) => setFilter({ ...next }),
   };

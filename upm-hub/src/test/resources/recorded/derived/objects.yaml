@@ -199,6 +199,11 @@ status:
     accidents: "2026-12-29T02:19:50.123456Z\tDROP_TABLE\tshop\tpublic\titems\t912\txid:912\n\
       2026-12-29T02:18:30Z\tTRUNCATE\tshop\tpublic\t<b>${cart}\t870\txid:870\n\
       2026-12-29T02:18:29Z\tDROP_DATABASE\tblog\t\t\t869\txid:869\n\
+      2026-12-29T02:17:26Z\tDROP_SCHEMA\tshop\tcrm\t\t842\txid:842\n\
+      2026-12-29T02:17:26Z\tDROP_TABLE\tshop\tcrm\tleads\t842\txid:842\t\t310\n\
+      2026-12-29T02:17:25Z\tDROP_COLUMN\tshop\tpublic\tusers\t841\txid:841\temail\t20000\n\
+      2026-12-29T02:17:24Z\tUPDATE\tshop\tpublic\tprices\t840\txid:840\t\t12500\n\
+      2026-12-29T02:16:50Z\tRESTORE_POINT\t\t\t\t0/830\txid:830\tbefore-v42\t0\n\
       2026-12-29T02:16:20Z\tDROP_TABLE\tshop\t\t\t801\txid:801"
 ---
 apiVersion: platform.upm.syntropycloud.io/v1alpha1

@@ -71,7 +71,7 @@ class RecoveryApiIT extends WithFreshRecording {
       assertHas(
           operator.post(ACCIDENTS + "/search", Map.of("table", "items")).ok(),
           "{'searching':true,'items':[],'searched':null}");
-      assertThat(viewer.get(ACCIDENTS).items()).hasSize(4);
+      assertThat(viewer.get(ACCIDENTS).items()).hasSize(9);
 
       for (String spec :
           List.of(
@@ -125,6 +125,35 @@ class RecoveryApiIT extends WithFreshRecording {
     }
 
     @Test
+    void recoversAListedGroupWithOneRecovery() {
+      JsonNode list = viewer.get(ACCIDENTS).ok();
+      JsonNode group = list.at("/groups/3");
+      JsonNode first = list.path("items").get(group.at("/statements/0").asInt());
+      assertHas(first, "{'kind':'UPDATE','rows':12500}");
+
+      var request =
+          Map.of(
+              "database", group.path("database"),
+              "schemas", group.path("schemas"),
+              "tables", group.path("tables"),
+              "skipMissing", true,
+              "before", first);
+
+      assertHas(
+          created("recoveries", owner.post(RECOVERIES, request)),
+          "{'spec':{'schemas':['crm'],'tables':['public.prices','public.users'],'skipMissing':true,'until':'xid:840'}}");
+    }
+
+    @Test
+    void createsARestorePointWithAValidName() {
+      String points = ORDERS_SET + "/restore-points";
+      assertThat(operator.post(points, Map.of("name", "42")).invalidField()).isEqualTo("name");
+      assertHas(
+          created("grpccalls", operator.post(points, Map.of("name", "before-v43"))),
+          "{'spec':{'action':'create-restore-point','parameters':{'name':'before-v43'}}}");
+    }
+
+    @Test
     void refusesAnUnclearRequest() {
       JsonNode accident = accident("912");
       assertUnchanged(() ->
@@ -133,6 +162,8 @@ class RecoveryApiIT extends WithFreshRecording {
                   Map.of("database", "shop", "until", "latest"), "until",
                   Map.of("database", "shop", "until", "2001-01-01T00:00:00Z"), "until",
                   Map.of("database", "shop", "table", " ", "before", accident), "table",
+                  Map.of("database", "shop", "tables", List.of(), "before", accident), "tables",
+                  Map.of("database", "shop", "schemas", List.of("crm", ""), "before", accident), "schemas",
                   Map.of("database", "shop", "until", "latest", "before", accident), "before",
                   Map.of("database", "shop", "before", Map.of("transaction", "912")), "before.time")
               .forEach((request, field) ->

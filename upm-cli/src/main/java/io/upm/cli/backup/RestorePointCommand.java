@@ -76,7 +76,9 @@ public final class RestorePointCommand extends BaseCommand {
                           Objects.requireNonNullElse(client.resource(created).get(), created)))
               .getStatus();
       if (status.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
-        throw new CliException(ExitCodes.FAILURE, Printable.line(status.message()));
+        throw new CliException(
+            ExitCodes.FAILURE,
+            Printable.line("The restore point was not created: " + status.message()));
       }
       runner.print(
           "%s To return to it, run: upm recover %s -n %s --restore-point %s"

@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import java.util.stream.IntStream;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.Accident.Kind;
 import io.upm.records.recovery.TableName;
@@ -17,8 +18,7 @@ import java.util.stream.Collectors;
  * The statements in one database that belong together: a whole accident. Has no side effects.
  *
  * <p>A dump or a migration changes one table after the other, and the state between those is
- * damaged. So transactions that follow closely are one accident. It ends at a restore point, and
- * where a table is dropped or truncated again. A dropped database is an accident of its own. So is
+ * damaged. So transactions that follow closely are one accident. It ends at a restore point, and at the longest pause before a table is dropped or truncated again. A dropped database is an accident of its own. So is
  * each run of a routine job, which would otherwise link all that happens while it runs.
  *
  * @param statements with the oldest first
@@ -43,14 +43,20 @@ public record AccidentGroup(List<Accident> statements, boolean isRoutine) {
       } else if (transaction.stream().map(Accident::statementKey).allMatch(routine::contains)) {
         groups.add(new AccidentGroup(transaction, /* isRoutine= */ true));
       } else if (openByDatabase.get(first.database()) instanceof AccidentGroup open
-          && open.isContinuedBy(transaction)) {
+          && open.isFollowedCloselyBy(first)) {
+        int repeated = open.lastIndexThatEmpties(transaction);
         open.statements.addAll(transaction);
+        if (repeated >= 0) {
+          groups.add(open.splitAtLongestPause(repeated, transaction.size()));
+          openByDatabase.put(first.database(), groups.getLast());
+        }
       } else {
         groups.add(new AccidentGroup(transaction, /* isRoutine= */ false));
         openByDatabase.put(first.database(), groups.getLast());
       }
     }
     return groups.reversed().stream()
+        .sorted(Comparator.comparing((AccidentGroup group) -> group.first().time()).reversed())
         .map(group -> new AccidentGroup(List.copyOf(group.statements), group.isRoutine))
         .toList();
   }
@@ -97,16 +103,39 @@ public record AccidentGroup(List<Accident> statements, boolean isRoutine) {
         .collect(Collectors.toSet());
   }
 
-  private boolean isContinuedBy(List<Accident> transaction) {
+  private boolean isFollowedCloselyBy(Accident next) {
+    return !next.time().isAfter(statements.getLast().time().plus(MAX_PAUSE))
+        && first().kind() != Kind.DROP_DATABASE
+        && next.kind() != Kind.DROP_DATABASE;
+  }
+
+  /** Returns -1 unless a transaction drops or truncates one of its tables again. */
+  private int lastIndexThatEmpties(List<Accident> transaction) {
     Set<TableName> emptied =
         transaction.stream()
             .filter(AccidentGroup::emptiesTable)
             .map(Accident::table)
             .collect(Collectors.toSet());
-    return !transaction.getFirst().time().isAfter(statements.getLast().time().plus(MAX_PAUSE))
-        && first().kind() != Kind.DROP_DATABASE
-        && transaction.getFirst().kind() != Kind.DROP_DATABASE
-        && statements.stream().noneMatch(one -> emptiesTable(one) && emptied.contains(one.table()));
+    return IntStream.range(0, statements.size())
+        .filter(at -> emptiesTable(statements.get(at)) && emptied.contains(statements.get(at).table()))
+        .max()
+        .orElse(-1);
+  }
+
+  /** Removes and returns its end, which starts after an index and has its last transaction. */
+  private AccidentGroup splitAtLongestPause(int after, int lastStatements) {
+    int start = statements.size() - lastStatements;
+    for (int at = start - 1; at > after; at--) {
+      start = pauseBefore(at).compareTo(pauseBefore(start)) > 0 ? at : start;
+    }
+    List<Accident> end = statements.subList(start, statements.size());
+    var later = new AccidentGroup(new ArrayList<>(end), /* isRoutine= */ false);
+    end.clear();
+    return later;
+  }
+
+  private Duration pauseBefore(int index) {
+    return Duration.between(statements.get(index - 1).time(), statements.get(index).time());
   }
 
   /** Whether a statement drops or truncates a whole table. */

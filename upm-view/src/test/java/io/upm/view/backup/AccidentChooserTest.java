@@ -40,6 +40,19 @@ class AccidentChooserTest {
   }
 
   @Test
+  void aSecondAttemptStartsAfterTheLongestPause() {
+    add(0, Kind.DROP_TABLE, "public.items");
+    add(30, Kind.UPDATE, "public.prices");
+    add(31, Kind.DROP_TABLE, "public.carts");
+    add(32, Kind.DROP_TABLE, "public.items");
+
+    assertThat(chooser().wholeAccident("32", Optional.empty()).scope().tables())
+        .containsExactly("public.prices", "public.carts", "public.items");
+    assertThat(chooser().wholeAccident("0", Optional.empty()).scope().tables())
+        .containsExactly("public.items");
+  }
+
+  @Test
   void aRoutineJobNeitherJoinsNorSplitsNorLinksAccidents() {
     for (int second = 5; second < 3000; second += 10) {
       add(second, Kind.DELETE, "public.queue");

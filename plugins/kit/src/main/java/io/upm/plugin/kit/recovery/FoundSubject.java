@@ -53,11 +53,6 @@ record FoundSubject(Subject subject, List<String> notes) {
           new Subject(parameters.id(), database, List.of(), List.of()), List.of());
     }
     List<String> allSchemas = engine.schemas(database, context);
-    if (allSchemas.isEmpty() && !typedSchemas.isEmpty()) {
-      throw PluginException.user(
-          "Database %s has no schemas. Name its tables, or recover it as a whole."
-              .formatted(database));
-    }
     List<TableName> allTables = engine.tables(database, context);
     var search =
         new Search(database, Boolean.TRUE.equals(parameters.skipMissing()), new ArrayList<>());

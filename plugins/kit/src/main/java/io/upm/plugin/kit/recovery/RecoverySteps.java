@@ -101,6 +101,11 @@ public final class RecoverySteps {
 
   private ActionResult check(RecoveryParameters parameters, ActionContext context) {
     try {
+      if (!engine.hasSchemas() && parameters.schemas() != null) {
+        throw PluginException.user(
+            "In %s, a schema is a database. Name it with --database, and omit --schema."
+                .formatted(descriptor.displayName()));
+      }
       RecoverySpace.require(
           Objects.requireNonNullElse(parameters.diskBytes(), 0L),
           engine.logDirectory(context),

@@ -9,7 +9,11 @@ import java.util.List;
 public interface ServerNames {
   List<String> databases(ActionContext context) throws SQLException;
 
-  /** Returns the schemas within a database; none if the engine has no such level. */
+  /** Whether the engine has schemas within a database. */
+  default boolean hasSchemas() {
+    return false;
+  }
+
   default List<String> schemas(String database, ActionContext context) throws SQLException {
     return List.of();
   }
