@@ -86,7 +86,8 @@ class TutorialIT {
   /** Times, transaction ids, the new primary and the widths of columns differ between runs. */
   private static List<String> stableLines(String text) {
     return text.lines()
-        .map(line -> line.strip().replaceAll(" +", " "))
+        // A table has an estimate of its rows only once it has been analyzed.
+        .map(line -> line.strip().replaceAll(" +(~[\\d,]+ +)?", " "))
         .map(line ->
             line.matches(".*(\\d{4}-\\d\\d-\\d\\dT|orders-\\d).*")
                 ? line.replaceAll("\\d+", "0")

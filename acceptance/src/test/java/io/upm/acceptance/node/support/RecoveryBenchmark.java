@@ -8,8 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,9 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class RecoveryBenchmark {
   private static final int TABLE_MEGABYTES = 100;
   private static final int ROWS_PER_MEGABYTE = 900;
+  private static final int MANY_TABLES = 20;
 
   @Test
-  void measure(@TempDir Path directory) throws IOException {
+  void measureOneTable(@TempDir Path directory) throws IOException {
     try (var set =
         new RecoverableSet(
             "bench-recover", System.getProperty("upm.recover.engine"), 1, directory)) {
@@ -54,6 +58,49 @@ class RecoveryBenchmark {
                 recovery / restore));
       }
     }
+  }
+
+  /** The same rows are in one table, and in twenty. */
+  @Test
+  void measureManyTables(@TempDir Path directory) throws IOException {
+    try (var set =
+        new RecoverableSet(
+            "bench-recover-many", System.getProperty("upm.recover.engine"), 1, directory)) {
+      set.create("storageSize: 20Gi, backup: {store: s3}");
+      int rows = TABLE_MEGABYTES * ROWS_PER_MEGABYTE;
+      List<String> many = IntStream.range(0, MANY_TABLES).mapToObj(at -> "part" + at).toList();
+      set.createTable("whole", rows);
+      many.forEach(name -> set.createTable(name, rows / MANY_TABLES));
+      set.site.tool.runInProcess("backup", RecoverableSet.NAME).expect(0);
+      set.site.tool.runInProcess("restore-point", RecoverableSet.NAME, "start").expect(0);
+      for (int round = 1; round <= Integer.getInteger("upm.recover.rounds"); round++) {
+        double one = dropAndRecover(set, List.of("whole"), rows);
+        double all = dropAndRecover(set, many, rows);
+        report(
+            String.format(
+                Locale.ROOT,
+                "Round %d: one table %.1f s, %d tables %.1f s, ratio %.2f",
+                round,
+                one,
+                MANY_TABLES,
+                all,
+                all / one));
+      }
+    }
+  }
+
+  /** Each recovery replays the same logs, because it stops at the same restore point. */
+  private static double dropAndRecover(RecoverableSet set, List<String> tables, int rows) {
+    set.sql("shop", "DROP TABLE " + String.join(", ", tables));
+    set.site.tool.runInProcess("run", RecoverableSet.NAME, BackupProfile.FLUSH_ACTION).expect(0);
+    String[] options =
+        Stream.concat(
+                Stream.of("--database", "shop", "--restore-point", "start"),
+                tables.stream().flatMap(name -> Stream.of("--table", name)))
+            .toArray(String[]::new);
+    double seconds = seconds(() -> set.recover(options));
+    assertThat(tables.stream().mapToLong(set::count).sum()).isEqualTo(rows);
+    return seconds;
   }
 
   private static String sizeOf(RecoverableSet set, String tables) {

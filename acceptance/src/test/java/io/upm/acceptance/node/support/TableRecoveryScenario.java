@@ -9,7 +9,6 @@ import io.upm.api.Recovery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -170,8 +169,7 @@ public abstract class TableRecoveryScenario {
     String now = Instant.now().toString();
     int recoveries = set.recoveries().list().getItems().size();
 
-    assertThat(set.recoverTable("prizes").expect(3).err())
-        .contains("no accident of table prizes");
+    assertThat(set.recoverTable("prizes").expect(3).err()).contains("no accident of table prizes");
     assertThat(set.recoverTable("prices", "--until", "2020-01-01T00:00:00Z").expect(1).err())
         .contains("is the earliest");
     assertThat(set.recoverTable(" ").expect(2).err()).contains("--table: the value is empty");
