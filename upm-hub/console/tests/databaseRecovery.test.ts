@@ -34,9 +34,10 @@ test('a dropped table is recovered from the timeline, and that recovery is stopp
 test('an accident without a name asks for it, and a time or a new database can be chosen instead', async () => {
   const page = await openAs('olivia', BACKUPS);
   const dialog = page.getByRole('dialog');
+  await see(row(page, 'DROP DATABASE blog'));
   await page
     .getByRole('button', { name: /^Show.*more/ })
-    .nth(1)
+    .last()
     .click();
   await button(page, 'Recover: DROP TABLE (name unknown)').click();
   await see(dialog.getByRole('button', { name: 'Review', disabled: true }));
@@ -68,7 +69,7 @@ test('a migration is one accident, and a restore point offers all that has follo
 
   await button(page, 'Recover: Restore point before-v42').click();
   await field(dialog, 'Database').fill('shop');
-  await field(dialog, 'Tables').fill('items\n\n users ');
+  await field(dialog, 'Table names').fill('items\n\n users ');
   await button(dialog, 'Review').click();
   await see(dialog.getByText(/tables items, users of database shop as it was at restore point before-v42/));
   await button(dialog, 'Cancel').click();

@@ -230,7 +230,11 @@ record ApiProbe(
             "POST " + ORDERS + "/recoveries",
             "{'database':'shop','until':'%s'}".formatted(Instant.now()),
             "POST shop/recoveries"),
-        write(Right.OPERATE, "POST " + ORDERS + "/restore-points", "{'name':'v43'}", "POST shop/grpccalls"),
+        write(
+            Right.OPERATE,
+            "POST " + ORDERS + "/restore-points",
+            "{'name':'v43'}",
+            "POST shop/grpccalls"),
         delete(Right.OWN, ORDERS + "/recoveries/orders-done", "DELETE shop/recoveries/any"),
         write(
             Right.DEVELOP,

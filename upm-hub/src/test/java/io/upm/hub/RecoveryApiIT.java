@@ -163,7 +163,8 @@ class RecoveryApiIT extends WithFreshRecording {
                   Map.of("database", "shop", "until", "2001-01-01T00:00:00Z"), "until",
                   Map.of("database", "shop", "table", " ", "before", accident), "table",
                   Map.of("database", "shop", "tables", List.of(), "before", accident), "tables",
-                  Map.of("database", "shop", "schemas", List.of("crm", ""), "before", accident), "schemas",
+                  Map.of("database", "shop", "schemas", List.of("crm", ""), "before", accident),
+                      "schemas",
                   Map.of("database", "shop", "until", "latest", "before", accident), "before",
                   Map.of("database", "shop", "before", Map.of("transaction", "912")), "before.time")
               .forEach((request, field) ->

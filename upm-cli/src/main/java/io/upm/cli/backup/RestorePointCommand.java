@@ -13,6 +13,7 @@ import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Printable;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.RestorePoint;
 import java.time.Duration;
 import java.util.Objects;
@@ -56,15 +57,15 @@ public final class RestorePointCommand extends BaseCommand {
     try (KubernetesClient client = connection.open()) {
       var runner = new PlanRunner(client, connection.namespace(client), spec);
       UnitSet set = runner.cluster().require(UnitSet.class, setName.strip());
-      GrpcCall requested =
-          RestorePoint.call(
+      OperationPlan plan =
+          RestorePoint.plan(
               runner.cluster(),
               set,
               plugins
                   .describe(client, set.getSpec().type(), /* pluginVersion= */ "")
                   .map(KnownEngine::spec),
               name.strip());
-      GrpcCall created = client.resource(requested).create();
+      GrpcCall created = runner.create(plan, GrpcCall.class);
       GrpcCallStatus status =
           runner
               .await(

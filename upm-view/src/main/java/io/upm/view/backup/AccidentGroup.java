@@ -1,6 +1,5 @@
 package io.upm.view.backup;
 
-import java.util.stream.IntStream;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.Accident.Kind;
 import io.upm.records.recovery.TableName;
@@ -13,13 +12,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The statements in one database that belong together: a whole accident. Has no side effects.
  *
  * <p>A dump or a migration changes one table after the other, and the state between those is
- * damaged. So transactions that follow closely are one accident. It ends at a restore point, and at the longest pause before a table is dropped or truncated again. A dropped database is an accident of its own. So is
- * each run of a routine job, which would otherwise link all that happens while it runs.
+ * damaged. So transactions that follow closely are one accident. It ends at a restore point, and at
+ * the longest pause before a table is dropped or truncated again. A dropped database is an accident
+ * of its own. So is each run of a routine job, which would otherwise link all that happens while it
+ * runs.
  *
  * @param statements with the oldest first
  * @param isRoutine whether it is one run of a job that changes the same tables again and again
@@ -117,7 +119,8 @@ public record AccidentGroup(List<Accident> statements, boolean isRoutine) {
             .map(Accident::table)
             .collect(Collectors.toSet());
     return IntStream.range(0, statements.size())
-        .filter(at -> emptiesTable(statements.get(at)) && emptied.contains(statements.get(at).table()))
+        .filter(
+            at -> emptiesTable(statements.get(at)) && emptied.contains(statements.get(at).table()))
         .max()
         .orElse(-1);
   }

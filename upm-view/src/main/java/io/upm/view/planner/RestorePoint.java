@@ -12,7 +12,7 @@ import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
 import java.util.Optional;
 
-/** Builds the call that writes a named restore point into a set's log. */
+/** Plans the call that writes a named restore point into a set's log. */
 public final class RestorePoint {
   /** A point that came later than its caller assumes could be after the migration. */
   private static final int DEADLINE_SECONDS = 60;
@@ -22,11 +22,11 @@ public final class RestorePoint {
   private RestorePoint() {}
 
   /**
-   * Builds the call.
+   * Returns a plan with one write, which creates the GrpcCall.
    *
    * @throws ViewException if the name is not allowed, or nothing could be recovered to the point
    */
-  public static GrpcCall call(
+  public static OperationPlan plan(
       NamespaceReader cluster, UnitSet set, Optional<EngineSpec> engine, String name) {
     if (!name.matches(RecoveryActions.RESTORE_POINT_NAME)) {
       throw new ViewException(
@@ -71,6 +71,6 @@ public final class RestorePoint {
             DEADLINE_SECONDS,
             /* retries= */ 1,
             /* cancel= */ null));
-    return call;
+    return new OperationPlan().write(ObjectWrite.create(GrpcCall.class, call));
   }
 }

@@ -220,7 +220,9 @@ public final class PostgresPlugin implements EnginePlugin {
                 new DumpRestore(),
                 new VerifyBase(),
                 new FlushWal(),
-                new ListAccidents(new WalAccidents(() -> lifecycle.orElseThrow().archiver()), new PostgresRecoveryEngine()),
+                new ListAccidents(
+                    new WalAccidents(() -> lifecycle.orElseThrow().archiver()),
+                    new PostgresRecoveryEngine()),
                 new FinishWalArchive(context),
                 new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
                 new ReseedStandby(() -> lifecycle.orElseThrow().standby()),

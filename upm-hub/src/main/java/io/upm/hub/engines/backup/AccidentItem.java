@@ -37,8 +37,8 @@ public record AccidentItem(
         accident.kind().hitsTable() ? accident.table().toString() : "",
         accident.transaction(),
         accident.target(),
- accident.detail(),
- accident.rows());
+        accident.detail(),
+        accident.rows());
   }
 
   /** Reads the accident before which a request stops. */
@@ -61,7 +61,9 @@ public record AccidentItem(
                 "table",
                 "qualifiedTable",
                 "transaction",
-                "target", "detail", "rows");
+                "target",
+                "detail",
+                "rows");
     return Optional.of(
         new Accident(
             fields
@@ -81,7 +83,7 @@ public record AccidentItem(
                 .text("transaction", MAX_ID_LENGTH)
                 .orElseThrow(() -> fields.missing("transaction")),
             fields.text("target", MAX_ID_LENGTH).orElseThrow(() -> fields.missing("target")),
- fields.verbatim("detail").orElse(""),
- /* rows= */ 0));
+            fields.verbatim("detail").orElse(""),
+            /* rows= */ 0));
   }
 }

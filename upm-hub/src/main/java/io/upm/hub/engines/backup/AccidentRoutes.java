@@ -1,16 +1,5 @@
 package io.upm.hub.engines.backup;
 
-import io.upm.hub.fleet.PlannedChange;
-import io.upm.hub.fleet.KubernetesErrors;
-import io.upm.hub.fleet.ShellCommand;
-import io.upm.view.planner.OperationPlan;
-import io.upm.view.planner.ObjectWrite;
-import io.upm.records.recovery.Accident;
-import java.util.HashMap;
-import java.util.function.BiConsumer;
-import io.upm.view.backup.AccidentGroup;
-import io.upm.view.backup.RecoveryScope;
-import io.upm.view.planner.RestorePoint;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -20,21 +9,31 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.AccidentList;
 import io.upm.view.ViewException;
+import io.upm.view.backup.AccidentGroup;
 import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.RecoveryScope;
+import io.upm.view.planner.OperationPlan;
+import io.upm.view.planner.RestorePoint;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accidents and restore points in a UnitSet's logs. A search is a GrpcCall that only reads, so it
- * needs no ticket. Everyone who may view the set sees the result of the latest one.
+ * The accidents and restore points in a UnitSet's logs. A search is a GrpcCall that only reads, so
+ * it needs no ticket. Everyone who may view the set sees the result of the latest one.
  */
 public record AccidentRoutes(RequestedSet.Finder sets) {
   private static final String ACCIDENTS = ClusterRoutes.UNIT_SET + "/accidents";
@@ -136,8 +135,8 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
         AccidentList list = AccidentSearch.resultOf(call);
         return new SearchResult(
             list.accidents().stream().map(AccidentItem::of).toList(),
- groupsOf(list.accidents()),
- list.incomplete(),
+            groupsOf(list.accidents()),
+            list.incomplete(),
             list.notes(),
             created(call).toString(),
             searching,
@@ -148,7 +147,14 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
         }
       }
     }
-    return new SearchResult(List.of(), List.of(), /* incomplete= */ false, List.of(), /* searched= */ null, searching, problem);
+    return new SearchResult(
+        List.of(),
+        List.of(),
+        /* incomplete= */ false,
+        List.of(),
+        /* searched= */ null,
+        searching,
+        problem);
   }
 
   /** A restore point's group has what was hit since, if that was in one database. */
@@ -182,11 +188,17 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
   private PlannedChange createRestorePoint(ApiCall call) {
     String name = call.fields("name").requiredText("name");
     RequestedSet set = sets.of(call);
-    GrpcCall requested =
+    OperationPlan plan =
         KubernetesErrors.forField(
-            "name", () -> RestorePoint.call(set.cluster().reader(set.project()), set.set(), Optional.of(set.requireEngine()), name));
+            "name",
+            () ->
+                RestorePoint.plan(
+                    set.cluster().reader(set.project()),
+                    set.set(),
+                    Optional.of(set.requireEngine()),
+                    name));
     return set.change("restore-point.create")
-        .following(new OperationPlan().write(ObjectWrite.create(GrpcCall.class, requested)))
+        .following(plan)
         .takingTime()
         .describe(
             "Create restore point %s in %s.".formatted(name, set.name()),

@@ -1,9 +1,6 @@
 package io.upm.hub.engines.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.view.backup.AccidentChooser;
-import io.upm.view.backup.RecoveryChoice;
-import io.upm.view.backup.RecoveryScope;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Conditions;
@@ -25,7 +22,9 @@ import io.upm.hub.fleet.UserCluster;
 import io.upm.link.gateway.KubernetesGateway;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.AccidentList;
-import io.upm.view.backup.AccidentSearch;
+import io.upm.view.backup.AccidentChooser;
+import io.upm.view.backup.RecoveryChoice;
+import io.upm.view.backup.RecoveryScope;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.planner.RecoveryPlanner;
 import java.time.Instant;
@@ -125,8 +124,8 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
         recovery.getMetadata().getName(),
         spec.database(),
         spec.table(),
- spec.allTables(),
- spec.schemas(),
+        spec.allTables(),
+        spec.schemas(),
         spec.until(),
         recovery.getMetadata().getCreationTimestamp(),
         status.phase(),
@@ -143,12 +142,20 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   private PlannedChange create(ApiCall call) {
     RequestFields fields =
         call.fields(
-            "database", "table", "tables", "schemas", "skipMissing", "inspect", "until", AccidentItem.FIELD);
+            "database",
+            "table",
+            "tables",
+            "schemas",
+            "skipMissing",
+            "inspect",
+            "until",
+            AccidentItem.FIELD);
     var scope =
         new RecoveryScope(
             name(fields, "database").orElseThrow(() -> fields.missing("database")),
             names(fields, "schemas"),
-            Stream.concat(name(fields, "table").stream(), names(fields, "tables").stream()).toList());
+            Stream.concat(name(fields, "table").stream(), names(fields, "tables").stream())
+                .toList());
     boolean inspects = fields.flag("inspect").orElse(false);
     Optional<Accident> accident = AccidentItem.read(fields);
     Optional<String> transaction = accident.map(Accident::transaction);
@@ -183,7 +190,7 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
                 .add(scope.asOptions().toArray(String[]::new))
                 .option("--before", transaction)
                 .option("--until", fields.text("until"))
- .flag("--inspect", inspects)
+                .flag("--inspect", inspects)
                 .in(set.project()))
         .explain(planned.steps().subList(1, planned.steps().size()));
   }

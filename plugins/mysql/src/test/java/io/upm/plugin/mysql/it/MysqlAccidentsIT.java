@@ -2,8 +2,6 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
-import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -13,6 +11,8 @@ import io.upm.plugin.mysql.backup.pitr.BinlogAccidents;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.event.EventRefresh;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
 import io.upm.records.recovery.AccidentList;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.ActionContext;
@@ -152,7 +152,9 @@ class MysqlAccidentsIT {
     var parameters =
         new ListAccidents.Parameters(DESTINATION, null, null, null, null, null, null, null, null);
     return RecoveryCodec.decodeAccidents(
-        new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(new EventRefresh())).run(parameters, context()).values());
+        new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(new EventRefresh()))
+            .run(parameters, context())
+            .values());
   }
 
   private ActionContext context() {

@@ -140,7 +140,8 @@ class PostgresAccidentsIT {
             null,
             null,
             "AES256",
- null, null,
+            null,
+            null,
             null,
             null);
     return RecoveryCodec.decodeAccidents(
