@@ -1,5 +1,6 @@
 package io.upm.runtime.recovery;
 
+import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -42,6 +44,8 @@ import java.util.stream.Stream;
  *   <li>Success, failure, timeout and deletion all lead through the cleanup. The outcome is
  *       recorded before it, and the Recovery ends when nothing temporary is left.
  *   <li>A UnitSet that the Recovery doesn't own is neither used nor deleted.
+ *   <li>An inspected server is rebuilt before its export, so no change of a user is loaded. It
+ *       holds no other Recovery back until its own load is requested.
  * </ol>
  */
 final class DecideRecovery {
@@ -50,6 +54,11 @@ final class DecideRecovery {
 
   /** Building one large index reports no progress. */
   static final Duration PROGRESS_TIMEOUT = Duration.ofHours(6);
+
+  static final Duration INSPECTION_TIMEOUT = Duration.ofHours(24);
+
+  /** A server that isn't ready this long after a failed replay has lost its data. */
+  static final Duration RESTART_TIMEOUT = Duration.ofMinutes(10);
 
   private static final int FLUSH_ATTEMPTS = 3;
 
@@ -91,10 +100,11 @@ final class DecideRecovery {
   private RecoveryStatus nextStatus() {
     RecoveryStatus next = status.phase() == Phase.CLEANING_UP ? cleanUp() : proceed();
     Duration timeout = status.phase() == Phase.CHECKING ? CHECK_TIMEOUT : PROGRESS_TIMEOUT;
-    // A pending Recovery waits for another one, which has its own timeout.
+    // A pending Recovery waits for another one. That has its own timeout, as an inspection has.
     boolean isStuck =
         next.phase() == status.phase()
             && status.phase() != Phase.PENDING
+            && status.phase() != Phase.INSPECTING
             && writes.isEmpty()
             && lastProgress().plus(timeout).isBefore(observed.now());
     return isStuck
@@ -119,31 +129,48 @@ final class DecideRecovery {
       return giveUp("UnitSet %s doesn't exist.".formatted(recovery.getSpec().unitSet()));
     }
     return switch (status.phase()) {
-      case PENDING -> AccidentSearch.obstacle(set).map(this::giveUp).orElseGet(this::awaitTurn);
+      case PENDING ->
+          AccidentSearch.obstacle(set)
+              .map(this::giveUp)
+              .orElseGet(() -> enterInTurn(Phase.CHECKING));
       case CHECKING ->
           follow(checkSpace("check", set), _ -> report.entering(Phase.ARCHIVING, status));
-      case ARCHIVING -> archiveLogs(set);
+      case ARCHIVING ->
+          archiveLogs("flush", set)
+              .orElseGet(() ->
+                  report.entering(Phase.RESTORING, status.withTemporarySet(objects.setName())));
       case RESTORING -> restore(set);
+      case INSPECTING -> lostTemporarySet().map(this::giveUp).orElseGet(this::inspect);
+      case REPLAYING -> lostTemporarySet().map(this::giveUp).orElseGet(() -> replay(set));
       case EXPORTING -> export(set);
       case LOADING -> load(set);
-      case INSPECTING, REPLAYING, CLEANING_UP, SUCCEEDED, FAILED -> status;
+      case CLEANING_UP, SUCCEEDED, FAILED -> status;
     };
   }
 
   /** Two loads could each pass the check, and fill a volume together. */
-  private RecoveryStatus awaitTurn() {
+  private RecoveryStatus enterInTurn(Phase next) {
     Comparator<Recovery> oldestFirst =
         Comparator.comparing((Recovery one) -> one.getMetadata().getCreationTimestamp())
             .thenComparing(one -> one.getMetadata().getName());
     return observed.others().stream()
-        .filter(other ->
-            oldestFirst.compare(other, recovery) < 0
-                || RecoveryObservation.statusOf(other, observed.now()).phase() != Phase.PENDING)
+        .filter(other -> wantsToLoad(recovery) && wantsToLoad(other))
+        .filter(other -> oldestFirst.compare(other, recovery) < 0 || !isQueued(other))
         .min(oldestFirst)
         .map(other ->
             report.running(
                 status, "Recovery %s runs first".formatted(other.getMetadata().getName())))
-        .orElseGet(() -> report.entering(Phase.CHECKING, status));
+        .orElseGet(() -> report.entering(next, status));
+  }
+
+  /** After a refused target, a Recovery waits for its user although spec.inspect may be false. */
+  private static boolean wantsToLoad(Recovery one) {
+    return !one.getSpec().holdsLoad() && !one.awaitsUser();
+  }
+
+  private boolean isQueued(Recovery other) {
+    Phase phase = RecoveryObservation.statusOf(other, observed.now()).phase();
+    return phase == Phase.PENDING || phase == Phase.INSPECTING;
   }
 
   /**
@@ -174,28 +201,27 @@ final class DecideRecovery {
     return all;
   }
 
-  /** The restore also starts after a failure here, because the archive may have the target. */
-  private RecoveryStatus archiveLogs(UnitSet set) {
+  /**
+   * Returns the status while this runs. The replay also starts after a failure here, because the
+   * archive may have the target.
+   */
+  private Optional<RecoveryStatus> archiveLogs(String step, UnitSet set) {
     Optional<String> primary = observed.readyPrimary();
     if (observed.logSchedule().isEmpty() || primary.isEmpty()) {
       State flush =
-          new StepAttempts(observed, "flush", FLUSH_ATTEMPTS)
+          new StepAttempts(observed, step, FLUSH_ATTEMPTS)
               .decide(primary.map(_ -> LogFlush.flushCall(set).getSpec()));
-      if (flush instanceof Running running) {
-        return keepRunning(running);
-      }
-    } else if (observed.logBackup().isEmpty()) {
+      return flush instanceof Running running
+          ? Optional.of(keepRunning(running))
+          : Optional.empty();
+    }
+    if (observed.logBackup().isEmpty()) {
       writes.add(
           new Write(Verb.CREATE, objects.logBackup(observed.logSchedule().get(), primary.get())));
-      return status;
-    } else if (observed
-        .logBackup()
-        .map(backup -> backup.getStatus())
-        .filter(BackupStatus::finished)
-        .isEmpty()) {
-      return status;
     }
-    return report.entering(Phase.RESTORING, status.withTemporarySet(objects.setName()));
+    boolean isFinished =
+        observed.logBackup().map(Backup::getStatus).filter(BackupStatus::finished).isPresent();
+    return isFinished ? Optional.empty() : Optional.of(status);
   }
 
   private RecoveryStatus restore(UnitSet set) {
@@ -216,8 +242,64 @@ final class DecideRecovery {
       return giveUp(failure.get());
     }
     return temporary.endedRestore().isPresent() && temporary.isReady()
-        ? report.entering(Phase.EXPORTING, status)
+        ? afterTargetReached()
         : report.running(status, restoreProgress(temporary));
+  }
+
+  private RecoveryStatus afterTargetReached() {
+    RecoveryStatus reached =
+        report.inspecting(status, recovery.getSpec().until(), /* refusal= */ Optional.empty());
+    return recovery.getSpec().holdsLoad()
+        ? reached
+        : report.entering(Phase.EXPORTING, status.inspection() == null ? status : reached);
+  }
+
+  private RecoveryStatus inspect() {
+    if (recovery.awaitsUser()) {
+      return Instant.parse(inspection().expires()).isAfter(observed.now())
+          ? status
+          : giveUp(
+              "The inspection has expired, because nobody moved or loaded it for %s."
+                  .formatted(DurationText.format(INSPECTION_TIMEOUT)));
+    }
+    return recovery.getSpec().holdsLoad() && !hasNewTarget()
+        ? afterTargetReached()
+        : enterInTurn(Phase.REPLAYING);
+  }
+
+  /** The spec can't change in this phase, so its generation tells one replay from the next. */
+  private RecoveryStatus replay(UnitSet set) {
+    long generation = recovery.getMetadata().getGeneration();
+    StepAttempts replay = attempts("replay" + generation);
+    Optional<RecoveryStatus> archiving =
+        hasNewTarget() && !replay.hasStarted() && observed.readyPrimary().isPresent()
+            ? archiveLogs("flush" + generation, set)
+            : Optional.empty();
+    if (archiving.isPresent()) {
+      return archiving.get();
+    }
+    Optional<GrpcCallSpec> call = objects.replay(observed.temporary());
+    if (call.isEmpty()) {
+      return giveUp("The GrpcCall that restored %s was deleted.".formatted(objects.setName()));
+    }
+    boolean isReady = observed.temporary().isReady();
+    return switch (replay.decide(call)) {
+      case Running running -> keepRunning(running);
+      case Done _ when isReady -> afterTargetReached();
+      case GivenUp failed when isReady ->
+          report.inspecting(status, inspection().until(), Optional.of(failed.cause()));
+      case GivenUp failed when lastProgress().plus(RESTART_TIMEOUT).isBefore(observed.now()) ->
+          giveUp(failed.cause());
+      default -> report.running(status, restoreProgress(observed.temporary()));
+    };
+  }
+
+  private boolean hasNewTarget() {
+    return !recovery.getSpec().until().equals(inspection().until());
+  }
+
+  private RecoveryStatus.InspectionStatus inspection() {
+    return Objects.requireNonNull(status.inspection());
   }
 
   private String restoreProgress(TemporarySet temporary) {

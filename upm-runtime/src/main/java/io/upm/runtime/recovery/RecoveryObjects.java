@@ -2,8 +2,10 @@ package io.upm.runtime.recovery;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.GrpcCall;
@@ -13,14 +15,19 @@ import io.upm.api.Owners;
 import io.upm.api.Recovery;
 import io.upm.api.RecoverySpec;
 import io.upm.api.RestoreFromSpec;
+import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
 import io.upm.records.standby.SetHistory;
 import io.upm.runtime.backup.TemporarySet;
+import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.view.backup.LogFlush;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the objects of a Recovery. Their names follow from its UID, so each is created once and is
@@ -37,8 +44,10 @@ record RecoveryObjects(Recovery recovery) {
     return "recovery-" + id();
   }
 
+  /** Each move of an inspected server has its own. */
   String logBackupName() {
-    return "logs-" + id();
+    boolean isInspected = recovery.getStatus() != null && recovery.getStatus().inspection() != null;
+    return "logs-" + id() + (isInspected ? "-" + recovery.getMetadata().getGeneration() : "");
   }
 
   String unitName() {
@@ -61,18 +70,62 @@ record RecoveryObjects(Recovery recovery) {
         .ifPresent(folder -> parameters.put(SetHistory.PARAMETER, folder));
     var set = new UnitSet();
     set.setMetadata(metadata(setName()));
+    UnitSetSpec copy = TemporarySet.specLike(original.effectiveSpec());
     set.setSpec(
-        TemporarySet.specLike(original.effectiveSpec()).toBuilder()
-            .version(Objects.requireNonNullElse(spec.version(), original.effectiveSpec().version()))
-            .restoreFrom(
-                new RestoreFromSpec(
-                    spec.backup(),
-                    /* action= */ null,
-                    parameters,
-                    /* secretRef= */ null,
-                    spec.backup() == null ? spec.store() : null))
-            .build());
+        (spec.holdsLoad() ? forInspection(copy) : copy)
+            .toBuilder()
+                .version(
+                    Objects.requireNonNullElse(spec.version(), original.effectiveSpec().version()))
+                .restoreFrom(
+                    new RestoreFromSpec(
+                        spec.backup(),
+                        /* action= */ null,
+                        parameters,
+                        /* secretRef= */ null,
+                        spec.backup() == null ? spec.store() : null))
+                .build());
     return set;
+  }
+
+  /** An inspected server keeps its data twice: one copy for the replay, and one for its users. */
+  private static UnitSetSpec forInspection(UnitSetSpec spec) {
+    var inspected = new EnvVar(RecoveryActions.INSPECTED_SERVER, "true", /* valueFrom= */ null);
+    return spec.toBuilder()
+        .env(Stream.concat(spec.env().stream(), Stream.of(inspected)).toList())
+        .storages(
+            spec.storages().stream()
+                .map(volume ->
+                    new StorageSpec(
+                        volume.name(),
+                        volume.mountPath(),
+                        new Quantity(volume.size()).multiply(2).toString(),
+                        volume.storageClassName()))
+                .toList())
+        .build();
+  }
+
+  /** Repeats the temporary set's restore with the spec's target. Empty if that call is gone. */
+  Optional<GrpcCallSpec> replay(TemporarySet temporary) {
+    return temporary.restores().stream()
+        .findFirst()
+        .map(GrpcCall::getSpec)
+        .map(restore ->
+            new GrpcCallSpec(
+                    restore.targetUnit(),
+                    restore.type(),
+                    RecoveryActions.REPLAY,
+                    restore
+                        .parameterTree()
+                        .<ObjectNode>deepCopy()
+                        .put("until", recovery.getSpec().until())
+                        .put(ActionDescriptor.OVERWRITE, "true"),
+                    restore.secretRef(),
+                    /* ttlSecondsAfterFinished= */ null,
+                    /* deadlineSeconds= */ null,
+                    /* retries= */ null,
+                    /* cancel= */ null,
+                    /* stopEngine= */ true)
+                .withStore(restore.store()));
   }
 
   /** Builds the spec of a call of one of the {@link RecoveryActions}. */

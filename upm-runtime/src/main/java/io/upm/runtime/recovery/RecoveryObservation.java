@@ -46,11 +46,18 @@ record RecoveryObservation(
     String set = recovery.getSpec().unitSet();
     var objects = new RecoveryObjects(recovery);
     RecoveryStatus status = statusOf(recovery, now);
-    boolean archives = status.phase() == RecoveryStatus.Phase.ARCHIVING;
+    boolean archives =
+        status.phase() == RecoveryStatus.Phase.ARCHIVING
+            || status.phase() == RecoveryStatus.Phase.REPLAYING;
+    boolean mayQueue =
+        !recovery.getSpec().holdsLoad()
+            && (status.phase() == RecoveryStatus.Phase.PENDING
+                || status.phase() == RecoveryStatus.Phase.INSPECTING);
     return new RecoveryObservation(
         recovery,
         cluster.find(UnitSet.class, set).filter(one -> !one.isMarkedForDeletion()),
         status.phase() == RecoveryStatus.Phase.RESTORING
+                || status.phase() == RecoveryStatus.Phase.INSPECTING
             ? List.of()
             : cluster.list(Unit.class, Map.of(Names.LABEL_SET, set)),
         cluster.list(GrpcCall.class, objects.labels()).stream()
@@ -65,7 +72,7 @@ record RecoveryObservation(
                 .filter(one -> !Retention.isSuperseded(one))
             : Optional.empty(),
         archives ? cluster.find(Backup.class, objects.logBackupName()) : Optional.empty(),
-        status.phase() == RecoveryStatus.Phase.PENDING
+        mayQueue
             ? cluster.list(Recovery.class, Map.of()).stream()
                 .filter(other -> other.getSpec().unitSet().equals(set) && !other.ended())
                 .filter(

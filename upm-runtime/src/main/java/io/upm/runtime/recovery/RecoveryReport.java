@@ -1,10 +1,12 @@
 package io.upm.runtime.recovery;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Recovery;
 import io.upm.api.RecoverySpec;
 import io.upm.api.RecoveryStatus;
+import io.upm.api.RecoveryStatus.InspectionStatus;
 import io.upm.api.RecoveryStatus.Phase;
 import io.upm.api.RecoveryStatus.RecoveredStatus;
 import io.upm.api.RecoveryStatus.TableStatus;
@@ -40,6 +42,36 @@ record RecoveryReport(Recovery recovery, Instant now) {
   }
 
   /**
+   * Returns the status in which the Recovery waits for its user.
+   *
+   * @param until the target that the temporary server shows
+   * @param refusal why that isn't the spec's target
+   */
+  RecoveryStatus inspecting(RecoveryStatus status, String until, Optional<String> refusal) {
+    ObjectMeta metadata = recovery.getMetadata();
+    String expires = Conditions.time(now.plus(DecideRecovery.INSPECTION_TIMEOUT));
+    String refused =
+        refusal
+            .map(cause ->
+                "The target %s was refused, and nothing was loaded: %s "
+                    .formatted(recovery.getSpec().until(), withPeriod(cause)))
+            .orElse("");
+    return status
+        .withPhase(Phase.INSPECTING, now)
+        .withInspection(
+            new InspectionStatus(until, expires, metadata.getGeneration(), refusal.orElse(null)))
+        .withMessage(
+            refused
+                + "The temporary server shows the state at %s, and is kept until %s. To query it, run: upm connect %s -n %s. To go on, add --until TIME, --load or --cancel to: upm recovery %s -n %4$s"
+                    .formatted(
+                        until,
+                        expires,
+                        status.temporarySet(),
+                        metadata.getNamespace(),
+                        metadata.getName()));
+  }
+
+  /**
    * Returns the final status.
    *
    * @param cleanupFailure why something temporary may remain
@@ -72,12 +104,16 @@ record RecoveryReport(Recovery recovery, Instant now) {
   }
 
   private String describe(RecoveredStatus data) {
-    return recovery.getSpec().table() != null && data.tableCount() == 1
+    RecoverySpec spec = recovery.getSpec();
+    String tables = count(data.tableCount(), "table");
+    String rows = count(data.rows(), "row");
+    if (spec.allTables().isEmpty() && spec.schemas().isEmpty()) {
+      return "Database %s has got %s back, with %s.".formatted(data.database(), tables, rows);
+    }
+    return spec.allTables().size() == 1 && spec.schemas().isEmpty() && data.tableCount() == 1
         ? "The table was recovered as %s in database %s, with %s."
-            .formatted(data.tables().getFirst().name(), data.database(), count(data.rows(), "row"))
-        : "Database %s has got %s back, with %s."
-            .formatted(
-                data.database(), count(data.tableCount(), "table"), count(data.rows(), "row"));
+            .formatted(data.tables().getFirst().name(), data.database(), rows)
+        : "The recovery of %s has returned %s, with %s.".formatted(spec.subject(), tables, rows);
   }
 
   private String describeLeftovers(String cause) {

@@ -46,7 +46,8 @@ final class EnvironmentRules {
                 "use only letters, digits, \"_\", \"-\" and \".\", and don't start with a digit"));
       } else if (name.startsWith(RESERVED_PREFIX)
           && !LOG_VARIABLES.containsKey(name)
-          && !name.equals(RecoveryActions.TEMPORARY_SERVER)) {
+          && !name.equals(RecoveryActions.TEMPORARY_SERVER)
+          && !name.equals(RecoveryActions.INSPECTED_SERVER)) {
         problems.add(
             new Problem(
                 "spec.env.name",

@@ -25,8 +25,7 @@ class DecideRecoveryTest {
   void checksEachUnitTwiceAndLoadsOnThePrimary() {
     assertThat(world.runToEnd().message())
         .isEqualTo("The table was recovered as items in database shop, with 1,039 rows.");
-    assertThat(world.calls)
-        .extracting(call -> call.getMetadata().getName().replace("recovery-0123456789ab-", ""))
+    assertThat(world.callNames())
         .containsExactly(
             "check0-1",
             "check1-1",
@@ -174,6 +173,87 @@ class DecideRecoveryTest {
           .isEqualTo(!shaken.unitsThatGot(RecoveryActions.LOAD).isEmpty());
       assertNothingIsLeft(shaken);
     }
+  }
+
+  @Test
+  void theOutcomeNamesSeveralTablesAndSchemas() {
+    assertThat(world.request("schemas: [audit]").message())
+        .isEqualTo(
+            "The recovery of schema audit and table items of database shop has returned 1 table, with 1,039 rows.");
+    assertThat(new RecoveryWorld().request("table: null\ntables: [items]").message())
+        .startsWith("The table was recovered as items");
+  }
+
+  @Test
+  void anInspectedServerMovesForwardAndIsRebuiltBeforeItsExport() {
+    assertThat(world.request("inspect: true").message())
+        .contains("state at before:7", "upm connect recovery-0123456789ab -n sales");
+    UnitSetSpec spec = world.temporarySet.orElseThrow().getSpec();
+    assertThat(spec.env()).extracting(EnvVar::getName).contains(RecoveryActions.INSPECTED_SERVER);
+    assertThat(spec.storages().getFirst().size()).isEqualTo("3072Mi");
+
+    assertThat(world.request("until: 'before:9'").message()).contains("state at before:9");
+    assertThat(world.calls.getLast().getSpec().parameterTree())
+        .hasToString("{\"source\":\"night\",\"until\":\"before:9\",\"overwrite\":\"true\"}");
+
+    assertThat(world.request("inspect: false").phase()).isEqualTo(Phase.SUCCEEDED);
+    assertThat(world.callNames())
+        .containsSequence("flush-1", "flush3-1", "replay3-1", "replay4-1", "export-1");
+    assertNothingIsLeft(world);
+  }
+
+  @Test
+  void aRefusedTargetLoadsNothingAndLeavesTheInspectionUsable() {
+    world.request("inspect: true");
+    world.refusalsByCallSuffix.put("replay3-1", "It is earlier.");
+
+    assertThat(world.request("until: 'before:5'\ninspect: false").message())
+        .contains("before:5 was refused", "It is earlier.", "state at before:7");
+    assertThat(world.request("until: 'before:7'\ninspect: true").message())
+        .startsWith("The temporary server shows");
+    assertThat(world.callNames()).endsWith("replay3-1");
+    assertThat(world.request("inspect: false").phase()).isEqualTo(Phase.SUCCEEDED);
+  }
+
+  @Test
+  void aFailingReplayEndsTheInspectionOnlyIfItsServerStaysDown() {
+    world.request("inspect: true");
+    world.failingActions.add(RecoveryActions.REPLAY);
+    assertThat(world.request("until: 'before:8'").phase()).isEqualTo(Phase.INSPECTING);
+
+    world.isTemporaryReady = false;
+    assertThat(world.request("until: 'before:9'").message()).contains("7 attempts has failed");
+    assertThat(world.status().phase()).isEqualTo(Phase.FAILED);
+    assertNothingIsLeft(world);
+  }
+
+  @Test
+  void aForgottenInspectionExpires() {
+    world.request("inspect: true");
+    world.now = world.now.plus(DecideRecovery.INSPECTION_TIMEOUT).minusSeconds(1);
+    world.reconcile();
+    assertThat(world.recovery.awaitsUser()).isTrue();
+
+    assertThat(world.runToEnd().message()).contains("has expired", "No data were changed.");
+    assertNothingIsLeft(world);
+  }
+
+  @Test
+  void anInspectionTakesItsTurnOnlyForItsLoad() {
+    world.others.add(RecoveryWorld.recovery("first", "2026-11-22T13:00:00Z"));
+    assertThat(world.request("inspect: true").phase()).isEqualTo(Phase.INSPECTING);
+
+    var later = new RecoveryWorld();
+    later.others.add(world.recovery);
+    assertThat(later.runToEnd().phase()).isEqualTo(Phase.SUCCEEDED);
+
+    RecoveryWorld.edit(world.recovery, "inspect: false");
+    world.now = world.now.plus(DecideRecovery.INSPECTION_TIMEOUT);
+    world.reconcile();
+    assertThat(world.status().message()).isEqualTo("The load is queued: Recovery first runs first");
+
+    world.others.clear();
+    assertThat(world.runToEnd().phase()).isEqualTo(Phase.SUCCEEDED);
   }
 
   private static void assertNothingIsLeft(RecoveryWorld world) {

@@ -12,6 +12,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Recovery;
+import io.upm.api.RecoverySpec;
 import io.upm.api.RecoveryStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -46,6 +47,7 @@ final class RecoveryWorld {
   String restorePhase = "Succeeded";
   String primary = "orders-0";
   boolean setExists = true;
+  boolean isTemporaryReady = true;
   boolean hasVolume;
   boolean hasDump;
   Instant now = Instant.parse("2026-11-22T14:00:00Z");
@@ -53,11 +55,32 @@ final class RecoveryWorld {
   static Recovery recovery(String name, String created) {
     return Serialization.unmarshal(
         """
-        metadata: {name: %s, namespace: sales, uid: 01234567-89ab-cdef, creationTimestamp: "%s"}
+        metadata: {name: %s, namespace: sales, uid: 01234567-89ab-cdef, generation: 1, creationTimestamp: "%s"}
         spec: {unitSet: orders, database: shop, table: items, until: "before:7", store: s3, backup: night}
         """
             .formatted(name, created),
         Recovery.class);
+  }
+
+  /** Changes fields of a spec, which are given in YAML. */
+  static void edit(Recovery edited, String fields) {
+    var json = new JsonMapper();
+    ObjectNode spec = json.valueToTree(edited.getSpec());
+    spec.setAll(Serialization.unmarshal(fields, ObjectNode.class));
+    edited.setSpec(json.convertValue(spec, RecoverySpec.class));
+    edited.getMetadata().setGeneration(edited.getMetadata().getGeneration() + 1);
+  }
+
+  /** Changes the spec, and runs until the Recovery waits for its user or has ended. */
+  RecoveryStatus request(String fields) {
+    edit(recovery, fields);
+    return runUntil(() -> recovery.awaitsUser() || recovery.ended());
+  }
+
+  List<String> callNames() {
+    return calls.stream()
+        .map(call -> call.getMetadata().getName().replace("recovery-0123456789ab-", ""))
+        .toList();
   }
 
   RecoveryStatus status() {
@@ -168,12 +191,16 @@ final class RecoveryWorld {
         Serialization.unmarshal(
             """
             metadata: {name: orders, namespace: sales}
-            spec: {type: acme, version: "1", units: 2, backup: {store: s3}, networkPolicy: {}, env: [{name: WAL_DESTINATION, value: x}]}
+            spec: {type: acme, version: "1", units: 2, backup: {store: s3}, networkPolicy: {}, storages: [{name: data, size: 1536Mi}], env: [{name: WAL_DESTINATION, value: x}]}
             status: {primary: "%s"}
             """
                 .formatted(primary),
             UnitSet.class);
     var restore = new GrpcCall();
+    restore.setSpec(
+        Serialization.unmarshal(
+            "targetUnit: temporary\naction: restore\nstore: s3\nparameters: {source: night, until: first}",
+            GrpcCallSpec.class));
     restore.setStatus(ended(restorePhase, Map.of()));
     return new RecoveryObservation(
         recovery,
@@ -183,7 +210,7 @@ final class RecoveryWorld {
         hasVolume
             ? new TemporarySet(
                 temporarySet,
-                Optional.of(readyUnit("temporary")),
+                Optional.of(readyUnit("temporary")).filter(_ -> isTemporaryReady),
                 List.of(restore),
                 List.of("data"))
             : new TemporarySet(temporarySet, Optional.empty(), List.of(), List.of()),

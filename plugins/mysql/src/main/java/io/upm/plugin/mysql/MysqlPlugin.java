@@ -8,6 +8,7 @@ import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
+import io.upm.plugin.kit.recovery.ReplayForward;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.kit.standby.TakeOverFolder;
@@ -247,6 +248,7 @@ public final class MysqlPlugin implements EnginePlugin {
                 new CheckData(),
                 new CheckUpgrade(MysqlEngine.DESCRIPTOR, LiveDataCheck::run),
                 new MysqlRestore(context.clock()),
+                new ReplayForward<>(new MysqlRestore(context.clock())),
                 new CloneUnit(context.clock()),
                 new CutLog(start, context.clock()),
                 new RestoreDatabase(),

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql;
 
 import io.upm.plugin.kit.client.LoginFiles;
+import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.util.Map;
@@ -27,9 +28,14 @@ final class MysqlShell {
             LoginFiles.quote(login.password().reveal()));
     String database =
         login.database().isEmpty() ? "" : "database=" + LoginFiles.quote(login.database()) + "\n";
+    // The load doesn't get a user's changes, so a write should fail at once.
+    String readOnly =
+        ReplayBase.isInspected(request.instance())
+            ? "[mysql]\ninit-command=\"SET SESSION TRANSACTION READ ONLY\"\n"
+            : "";
     return ClientShell.of(
         "mysql --defaults-file=\"$HOME/client.cnf\" \"$@\"",
         Map.of(),
-        Map.of("client.cnf", options + database));
+        Map.of("client.cnf", options + database + readOnly));
   }
 }

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
+import io.upm.plugin.kit.recovery.ReplayForward;
 import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.plugin.kit.upgrade.CheckUpgrade;
@@ -204,6 +205,7 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
+    var restore = new PostgresRestore(context.clock(), instance -> initialize(instance, context));
     var actions =
         new ArrayList<AgentAction<?>>(
             List.of(
@@ -216,7 +218,8 @@ public final class PostgresPlugin implements EnginePlugin {
                 new ReleaseStart(() -> lifecycle.orElseThrow().heldStart()),
                 new BaseBackup(context.clock()),
                 new DatabaseDump(context.clock()),
-                new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
+                restore,
+                new ReplayForward<>(restore),
                 new DumpRestore(),
                 new VerifyBase(),
                 new FlushWal(),

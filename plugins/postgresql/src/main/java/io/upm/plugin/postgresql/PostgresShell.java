@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.client.LoginFiles;
+import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.util.Map;
@@ -11,9 +12,14 @@ final class PostgresShell {
 
   static ClientShell of(ShellRequest request) {
     ShellRequest.Login login = request.login();
+    // The load doesn't get a user's changes, so a write should fail at once.
+    String options =
+        ReplayBase.isInspected(request.instance())
+            ? "PGOPTIONS=--default_transaction_read_only=on "
+            : "";
     return ClientShell.of(
         // By default, psql continues a script after an error, and exits with 0.
-        request.terminal() ? "psql \"$@\"" : "psql --set=ON_ERROR_STOP=1 \"$@\"",
+        options + (request.terminal() ? "psql \"$@\"" : "psql --set=ON_ERROR_STOP=1 \"$@\""),
         Map.of(
             "PGHOST", PostgresLayout.of(request.instance()).sockets().toString(),
             "PGPORT", Integer.toString(PostgresEngine.port(request.instance())),

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.mysql.MysqlDataLayout;
@@ -29,7 +30,6 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Accounts;
-import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
@@ -141,7 +141,30 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     return MysqlDataLayout.of(context.instance())
         .exchange()
         .resume(NAME, parameters.overwrite())
-        .orElseGet(() -> restore(plan(parameters, context), context.accounts(), context));
+        .orElseGet(() ->
+            ReplayBase.of(context.instance())
+                .map(base -> restoreInspected(base, parameters, context))
+                .orElseGet(() -> restore(plan(parameters, context), context.accounts(), context)));
+  }
+
+  /** The target that the base has reached needs no bucket, where the backup may have expired. */
+  private ActionResult restoreInspected(
+      ReplayBase base, Parameters parameters, ActionContext context) {
+    MysqlDataLayout layout = MysqlDataLayout.of(context.instance());
+    String until = WantedEncoding.said(parameters.until(), "");
+    return DataReplacement.run(
+        layout,
+        DataExchange.REPLACED,
+        0,
+        clock,
+        (newData, _) -> {
+          if (!base.isAt(until)) {
+            new InspectedReplay(base, context).run(plan(parameters, context), until);
+          }
+          context.progress(new ActionContext.Progress(0, 0, "copying the changed files"));
+          base.copyTo(newData, layout.exchange());
+          return new ActionResult("the data are restored up to " + until, Map.of());
+        });
   }
 
   /** Restores a full backup for a standby, whose accounts get these passwords. */
@@ -185,7 +208,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param source the full backup
    * @param history the binary logs to replay after it
    */
-  private record Plan(FoundBackup source, boolean trustsOwners, Optional<PointInTimePlan> history) {
+  record Plan(FoundBackup source, boolean trustsOwners, Optional<PointInTimePlan> history) {
     long bytes() {
       return source.bytes() + history.map(PointInTimePlan::bytes).orElse(0L);
     }
@@ -198,7 +221,50 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       return "backup %s is restored%s"
           .formatted(source.place(), history.map(to -> " up to " + to.until()).orElse(""));
     }
+
+    PrivateServer loadBackup(Path newData, Path staging, ActionContext context) throws IOException {
+      context.progress(progress(0, "creating a data directory"));
+      LongConsumer loaded = bytes -> context.progress(progress(bytes, "loading"));
+      return BackupLoader.open(source, trustsOwners, newData, staging, context, loaded);
+    }
+
+    Reached replayLogs(PrivateServer server, ActionContext context) throws IOException {
+      Map<String, String> position = source.manifest().position();
+      if (ArchivedBackup.of(source).isPhysical()) {
+        position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
+      }
+      EventStates events =
+          RestoredEvents.read(server, DisabledEvents.fromPosition(source.manifest().position()));
+      Instant lastCommit = Instant.EPOCH;
+      if (history.isPresent()) {
+        LongConsumer replayed =
+            bytes -> context.progress(progress(source.bytes() + bytes, "replaying binary logs"));
+        var replay = new BinlogReplay(server, events, replayed, context::cancelled);
+        GtidSet reached = replay.run(history.get());
+        lastCommit = replay.lastCommit();
+        position = Map.of(LogicalBackup.GTID_SET, reached.toString());
+      }
+      List<String> enabled = RestoredEvents.enable(server, events, lastCommit);
+      if (!enabled.isEmpty()) {
+        context.log(
+            "these events, which replication had disabled, are enabled again: "
+                + String.join(", ", enabled));
+      }
+      return new Reached(position, lastCommit);
+    }
+
+    void finish(PrivateServer server, Accounts passwords, ActionContext context) {
+      context.progress(progress(bytes(), "shuts down cleanly"));
+      server.finish(new AccountScript(context.instance(), passwords).forRestored());
+    }
   }
+
+  /**
+   * The end of a replay.
+   *
+   * @param lastCommit the epoch if no log was replayed
+   */
+  record Reached(Map<String, String> position, Instant lastCommit) {}
 
   private ActionResult restore(Plan plan, Accounts passwords, ActionContext context) {
     return DataReplacement.run(
@@ -219,38 +285,10 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
   private static Map<String, String> load(
       Plan plan, Accounts passwords, Path newData, Path staging, ActionContext context)
       throws IOException {
-    Instance instance = context.instance();
-    FoundBackup source = plan.source();
-    var accounts = new AccountScript(instance, passwords);
-    context.progress(plan.progress(0, "creating a data directory"));
-    Map<String, String> position = source.manifest().position();
-    LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loading"));
-    try (PrivateServer server =
-        BackupLoader.open(source, plan.trustsOwners(), newData, staging, context, loaded)) {
-      if (ArchivedBackup.of(source).isPhysical()) {
-        position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
-      }
-      EventStates events =
-          RestoredEvents.read(server, DisabledEvents.fromPosition(source.manifest().position()));
-      Instant lastCommit = Instant.EPOCH;
-      if (plan.history().isPresent()) {
-        LongConsumer replayed =
-            bytes ->
-                context.progress(plan.progress(source.bytes() + bytes, "replaying binary logs"));
-        var replay = new BinlogReplay(server, events, replayed, context::cancelled);
-        GtidSet reached = replay.run(plan.history().get());
-        lastCommit = replay.lastCommit();
-        position = Map.of(LogicalBackup.GTID_SET, reached.toString());
-      }
-      List<String> enabled = RestoredEvents.enable(server, events, lastCommit);
-      if (!enabled.isEmpty()) {
-        context.log(
-            "these events, which replication had disabled, are enabled again: "
-                + String.join(", ", enabled));
-      }
-      context.progress(plan.progress(plan.bytes(), "shuts down cleanly"));
-      server.finish(accounts.forRestored());
+    try (PrivateServer server = plan.loadBackup(newData, staging, context)) {
+      Reached reached = plan.replayLogs(server, context);
+      plan.finish(server, passwords, context);
+      return reached.position();
     }
-    return position;
   }
 }

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -158,6 +160,10 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
       return new ActionResult(
           "nothing is restored here, because this unit is cloned from the set's primary", Map.of());
     }
+    Optional<ReplayBase> base = ReplayBase.of(context.instance());
+    if (base.isPresent() && base.get().isAt(WantedEncoding.said(parameters.until(), ""))) {
+      return rebuildInspected(new InspectedData(base.get(), context), exchange);
+    }
     BaseFiles files = find(parameters, context);
     RecoveryTarget target = target(parameters, files);
     if (!target.text().isEmpty()) {
@@ -170,17 +176,31 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     long backlog = Math.max(0, waiting - unarchived.files().size());
     return exchange.replace(
         DataExchange.REPLACED,
-        files.requiredBytes(),
+        base.flatMap(ReplayBase::position).isPresent() ? 0 : files.requiredBytes(),
         clock,
         (newData, staging) -> {
+          var restored = new RestoredData(files, wal, path, unarchived, context);
           RestoredData.Outcome outcome =
-              new RestoredData(files, wal, path, unarchived, context)
-                  .build(target, newData, staging);
+              base.isPresent()
+                  ? new InspectedData(base.get(), context).build(restored, target, newData, staging)
+                  : restored.build(target, newData, staging);
           if (isCopy(files.backup().manifest(), context.instance().identity())) {
             CopiedForeignServers.mark(newData);
           }
           return new ActionResult(
               resultMessage(files, target, outcome, backlog), values(outcome, newData));
+        });
+  }
+
+  private ActionResult rebuildInspected(InspectedData inspected, DataExchange exchange) {
+    return exchange.replace(
+        DataExchange.REPLACED,
+        0,
+        clock,
+        (newData, staging) -> {
+          RestoredData.Outcome outcome = inspected.rebuild(newData, staging);
+          CopiedForeignServers.mark(newData);
+          return new ActionResult("the users' changes are discarded", values(outcome, newData));
         });
   }
 

@@ -32,6 +32,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -69,49 +71,117 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     }
   }
 
+  /**
+   * Where a server was shut down that is still in recovery.
+   *
+   * @param target leads a copy of its data to the same point
+   * @param lastCommit the time of the last commit before its last restartpoint, or of a later one
+   */
+  record StopPoint(RecoveryTarget target, Optional<String> lastCommit) {}
+
+  /** The server's finished run. */
+  private record Exit(Future<Result> server, boolean wasPromoted) {
+    Optional<String> lastCommit() {
+      return server.state() == Future.State.SUCCESS
+          ? PrivateRecovery.lastCommit(server.resultNow().output())
+          : Optional.empty();
+    }
+  }
+
   /** Returns empty if the WAL covers a target time, but has no later commit to stop at. */
   Optional<EndPoint> run(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target)
       throws IOException {
-    prepare(replayPath);
-    Map<String, String> settings = settings(replayPath, target);
-    Optional<String> lastCommit;
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      Future<Result> server = threads.submit(() -> runServer(settings));
-      try {
-        var flush = new EarlyFlush(data.resolve("base"), threads);
-        fetchWal(replayPath, archive, server, flush);
-        await(server, this::isPromoted);
-        if (server.isDone()) {
-          if (endedBeforeTarget(server) && covers(replayPath, archive, target)) {
-            cleanUp();
-            return Optional.empty();
-          }
-          throw failure(server, replayPath, target);
-        }
-        List<String> stop =
-            List.of(
-                "stop", "--pgdata=" + data, "--mode=fast", "--timeout=" + UNLIMITED.toSeconds());
-        programs().run(context.processes(), "pg_ctl", stop, "", UNLIMITED);
-        await(server, () -> false);
-        flush.await();
-        lastCommit =
-            server.state() == Future.State.SUCCESS
-                ? lastCommit(server.resultNow().output())
-                : Optional.empty();
-      } finally {
-        server.cancel(true);
+    Exit exit =
+        replay(replayPath, 0, name -> download(name, archive), settings(replayPath, target));
+    if (!exit.wasPromoted()) {
+      if (endedBeforeTarget(exit.server()) && covers(replayPath, archive, target)) {
+        return Optional.empty();
       }
+      throw failure(exit.server(), replayPath, target);
     }
-    var endPoint = new EndPoint(newHistory(), lastCommit);
-    // Without a target, the server treats an unreadable record as the end of the WAL.
+    var endPoint = new EndPoint(newHistory(), exit.lastCommit());
+    requireAllWal(replayPath, target, endPoint);
+    return Optional.of(endPoint);
+  }
+
+  /** Without a target, the server treats an unreadable record as the end of the WAL. */
+  static void requireAllWal(WalReplayPath replayPath, RecoveryTarget target, EndPoint endPoint) {
     if (target.isEndOfWal() && endPoint.lsn() < replayPath.lastFileStart()) {
       throw PluginException.user(
           ("the archived WAL can't be read beyond %s, although there is more. Restore"
                   + " until that position")
               .formatted(BasePoint.formatLsn(endPoint.lsn())));
     }
+  }
+
+  /**
+   * Replays up to the target, and leaves data whose recovery can continue.
+   *
+   * @param firstFile the index of the first file to fetch; {@code pg_wal} has the earlier ones
+   */
+  StopPoint runWithoutPromotion(
+      WalReplayPath replayPath, long firstFile, WalHistory archive, RecoveryTarget target)
+      throws IOException {
+    // A server without a target would be promoted at the end of the WAL.
+    Map<String, String> settings =
+        settings(
+            replayPath,
+            target.settings().isEmpty() ? target.beforeRecordAt(Long.MAX_VALUE) : target);
+    settings.put("recovery_target_action", "shutdown");
+    // Each restartpoint then logs the time of the last commit.
+    settings.put("log_checkpoints", "on");
+    Exit exit = replay(replayPath, firstFile, name -> download(name, archive), settings);
+    if (endedBeforeTarget(exit.server())
+        && (target.settings().isEmpty() || covers(replayPath, archive, target))) {
+      return new StopPoint(target.atEndOfWal(), exit.lastCommit());
+    }
+    if (exit.server().state() != Future.State.SUCCESS || !exit.server().resultNow().succeeded()) {
+      throw failure(exit.server(), replayPath, target);
+    }
+    return new StopPoint(target, exit.lastCommit());
+  }
+
+  /** Promotes data whose {@code pg_wal} reaches the target. The path must have no files. */
+  EndPoint runOnLocalWal(WalReplayPath replayPath, RecoveryTarget target) throws IOException {
+    Exit exit = replay(replayPath, 0, Path::of, settings(replayPath, target));
+    if (!exit.wasPromoted()) {
+      throw failure(exit.server(), replayPath, target);
+    }
+    return new EndPoint(newHistory(), exit.lastCommit());
+  }
+
+  /** Runs the server until it exits, or stops it once it is promoted. */
+  private Exit replay(
+      WalReplayPath replayPath,
+      long firstFile,
+      Function<String, Path> download,
+      Map<String, String> settings)
+      throws IOException {
+    List<String> files =
+        LongStream.range(firstFile, replayPath.files()).mapToObj(replayPath::name).toList();
+    prepare(replayPath, files);
+    Exit exit;
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<Result> server = threads.submit(() -> runServer(settings));
+      try {
+        var flush = new EarlyFlush(data.resolve("base"), threads);
+        fetchWal(files, download, server, flush);
+        await(server, this::isPromoted);
+        exit = new Exit(server, /* wasPromoted= */ !server.isDone());
+        if (exit.wasPromoted()) {
+          List<String> stop =
+              List.of(
+                  "stop", "--pgdata=" + data, "--mode=fast", "--timeout=" + UNLIMITED.toSeconds());
+          programs().run(context.processes(), "pg_ctl", stop, "", UNLIMITED);
+          await(server, () -> false);
+        }
+        flush.await();
+      } finally {
+        server.cancel(true);
+      }
+    }
     cleanUp();
-    return Optional.of(endPoint);
+    return exit;
   }
 
   private void cleanUp() throws IOException {
@@ -129,7 +199,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
   }
 
   /** Whether the last file was still written at the target time, so it has every earlier commit. */
-  private boolean covers(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target) {
+  boolean covers(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target) {
     return target.isTime()
         && replayPath.files() > 0
         && ArchiveReportCodec.time(
@@ -144,16 +214,16 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
 
   private static Optional<String> lastCommit(String log) {
     return log.lines()
-        .filter(line -> line.contains("last completed transaction"))
+        .filter(line -> line.matches(".*[Ll]ast completed transaction.*"))
         .map(line -> line.replaceFirst(".*log time (\\S+) (\\S+)\\+00.*", "$1T$2Z"))
         .reduce((_, later) -> later);
   }
 
-  private void prepare(WalReplayPath replayPath) throws IOException {
+  private void prepare(WalReplayPath replayPath, List<String> files) throws IOException {
     Files.createDirectory(staging.resolve("fetched"));
     Files.createDirectory(staging.resolve("downloading"));
     Path due = Files.createDirectory(staging.resolve("due"));
-    for (String name : replayPath.names()) {
+    for (String name : files) {
       Files.createFile(due.resolve(name));
     }
     if (replayPath.history().isPresent()) {
@@ -243,21 +313,21 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
   }
 
   private void fetchWal(
-      WalReplayPath replayPath, WalHistory archive, Future<Result> server, EarlyFlush flush)
+      List<String> files, Function<String, Path> download, Future<Result> server, EarlyFlush flush)
       throws IOException {
     Path fetched = staging.resolve("fetched");
     long done = 0;
     try (var downloads =
         new ParallelTransfers<>(
-            replayPath.names().iterator(),
+            files.iterator(),
             ParallelTransfers.parallelismOf(context.instance()),
-            name -> download(name, archive))) {
-      for (String name : replayPath.names()) {
+            download::apply)) {
+      for (String name : files) {
         await(server, () -> isPromoted() || names(fetched).size() < PREFETCH_FILES);
         if (server.isDone() || isPromoted()) {
           return;
         }
-        context.progress(new Progress(done++, replayPath.files(), "replaying WAL files"));
+        context.progress(new Progress(done++, files.size(), "replaying WAL files"));
         Files.move(downloads.next(), fetched.resolve(name));
         Files.delete(staging.resolve("due").resolve(name));
         if (done % FILES_PER_FLUSH == 0) {

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The point at which a recovery ends. Has no side effects.
@@ -86,6 +87,11 @@ record RecoveryTarget(String text, Map<String, String> settings) {
   /** Returns the same request, ending with the last file. */
   RecoveryTarget atEndOfWal() {
     return new RecoveryTarget(text, Map.of());
+  }
+
+  /** Returns the position before which it ends, if it names one. */
+  Optional<Long> lsn() {
+    return Optional.ofNullable(settings.get("recovery_target_lsn")).map(BasePoint::lsn);
   }
 
   boolean isEndOfWal() {

@@ -2,6 +2,8 @@ package io.upm.plugin.postgresql.backup;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.recovery.ReplayBase;
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.BasePoint;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,26 +60,29 @@ record RestoredData(
    */
   record Outcome(PrivateRecovery.EndPoint reached, List<String> invalidDatabases) {}
 
+  /** Creates the data directory, and promotes it at a target. */
+  interface Replay {
+    PrivateRecovery.EndPoint upTo(RecoveryTarget target) throws IOException;
+  }
+
   Outcome build(RecoveryTarget target, Path data, Path staging) throws IOException {
-    Outcome atTime = recover(target, data, staging);
+    return build(target, data, staging, to -> recover(to, data, staging));
+  }
+
+  Outcome build(RecoveryTarget target, Path data, Path staging, Replay replay) throws IOException {
+    Outcome atTime = adopt(replay.upTo(target), data, staging, context);
     if (atTime.invalidDatabases().isEmpty() || !target.isTime()) {
       return atTime;
     }
     String invalid = String.join(", ", atTime.invalidDatabases());
     context.log("recovering again, to stop before DROP DATABASE of " + invalid);
     Directories.delete(data);
-    Path scanned = Files.createDirectory(staging.resolve("scanned"));
-    OptionalLong last =
-        new LastTransaction(replayPath, archive, unarchived, context)
-            .before(atTime.reached().lsn(), scanned);
-    Directories.delete(scanned);
-    Outcome earlier =
-        recover(
-            last.isPresent()
-                ? target.throughRecordAt(last.getAsLong())
-                : target.beforeRecordAt(replayPath.base().lsn()),
-            data,
-            staging);
+    OptionalLong last = lastTransactionBefore(atTime.reached().lsn(), staging);
+    RecoveryTarget beforeDrop =
+        last.isPresent()
+            ? target.throughRecordAt(last.getAsLong())
+            : target.beforeRecordAt(replayPath.base().lsn());
+    Outcome earlier = adopt(replay.upTo(beforeDrop), data, staging, context);
     boolean sameTransactions = earlier.reached().lastCommit().equals(atTime.reached().lastCommit());
     if (!earlier.invalidDatabases().isEmpty() || !sameTransactions) {
       throw Place.wrong(
@@ -89,7 +95,16 @@ record RestoredData(
     return earlier;
   }
 
-  private Outcome recover(RecoveryTarget target, Path data, Path staging) throws IOException {
+  OptionalLong lastTransactionBefore(long lsn, Path staging) throws IOException {
+    Path scanned = Files.createDirectory(staging.resolve("scanned"));
+    OptionalLong last =
+        new LastTransaction(replayPath, archive, unarchived, context).before(lsn, scanned);
+    Directories.delete(scanned);
+    return last;
+  }
+
+  private PrivateRecovery.EndPoint recover(RecoveryTarget target, Path data, Path staging)
+      throws IOException {
     files.unpack(data, staging, context);
     Path wal = data.resolve("pg_wal");
     // The server reads pg_wal where the archive ends.
@@ -105,10 +120,17 @@ record RestoredData(
       Directories.delete(data);
       return recover(target.atEndOfWal(), data, staging);
     }
+    return reached;
+  }
+
+  /** Makes promoted data those of this set, with an archive generation of their own. */
+  static Outcome adopt(
+      PrivateRecovery.EndPoint reached, Path data, Path staging, ActionContext context)
+      throws IOException {
     ArchiveGeneration.startNew(data);
     TimelineHistory history = reached.history().afterRestore(ArchiveGeneration.of(data));
-    Directories.write(wal.resolve(history.name()), history.text());
-    return new Outcome(reached, adopt(data, staging.resolve("invalid-databases")));
+    Directories.write(data.resolve("pg_wal").resolve(history.name()), history.text());
+    return new Outcome(reached, adapt(data, staging.resolve("invalid-databases"), context));
   }
 
   /**
@@ -116,12 +138,16 @@ record RestoredData(
    * proves that the set's parameters allow for the data's prepared transactions and replication
    * origins.
    */
-  private List<String> adopt(Path data, Path outputFile) throws IOException {
+  private static List<String> adapt(Path data, Path outputFile, ActionContext context)
+      throws IOException {
     Instance instance = context.instance();
     var statements = new ArrayList<>(SystemRoles.statements(instance, context.accounts()));
     // The subscriptions would consume changes from slots that the original's subscriptions still
     // need.
     statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
+    if (ReplayBase.isInspected(instance)) {
+      statements.add(lockOtherRoles(context));
+    }
     statements.add(INVALID_DATABASES.formatted(Quoted.literal(outputFile.toString())));
     Map<String, String> configured = SettingsFile.read(PostgresLayout.of(instance).configuration());
     var arguments =
@@ -147,5 +173,18 @@ record RestoredData(
             String.join("\n", statements) + "\n",
             PrivateRecovery.UNLIMITED);
     return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
+  }
+
+  /** They have the passwords and privileges of that time, which may have been revoked since. */
+  private static String lockOtherRoles(ActionContext context) {
+    return PostgresEngine.DESCRIPTOR.accounts().stream()
+        .map(context.instance()::user)
+        .filter(user -> context.accounts().password(user).isPresent())
+        .map(Quoted::literal)
+        .collect(
+            Collectors.joining(
+                ", ",
+                "UPDATE pg_catalog.pg_authid SET rolcanlogin = false WHERE rolname NOT IN (",
+                ")"));
   }
 }

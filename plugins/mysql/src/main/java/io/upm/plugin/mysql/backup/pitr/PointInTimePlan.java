@@ -40,11 +40,17 @@ public final class PointInTimePlan {
   /**
    * One object of a backup.
    *
+   * @param gtids the GTID set at the end of that backup
    * @param mayPassTarget whether the recovery may stop in it
    * @param fork the GTID set at which the history leaves it, if that is before its end
    */
   record LogFile(
-      Place backup, String name, long bytes, boolean mayPassTarget, Optional<GtidSet> fork) {
+      Place backup,
+      String name,
+      long bytes,
+      GtidSet gtids,
+      boolean mayPassTarget,
+      Optional<GtidSet> fork) {
     boolean isBeforeFork(CommittedTransaction next) {
       return fork.map(kept -> kept.contains(GtidSet.parse(next.gtid()))).orElse(true);
     }
@@ -235,11 +241,21 @@ public final class PointInTimePlan {
         .forEach(object ->
             files.add(
                 new LogFile(
-                    link.place(), object.key(), object.bytes(), beforePartial.isPresent(), fork)));
+                    link.place(),
+                    object.key(),
+                    object.bytes(),
+                    link.gtids(),
+                    beforePartial.isPresent(),
+                    fork)));
   }
 
   private FoundBackup open(ArchivedBackup link) {
     return FoundBackup.of(link.place(), link.manifest(), archive.store(), context);
+  }
+
+  /** Leaves out the files before the target whose transactions a server has already. */
+  public void skipReplayed(GtidSet executed) {
+    files.removeIf(file -> !file.mayPassTarget() && executed.contains(file.gtids()));
   }
 
   public BinlogRecoveryTarget until() {
