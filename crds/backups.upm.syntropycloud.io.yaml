@@ -269,7 +269,7 @@ spec:
                     - Succeeded
                     type: string
                   restoreSeconds:
-                    description: Duration of the restore in seconds.
+                    description: Seconds from the start of the restore until its unit was ready.
                     type: integer
                   startTime:
                     description: When the test restore started.

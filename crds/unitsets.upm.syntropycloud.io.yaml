@@ -140,6 +140,9 @@ spec:
               deletionProtection:
                 description: "If true, the API server refuses to delete this set, its PVCs and its namespace."
                 type: boolean
+              disposable:
+                description: "If true, losing the set's data is acceptable, so it gets no warning or alert for lacking backups. Nothing else changes."
+                type: boolean
               edition:
                 description: "Edition of the engine. Empty and \"community\" select the version's standard image. An edition that the plugin declares has its own versions and images. Any other value is appended to the image tag, as in 8.0.41-enterprise."
                 maxLength: 40
@@ -3021,6 +3024,104 @@ spec:
                       description: What the condition is about.
                   type: object
                 type: array
+              coverage:
+                description: "A summary of the set's backups, which upm coverage evaluates."
+                properties:
+                  backupDue:
+                    description: When the next backup is or was due.
+                    type: string
+                  coveredBy:
+                    description: "For a ClusterMember, the set whose backups include its data."
+                    type: string
+                  exemption:
+                    description: "Why the set needs no backups of its own: Disposable, Temporary, Standby, NoData or ClusterMember."
+                    type: string
+                  failedBackup:
+                    description: "The last Backup, if it has failed."
+                    type: string
+                  hibernatedSince:
+                    description: Since when the set is hibernated.
+                    type: string
+                  lastBackup:
+                    description: The last successful backup of all data of this database.
+                    properties:
+                      bytes:
+                        description: "Size of the data in the last full backup, in bytes."
+                        type: integer
+                      name:
+                        description: Name of the Backup.
+                        type: string
+                      time:
+                        description: The time that it restores.
+                        type: string
+                    type: object
+                  lastTestRestore:
+                    description: The last test restore that has ended.
+                    properties:
+                      backup:
+                        description: "Name of the tested Backup, which may have expired since."
+                        type: string
+                      passed:
+                        description: Whether the data was restored and passed its check.
+                        type: boolean
+                      time:
+                        description: When it ended.
+                        type: string
+                    type: object
+                  logsDue:
+                    description: When the next scheduled log backup is or was due.
+                    type: string
+                  measuredRestore:
+                    description: The last restore whose duration was measured.
+                    properties:
+                      bytes:
+                        description: "Size of the data at that time, in bytes. It is 0 if unknown."
+                        type: integer
+                      seconds:
+                        description: Seconds from its start until the unit was ready.
+                        type: integer
+                      source:
+                        description: "TestRestore, or Restore for the one that created this set."
+                        type: string
+                      time:
+                        description: When it ended.
+                        type: string
+                    type: object
+                  schedule:
+                    description: "State of the backup schedules: Active, Suspended, Invalid, None, or Unsupported if the engine has no backups."
+                    type: string
+                  window:
+                    description: "The recovery window, if the set archives logs."
+                    properties:
+                      failing:
+                        description: Whether the window has stopped growing.
+                        type: boolean
+                      from:
+                        description: The first time.
+                        type: string
+                      gapCount:
+                        description: Number of periods in it whose logs are missing.
+                        type: integer
+                      gaps:
+                        description: "The last ten of those periods, oldest first."
+                        items:
+                          properties:
+                            from:
+                              description: The last restorable time before it.
+                              type: string
+                            until:
+                              description: The first restorable time after it.
+                              type: string
+                          type: object
+                        type: array
+                      unknown:
+                        description: Whether the current end of the archive is unknown.
+                        type: boolean
+                      until:
+                        description: The last known time. Absent while archiving keeps up.
+                        type: string
+                    type: object
+                type: object
               dataClaims:
                 additionalProperties:
                   type: string

@@ -49,6 +49,22 @@
         runbook: "docs/operate/troubleshooting.md#a-backup-is-overdue"
         summary: "The last good backup of {{ $labels.schedule_namespace }}/{{ $labels.schedule }} is too old"
         description: "The next backup is more than two hours overdue. kubectl -n {{ $labels.schedule_namespace }} describe backupschedule {{ $labels.schedule }} says why."
+    - alert: UpmSetHasNoBackup
+      expr: 'max by (set_namespace, set) (upm_backup_coverage{state="Unprotected"}) > 0'
+      for: 2h
+      labels: {severity: warning}
+      annotations:
+        runbook: "docs/operate/coverage.md#sets-without-backups"
+        summary: "{{ $labels.set_namespace }}/{{ $labels.set }} has no backup"
+        description: "Set spec.backup, or spec.disposable if losing its data is acceptable. For details, run: upm coverage {{ $labels.set }} -n {{ $labels.set_namespace }}"
+    - alert: UpmBackupsNotScheduled
+      expr: 'max by (set_namespace, set) (upm_backup_coverage{state="AtRisk", reason=~"NotScheduled|ScheduleSuspended"}) > 0'
+      for: 2h
+      labels: {severity: warning}
+      annotations:
+        runbook: "docs/operate/coverage.md#sets-without-backups"
+        summary: "{{ $labels.set_namespace }}/{{ $labels.set }} gets no new backups"
+        description: "Its schedule is missing or suspended. For details, run: upm coverage {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmStandbyLagging
       expr: 'max by (set_namespace, set) (upm_standby_lag_seconds) > 300'
       for: 5m

@@ -25,6 +25,7 @@ export const router = createBrowserRouter([
       page('/databases', () => import('./databases/DatabasesPage')),
       page('/databases/new', () => import('./create/CreateDatabasePage')),
       page('/databases/:cluster/:project/:name/*', () => import('./database/DatabasePage')),
+      page('/coverage', () => import('./coverage/CoveragePage')),
       page('/projects', () => import('./projects/ProjectsPage')),
       page('/projects/:cluster/:project', () => import('./projects/ProjectPage')),
       page('/tickets', () => import('./tickets/TicketsPage')),

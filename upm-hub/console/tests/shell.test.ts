@@ -17,6 +17,7 @@ test('a viewer gets no administration pages, and is told why', async () => {
   expect((await navigation(page).allInnerTexts()).map((text) => text.trim())).toEqual([
     'Overview',
     'Databases',
+    'Backup coverage',
     'Projects',
     'Tickets',
   ]);

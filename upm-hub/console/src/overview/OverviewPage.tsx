@@ -155,7 +155,7 @@ export default function OverviewPage() {
                 title={
                   <>
                     {t('overview.withoutBackup', { count: withoutBackup })}{' '}
-                    <Link to="/databases?sort=lastBackup">{t('overview.byLastBackup')}</Link>
+                    <Link to="/coverage">{t('overview.showCoverage')}</Link>
                   </>
                 }
               />

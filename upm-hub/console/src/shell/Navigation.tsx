@@ -6,6 +6,7 @@ import FolderIcon from '@patternfly/react-icons/dist/esm/icons/folder-icon';
 import NetworkWiredIcon from '@patternfly/react-icons/dist/esm/icons/network-wired-icon';
 import PlugIcon from '@patternfly/react-icons/dist/esm/icons/plug-icon';
 import ServerIcon from '@patternfly/react-icons/dist/esm/icons/server-icon';
+import ShieldAltIcon from '@patternfly/react-icons/dist/esm/icons/shield-alt-icon';
 import TachometerAltIcon from '@patternfly/react-icons/dist/esm/icons/tachometer-alt-icon';
 import UsersIcon from '@patternfly/react-icons/dist/esm/icons/users-icon';
 import { useTranslation } from 'react-i18next';
@@ -27,6 +28,7 @@ export function Navigation({ onNavigate }: { onNavigate: () => void }) {
       links: [
         { to: '/', name: 'overview', Icon: TachometerAltIcon, shown: true },
         { to: '/databases', name: 'databases', Icon: DatabaseIcon, shown: true },
+        { to: '/coverage', name: 'coverage', Icon: ShieldAltIcon, shown: true },
         { to: '/projects', name: 'projects', Icon: FolderIcon, shown: true },
         { to: '/tickets', name: 'tickets', Icon: ClipboardCheckIcon, shown: true },
       ],

@@ -675,6 +675,23 @@ paths:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
         default: {$ref: '#/components/responses/Problem'}
+  /coverage:
+    get:
+      operationId: listCoverage
+      tags: [Databases]
+      summary: Lists the backup coverage of the UnitSets of all clusters, the unprotected first.
+      description: The filter has the keys cluster, project, engine and state.
+      parameters:
+        - {$ref: '#/components/parameters/filter'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CoverageList'}
+        default: {$ref: '#/components/responses/Problem'}
   /problems:
     get:
       operationId: listProblems
@@ -3126,6 +3143,97 @@ components:
           items: {$ref: '#/components/schemas/UnitSetRow'}
         total: {type: integer, description: Number of matching rows on all pages.}
         nextCursor: {type: string}
+    CoverageState:
+      type: string
+      description: How well its backups protect a UnitSet.
+      enum: [Unprotected, AtRisk, Unknown, Unsupported, Protected, Exempt]
+    Coverage:
+      type: object
+      description: The backups of a UnitSet, as upm coverage shows them.
+      required: [state, findings]
+      properties:
+        state: {$ref: '#/components/schemas/CoverageState'}
+        findings:
+          type: array
+          description: The reasons for the state, the most important first.
+          items:
+            type: object
+            required: [reason, message]
+            properties:
+              reason:
+                type: string
+                enum: [NoBackup, FirstBackupPending, NotScheduled, ScheduleSuspended, ScheduleInvalid, BackupFailed, BackupOverdue,
+                  BackupTooOld, ArchiveStalled, ArchiveUnknown, GapSinceBackup, TestRestoreFailed, TestRestoreTooOld, RestoreTooSlow,
+                  RestoreTimeUnknown, NotReported, EngineWithoutBackups, Disposable, Temporary, Standby, NoData, ClusterMember]
+              message: {type: string}
+        lastBackup:
+          type: object
+          description: The last successful backup of all data of this database.
+          required: [name, time, bytes]
+          properties:
+            name: {type: string}
+            time: {type: string, format: date-time}
+            bytes: {type: integer, description: Size of the data in the last full backup.}
+        lastTestRestore:
+          type: object
+          description: The last test restore that has ended.
+          required: [backup, time, passed]
+          properties:
+            backup: {type: string}
+            time: {type: string, format: date-time}
+            passed: {type: boolean}
+        window:
+          type: object
+          description: The recovery window, if the set archives logs. It lists the last ten gaps.
+          required: [from, failing, unknown, gapCount, gaps]
+          properties:
+            from: {type: string, format: date-time}
+            until: {type: string, format: date-time, description: Absent while continuous archiving keeps up.}
+            failing: {type: boolean, description: Whether the window has stopped growing.}
+            unknown: {type: boolean, description: Whether the archive's end is unknown.}
+            gapCount: {type: integer}
+            gaps: {$ref: '#/components/schemas/RecoveryGaps'}
+        restoreTime:
+          type: object
+          description: The duration of the last measured restore. Absent if none was measured.
+          required: [seconds, source, measured, lowerBound]
+          properties:
+            seconds: {type: integer}
+            source: {type: string, description: TestRestore or Restore.}
+            measured: {type: string, format: date-time}
+            lowerBound: {type: boolean, description: Whether the data has grown by more than a quarter since.}
+    CoverageRow:
+      type: object
+      description: The backup coverage of one UnitSet.
+      required: [cluster, project, name, engine, coverage, stale]
+      properties:
+        cluster: {type: string}
+        project: {type: string}
+        name: {type: string}
+        engine: {type: string}
+        coverage: {$ref: '#/components/schemas/Coverage'}
+        stale: {type: boolean, description: True while its cluster is unreachable. The row then comes from the last known backups.}
+    CoverageList:
+      type: object
+      description: A list.
+      required: [counts, items, total]
+      properties:
+        counts:
+          type: object
+          description: Numbers of UnitSets by state. They ignore the filter's key state.
+          required: [Unprotected, AtRisk, Unknown, Unsupported, Protected, Exempt]
+          properties:
+            Unprotected: {type: integer}
+            AtRisk: {type: integer}
+            Unknown: {type: integer}
+            Unsupported: {type: integer}
+            Protected: {type: integer}
+            Exempt: {type: integer}
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/CoverageRow'}
+        total: {type: integer, description: Number of matching rows on all pages.}
+        nextCursor: {type: string}
     HealthCounts:
       type: object
       description: Numbers of UnitSets.
@@ -3155,7 +3263,7 @@ components:
       required: [counts, withoutBackup, items, total, unreachableClusters]
       properties:
         counts: {$ref: '#/components/schemas/HealthCounts'}
-        withoutBackup: {type: integer, description: 'Number of UnitSets whose engine has backups, but that have no schedule.'}
+        withoutBackup: {type: integer, description: 'Number of UnitSets whose engine has backups, but that have no schedule and are not exempt.'}
         items:
           type: array
           items: {$ref: '#/components/schemas/DatabaseProblem'}

@@ -7,6 +7,7 @@ import { useOfferDenial } from '../operations/offers';
 interface Safeguards {
   deletionProtection?: boolean;
   finalBackup?: boolean;
+  disposable?: boolean;
   maintenanceWindow?: { schedule: string; duration: string; timeZone?: string };
   storagePolicy?: { growUpTo?: string };
 }
@@ -43,6 +44,7 @@ export function useSafeguardFacts(): [string, ReactNode][] {
   };
   return [
     fact(t('summary.protection'), 'deletion-protection', guards.join(', ')),
+    fact(t('summary.disposable'), 'disposable', spec.disposable ? t('summary.isDisposable') : ''),
     fact(
       t('summary.window'),
       'maintenance-window',

@@ -46,8 +46,9 @@ status: {phase: Failed, result: Failed, attempt: 1, observedGeneration: 1, plugi
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata: {name: catalog, namespace: shop, managedFields: [{manager: argocd-controller}]}
-spec: {type: redis, version: 7.0.15, units: 1, storageSize: 5Gi, resources: {limits: {memory: 512Mi}}, topology: {mode: replication}}
-status: {state: Ready, units: 1, readyUnits: 1, primary: catalog-0, version: 7.0.15, pluginId: redis, observedGeneration: 1, conditions: [{
+spec: {type: redis, disposable: true, version: 7.0.15, units: 1, storageSize: 5Gi, resources: {limits: {memory: 512Mi}}, topology: {mode: replication}}
+status: {coverage: {exemption: Disposable, schedule: None},
+  state: Ready, units: 1, readyUnits: 1, primary: catalog-0, version: 7.0.15, pluginId: redis, observedGeneration: 1, conditions: [{
       type: Ready, status: 'True', reason: AllReady, message: all 1 units are ready, lastTransitionTime: '2026-12-28T09:12:40Z', observedGeneration: 1},
     {type: Progressing, status: 'False', reason: Done, message: all units match the spec, lastTransitionTime: '2026-12-28T09:12:40Z',
       observedGeneration: 1}, {type: Valid, status: 'True', reason: Valid, message: the spec is valid, lastTransitionTime: '2026-12-28T09:12:40Z',

@@ -21,7 +21,8 @@ public record TrialStatus(
         @Nullable String completionTime,
     @JsonPropertyDescription("Temporary UnitSet that the backup is restored into.")
         @Nullable String unitSet,
-    @JsonPropertyDescription("Duration of the restore in seconds.") @Nullable Long restoreSeconds,
+    @JsonPropertyDescription("Seconds from the start of the restore until its unit was ready.")
+        @Nullable Long restoreSeconds,
     @JsonPropertyDescription(
             "Whether the data was restored and passed its check. Absent until that is known.")
         @Nullable Boolean passed,

@@ -217,6 +217,9 @@ public record UnitSetSpec(
             "If true, the set's deletion waits for a last backup to the store of spec.backup.")
         @Nullable Boolean finalBackup,
     @JsonPropertyDescription(
+            "If true, losing the set's data is acceptable, so it gets no warning or alert for lacking backups. Nothing else changes.")
+        @Nullable Boolean disposable,
+    @JsonPropertyDescription(
             "Makes the set a read-only standby of another set. For a switchover, remove it from the standby and add it to the source, in any order. One of these changes alone has no effect.")
         @Nullable StandbyOfSpec standbyOf,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)

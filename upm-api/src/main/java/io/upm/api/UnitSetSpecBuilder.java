@@ -55,6 +55,7 @@ public final class UnitSetSpecBuilder {
   private @Nullable MaintenanceWindowSpec maintenanceWindow;
   private @Nullable Boolean deletionProtection;
   private @Nullable Boolean finalBackup;
+  private @Nullable Boolean disposable;
   private @Nullable StandbyOfSpec standbyOf;
   private boolean hibernate;
   private boolean pause;
@@ -107,6 +108,7 @@ public final class UnitSetSpecBuilder {
     maintenanceWindow = spec.maintenanceWindow();
     deletionProtection = spec.deletionProtection();
     finalBackup = spec.finalBackup();
+    disposable = spec.disposable();
     standbyOf = spec.standbyOf();
     hibernate = spec.hibernate();
     pause = spec.pause();
@@ -375,6 +377,7 @@ public final class UnitSetSpecBuilder {
         maintenanceWindow,
         deletionProtection,
         finalBackup,
+        disposable,
         standbyOf,
         hibernate,
         pause);

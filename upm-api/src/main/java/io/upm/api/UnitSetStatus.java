@@ -61,6 +61,8 @@ public record UnitSetStatus(
     @JsonPropertyDescription(
             "The defaults that the conditions UnsafeDefaults and OutdatedDefaults name.")
         List<LackingDefault> lackingDefaults,
+    @JsonPropertyDescription("A summary of the set's backups, which upm coverage evaluates.")
+        @Nullable CoverageStatus coverage,
     @JsonPropertyDescription(
             "Ready: all units and their topology are ready. Progressing: changes are"
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
@@ -92,12 +94,17 @@ public record UnitSetStatus(
 
   /** Returns a copy with another connection Secret. */
   public UnitSetStatus withBinding(@Nullable BindingStatus other) {
-    return with(other, upgrade, upgradeCheck, lackingDefaults, conditions);
+    return with(other, upgrade, upgradeCheck, lackingDefaults, coverage, conditions);
   }
 
   /** Returns a copy that lists these defaults. */
   public UnitSetStatus withLackingDefaults(List<LackingDefault> rows) {
-    return with(binding, upgrade, upgradeCheck, rows, conditions);
+    return with(binding, upgrade, upgradeCheck, rows, coverage, conditions);
+  }
+
+  /** Returns a copy with another summary of the backups. */
+  public UnitSetStatus withCoverage(CoverageStatus other) {
+    return with(binding, upgrade, upgradeCheck, lackingDefaults, other, conditions);
   }
 
   /** Returns a copy in which this condition replaces the one of its type. */
@@ -107,6 +114,7 @@ public record UnitSetStatus(
         upgrade,
         upgradeCheck,
         lackingDefaults,
+        coverage,
         Stream.concat(
                 conditions.stream().filter(one -> !one.getType().equals(next.getType())),
                 Stream.of(next))
@@ -116,7 +124,7 @@ public record UnitSetStatus(
   /** Returns a copy with other states of the spec's upgrade and of the requested check. */
   public UnitSetStatus withUpgrade(
       @Nullable UpgradeStatus ofSpec, @Nullable UpgradeStatus requested) {
-    return with(binding, ofSpec, requested, lackingDefaults, conditions);
+    return with(binding, ofSpec, requested, lackingDefaults, coverage, conditions);
   }
 
   private UnitSetStatus with(
@@ -124,6 +132,7 @@ public record UnitSetStatus(
       @Nullable UpgradeStatus otherUpgrade,
       @Nullable UpgradeStatus otherCheck,
       List<LackingDefault> rows,
+      @Nullable CoverageStatus otherCoverage,
       List<Condition> otherConditions) {
     return new UnitSetStatus(
         observedGeneration,
@@ -146,6 +155,7 @@ public record UnitSetStatus(
         otherUpgrade,
         otherCheck,
         rows,
+        otherCoverage,
         otherConditions);
   }
 }

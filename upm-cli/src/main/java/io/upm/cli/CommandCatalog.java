@@ -3,6 +3,7 @@ package io.upm.cli;
 import io.upm.cli.author.AssembleCommand;
 import io.upm.cli.backup.BackupCommand;
 import io.upm.cli.backup.BackupsCommand;
+import io.upm.cli.backup.CoverageCommand;
 import io.upm.cli.backup.RecoverCommand;
 import io.upm.cli.backup.RestoreCommand;
 import io.upm.cli.backup.RestorePointCommand;
@@ -125,6 +126,7 @@ final class CommandCatalog {
               List.of(
                   new Entry("backup", BackupCommand.class, "Back up a set now"),
                   new Entry("backups", BackupsCommand.class, "List the backups in a bucket"),
+                  new Entry("coverage", CoverageCommand.class, "Show which sets lack good backups"),
                   new Entry("restore", RestoreCommand.class, "Create a set from a backup"),
                   new Entry("recover", RecoverCommand.class, "Undo an accident in a running set"),
                   new Entry(

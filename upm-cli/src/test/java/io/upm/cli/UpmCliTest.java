@@ -30,7 +30,7 @@ class UpmCliTest {
       quoteCharacter = '"',
       value = {
         "status            | Missing required parameter: 'NAME'",
-        "status x --wait 7 | '7' is not a duration such as 90s, 5m or 1h",
+        "status x --wait 7 | '7' is not a duration such as 90s, 5m, 1h or 7d",
         "status x -o xml   | expected one of [TEXT, WIDE, JSON, YAML]",
         "stauts x          | Did you mean: upm start or upm status",
         "restart           | Missing required parameter: 'NAME'",

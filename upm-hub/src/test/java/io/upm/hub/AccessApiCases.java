@@ -245,7 +245,9 @@ abstract class AccessApiCases extends OnRecordedHub {
     assertHas(owner.get("/unitsets?filter=project:analytics").ok(), "{'total':0}");
     assertThat(owner.get("/projects").each("name")).containsExactly("shop");
     assertHas(named(owner.get("/clusters"), "local"), "{'unitSets':6}");
-    assertHas(owner.get("/problems").ok(), "{'counts':{'healthy':3},'withoutBackup':5}");
+    assertHas(owner.get("/problems").ok(), "{'counts':{'healthy':3},'withoutBackup':4}");
+    assertThat(owner.get("/coverage").each("project")).hasSize(6).containsOnly("shop");
+    assertHas(owner.get("/coverage").ok(), "{'counts':{'Protected':1,'Unsupported':0}}");
     assertThat(owner.get("/role-bindings").items()).isEmpty();
 
     HubTestClient nobody = hub.as("nobody");

@@ -62,6 +62,7 @@ record ApiProbe(
             "/projects",
             "/unitsets",
             "/problems",
+            "/coverage",
             "/role-bindings",
             "/me/permissions")) {
       probes.add(read(Right.NONE, path));

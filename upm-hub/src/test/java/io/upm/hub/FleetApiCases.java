@@ -69,13 +69,35 @@ abstract class FleetApiCases extends OnRecordedHub {
   }
 
   @Test
+  void listsTheCoverageWithTheUnprotectedFirst() {
+    assertThat(admin.get("/coverage").each("name"))
+        .containsExactly(
+            "archive",
+            "billing",
+            "reports",
+            "sessions",
+            "registry",
+            "events",
+            "warehouse",
+            "orders",
+            "catalog");
+    assertHas(
+        admin.get("/coverage?filter=state:Protected&limit=1").ok(),
+        "{'total':2,'counts':{'Unprotected':4,'AtRisk':0,'Unknown':1,'Unsupported':1,'Protected':2,'Exempt':1}}");
+    assertHas(
+        named(admin.get("/coverage?filter=project:shop"), "orders"),
+        "{'coverage':{'state':'Protected','lastBackup':{'name':'orders-before-migration'},'restoreTime':{'seconds':95,'lowerBound':false}}}");
+    assertThat(admin.get("/coverage?filter=state:fine").invalidField()).isEqualTo("filter");
+  }
+
+  @Test
   void explainsTheProblems() {
     // A slow explanation is replaced by a brief one.
     eventually(() -> {
       JsonNode problems = admin.get("/problems").ok();
       assertHas(
           problems,
-          "{'counts':{'down':1,'degraded':1,'warning':0,'changing':0,'stopped':1,'healthy':6},'total':2,'withoutBackup':6}");
+          "{'counts':{'down':1,'degraded':1,'warning':0,'changing':0,'stopped':1,'healthy':6},'total':2,'withoutBackup':5}");
       assertHas(problems.at("/items/0"), "{'unitSet':{'name':'billing'},'writable':'no'}");
       assertThat(problems.at("/items/0/concerns/0/advice").asText())
           .contains("Select an image that exists");

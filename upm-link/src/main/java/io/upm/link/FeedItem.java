@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.ApiServerJsonFactory;
+import io.upm.api.CoverageStatus;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,11 @@ public record FeedItem(
     STATE
   }
 
-  /** What a list shows of a UnitSet. Missing texts and times are empty. */
+  /**
+   * What a list shows of a UnitSet. Missing texts and times are empty.
+   *
+   * @param coverage null if the runtime or the link doesn't report it
+   */
   public record SetSummary(
       String engine,
       String version,
@@ -60,6 +65,7 @@ public record FeedItem(
       String storageSize,
       String memory,
       String created,
+      @Nullable CoverageStatus coverage,
       Related related) {
     public SetSummary {
       engine = orEmpty(engine);
@@ -90,6 +96,7 @@ public record FeedItem(
           storageSize,
           memory,
           created,
+          coverage,
           other);
     }
   }

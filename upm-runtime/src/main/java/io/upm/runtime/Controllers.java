@@ -120,6 +120,7 @@ final class Controllers implements AutoCloseable {
       reconcilers.calls().setBackupLookup(reconcilers.backups()::backupsIn);
       if (isCrdInstalled(client, Names.BACKUP_VERSION, SCHEDULES)) {
         register(reconcilers.schedules(), settings(scope));
+        reconcilers.unitSets().useBackups(reconcilers.schedules().index());
         if (isCrdInstalled(client, Names.BACKUP_VERSION, "backupstores/status")) {
           reconcilers.stores().ifPresent(stores -> registerStores(stores, scope));
         }

@@ -383,6 +383,7 @@ public final class Main {
     metrics.recoveryWindows(schedules.recoveryWindows(units.index()));
     metrics.sharedFolders(units.index().setsWithSharedFolder());
     metrics.unsafeDefaults(sets.unsafeDefaults());
+    metrics.coverage(sets.coverage());
     metrics.unitSets(sets.readiness());
     metrics.units(units.index().phases());
     metrics.agents(agents.states());

@@ -107,6 +107,25 @@ class BackupSchedulesIT {
   }
 
   @Test
+  void aBackupLeavesItsScheduleWithItsLabel() {
+    schedule("yearly", "'@yearly'", "suspend: true, ");
+    create(
+        """
+        apiVersion: upm.syntropycloud.io/v1alpha1
+        kind: Backup
+        metadata: {name: saved, namespace: %s, labels: {upm.io/backup-schedule: yearly}}
+        spec: {unit: solo-0, type: acme, action: copy}
+        """);
+    succeed("saved");
+    await().atMost(SOON).untilAsserted(() -> assertThat(status("yearly").kept()).isEqualTo(1));
+
+    backup("saved")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":null}}");
+
+    await().atMost(SOON).untilAsserted(() -> assertThat(status("yearly").kept()).isEqualTo(0));
+  }
+
+  @Test
   void whatIsWrongIsSaidInTheStatusAndNothingIsBegun() {
     schedule("bad", "'0 2 * * 8'", "timeZone: Mars, ");
     await()

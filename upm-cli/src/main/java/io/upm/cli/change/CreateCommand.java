@@ -114,6 +114,12 @@ public final class CreateCommand implements Callable<Integer> {
   private boolean proxy;
 
   @Option(
+      names = "--disposable",
+      description =
+          "Declares that losing the data is acceptable, so that missing backups cause no warning or alert.")
+  private boolean disposable;
+
+  @Option(
       names = "--for",
       paramLabel = "UNITSET",
       description =
@@ -158,6 +164,9 @@ public final class CreateCommand implements Callable<Integer> {
     String databaseType = backend.orElse(type);
     Optional<KnownEngine> databaseFacts = backend.map(this::factsOf).orElse(facts);
     ObjectNode setSpec = options.databaseSpec(databaseType, databaseFacts);
+    if (disposable) {
+      setSpec.put("disposable", true);
+    }
     if (backend.isPresent()) {
       setSpec.putObject("proxy").put("type", type);
     } else if (proxy) {
@@ -266,6 +275,9 @@ public final class CreateCommand implements Callable<Integer> {
     }
     if (database != null || owner != null) {
       throw usage("--for adds only a proxy, so it takes no --database or --owner");
+    }
+    if (disposable) {
+      throw usage("--for adds only a proxy, which has no data. Omit --disposable");
     }
     ObjectNode proxySpec = options.proxySpec(type, facts);
     if (dryRun) {

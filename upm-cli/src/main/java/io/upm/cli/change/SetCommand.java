@@ -107,6 +107,13 @@ public final class SetCommand implements Callable<Integer> {
       description = "Image of the engine. An empty text returns to the installation's image.")
   private @Nullable String image;
 
+  @Option(
+      names = "--disposable",
+      negatable = true,
+      description =
+          "Declares that losing the data is acceptable, which ends the warning and the alert about missing backups.")
+  private @Nullable Boolean disposable;
+
   @Override
   public Integer call() throws InterruptedException {
     Map<String, String> parameters = Assignments.flat(assignments);
@@ -115,10 +122,10 @@ public final class SetCommand implements Callable<Integer> {
     }
     if (parameters.isEmpty()
         && unset.isEmpty()
-        && Stream.of(memory, cpu, storageSize, image).allMatch(Objects::isNull)) {
+        && Stream.of(memory, cpu, storageSize, image, disposable).allMatch(Objects::isNull)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "nothing to change. Add PARAMETER=VALUE, --unset, --memory, --cpu, --storage-size or --image");
+          "nothing to change. Add PARAMETER=VALUE, --unset, --memory, --cpu, --storage-size, --image or --disposable");
     }
     try (KubernetesClient client = connection.open()) {
       return new SetChange(client, connection.namespace(client), spec.commandLine(), waiting)
@@ -134,5 +141,6 @@ public final class SetCommand implements Callable<Integer> {
     Optional.ofNullable(storageSize)
         .ifPresent(size -> edit.storageSize(Optional.ofNullable(volume), size));
     Optional.ofNullable(image).map(String::strip).ifPresent(edit::image);
+    Optional.ofNullable(disposable).ifPresent(edit::disposable);
   }
 }

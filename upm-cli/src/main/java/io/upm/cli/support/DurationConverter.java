@@ -6,22 +6,23 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a duration on the command line: a number followed by s, m or h. */
+/** Parses a duration on the command line: a number followed by s, m, h or d. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-  private static final Pattern PATTERN = Pattern.compile("(\\d{1,6})([smh])");
+  private static final Pattern PATTERN = Pattern.compile("(\\d{1,6})([smhd])");
 
   @Override
   public Duration convert(String text) {
     Matcher matcher = PATTERN.matcher(text);
     if (!matcher.matches()) {
       throw new TypeConversionException(
-          "'%s' is not a duration such as 90s, 5m or 1h".formatted(text));
+          "'%s' is not a duration such as 90s, 5m, 1h or 7d".formatted(text));
     }
     long number = Long.parseLong(matcher.group(1));
     return switch (matcher.group(2)) {
       case "s" -> Duration.ofSeconds(number);
       case "m" -> Duration.ofMinutes(number);
-      default -> Duration.ofHours(number);
+      case "h" -> Duration.ofHours(number);
+      default -> Duration.ofDays(number);
     };
   }
 }

@@ -3,6 +3,7 @@ package io.upm.link.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.CoverageStatus;
 import io.upm.api.Names;
 import io.upm.link.FeedItem;
 import java.util.Comparator;
@@ -73,6 +74,7 @@ public final class ObjectFacts {
         set.at("/spec/storageSize").asText(dataSize),
         text(set, "/spec/resources/limits/memory", "/status/defaults/memory"),
         text(set, "/metadata/creationTimestamp"),
+        FeedItem.JSON.convertValue(set.path("status").get("coverage"), CoverageStatus.class),
         new FeedItem.Related(
             "",
             false,

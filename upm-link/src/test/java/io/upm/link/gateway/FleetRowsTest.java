@@ -92,6 +92,7 @@ class FleetRowsTest {
         "1Gi",
         "",
         "2026-11-01T00:00:00Z",
+        /* coverage= */ null,
         FeedItem.Related.NONE);
   }
 

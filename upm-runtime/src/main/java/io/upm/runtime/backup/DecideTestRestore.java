@@ -241,11 +241,10 @@ final class DecideTestRestore {
     return Objects.requireNonNullElse(trial.unitSet(), "");
   }
 
-  private static @Nullable Long seconds(GrpcCallStatus call) {
-    return call.startTime() == null || call.completionTime() == null
-        ? null
-        : Duration.between(Instant.parse(call.startTime()), Instant.parse(call.completionTime()))
-            .toSeconds();
+  private @Nullable Long seconds(GrpcCallStatus call) {
+    return RestoreDuration.of(call, view.temporary().unit())
+        .map(RestoreDuration::seconds)
+        .orElse(null);
   }
 
   private boolean isOverdue(TrialStatus trial) {

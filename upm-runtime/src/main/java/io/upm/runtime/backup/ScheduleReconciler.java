@@ -3,14 +3,12 @@ package io.upm.runtime.backup;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
@@ -79,6 +77,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   private final StatusWriter<BackupScheduleStatus, BackupSchedule> statuses;
   private final ReconcileTrigger<BackupSchedule> trigger =
       new ReconcileTrigger<>("backupschedule-nudges");
+  private final BackupIndex index = new BackupIndex();
   private volatile @Nullable IndexerResourceCache<BackupSchedule> schedules;
   private volatile @Nullable InformerEventSource<Backup, BackupSchedule> scheduled;
   private volatile boolean stopping;
@@ -108,17 +107,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
     // Adding or removing a plugin can change whether a spec is valid.
     engines.onChange(
         type -> cache.list(one -> hasType(one, type)).forEach(trigger::requestReconcile));
-    var backups =
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(Backup.class, BackupSchedule.class)
-                .withLabelSelector(Names.LABEL_BACKUP_SCHEDULE)
-                .withSecondaryToPrimaryMapper(backup ->
-                    Set.of(
-                        new ResourceID(
-                            backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE),
-                            backup.getMetadata().getNamespace())))
-                .build(),
-            context);
+    InformerEventSource<Backup, BackupSchedule> backups = index.watch(context);
     scheduled = backups;
     return List.of(backups, trigger.source());
   }
@@ -129,6 +118,11 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
     return metrics.reconciliation(
         "BackupSchedule",
         () -> ErrorBarrier.wrapErrors(schedule, () -> reconcileOnce(schedule, context)));
+  }
+
+  /** Returns the Backups of each set. */
+  public BackupIndex index() {
+    return index;
   }
 
   /** Must be called before the informers stop, because their caches look empty afterwards. */
@@ -264,7 +258,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
         ScheduleRules.check(spec, engines, now),
         ScheduleRules.times(spec, now),
         backups
-            .filter(backup -> backup.getSpec() != null)
+            .filter(backup -> backup.getSpec() != null && ScheduledBackups.isScheduled(backup))
             .filter(backup -> backup.getMetadata().getDeletionTimestamp() == null)
             .toList(),
         bases(schedule.getMetadata().getNamespace()),
@@ -274,7 +268,9 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   /** A backup may be based on a backup of another schedule. */
   private Set<String> bases(String namespace) {
     InformerEventSource<Backup, BackupSchedule> all = scheduled;
-    return all == null ? Set.of() : Retention.bases(all.list(namespace, backup -> true));
+    return all == null
+        ? Set.of()
+        : Retention.bases(all.list(namespace, ScheduledBackups::isScheduled));
   }
 
   private void act(BackupSchedule schedule, ScheduleDecision decision) {

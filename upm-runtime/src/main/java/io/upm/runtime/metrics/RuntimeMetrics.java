@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupStore;
+import io.upm.view.coverage.SetCoverage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The runtime's own metrics. There are no per-object series, which keeps cardinality bounded. The
- * exception is BackupSchedules, because users alert on each of them.
+ * The runtime's own metrics. Only backups have a series for each UnitSet and BackupSchedule,
+ * because users alert on each of them.
  */
 public final class RuntimeMetrics {
   private final MeterRegistry registry;
@@ -40,6 +41,7 @@ public final class RuntimeMetrics {
   private final MultiGauge sharedFolders;
   private final MultiGauge unsafeDefaults;
   private final MultiGauge unprotectedBackups;
+  private final MultiGauge coverage;
   private final Map<String, Map<String, Long>> phases = new ConcurrentHashMap<>();
 
   public RuntimeMetrics(MeterRegistry registry) {
@@ -85,6 +87,10 @@ public final class RuntimeMetrics {
         MultiGauge.builder("upm_backup_unprotected")
             .description(
                 "Backups lack encryption or authentication that no spec has declined; always 1")
+            .register(registry);
+    this.coverage =
+        MultiGauge.builder("upm_backup_coverage")
+            .description("How well its backups protect a set, by state and reason; always 1")
             .register(registry);
     this.dueTimes =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
@@ -156,6 +162,20 @@ public final class RuntimeMetrics {
                     1))
             .toList(),
         true);
+  }
+
+  /** Replaces the backup coverage of all sets. */
+  public void coverage(List<SetCoverage> all) {
+    coverage.register(all.stream().map(RuntimeMetrics::row).toList(), true);
+  }
+
+  private static MultiGauge.Row<Number> row(SetCoverage set) {
+    String reason =
+        set.coverage().findings().stream().findFirst().map(one -> one.reason().text()).orElse("");
+    return MultiGauge.Row.of(
+        Tags.of("set_namespace", set.namespace(), "set", set.name())
+            .and("state", set.coverage().state().text(), "reason", reason),
+        1);
   }
 
   /** Replaces the metrics of all schedules. */

@@ -36,7 +36,7 @@ final class SetFault {
             ? set.getStatus()
             : new UnitSetStatus(
                 null, 0, 0, null, null, null, null, null, null, null, null, null, null, null, null,
-                null, Map.of(), null, null, List.of(), List.of());
+                null, Map.of(), null, null, List.of(), null, List.of());
     var conditions = new ArrayList<Condition>(last.conditions());
     conditions.removeIf(one -> SetConditions.DEGRADED.equals(one.getType()));
     conditions.addAll(
@@ -66,6 +66,7 @@ final class SetFault {
         last.upgrade(),
         last.upgradeCheck(),
         last.lackingDefaults(),
+        last.coverage(),
         conditions);
   }
 }

@@ -97,6 +97,7 @@ final class SetReport {
         last == null ? null : last.upgrade(),
         last == null ? null : last.upgradeCheck(),
         /* lackingDefaults= */ List.of(),
+        last == null ? null : last.coverage(),
         conditions);
   }
 

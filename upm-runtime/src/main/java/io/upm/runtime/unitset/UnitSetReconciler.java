@@ -28,6 +28,8 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitSetStatus;
 import io.upm.runtime.addon.AddOns;
+import io.upm.runtime.backup.BackupIndex;
+import io.upm.runtime.backup.CoverageObserver;
 import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.backup.SetSchedules;
 import io.upm.runtime.engine.Engine;
@@ -48,7 +50,9 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.validation.SecretRules;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.view.coverage.SetCoverage;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,6 +96,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final SetDeletionGuard deletionGuard;
   private final ProxySets proxies;
   private final SetSchedules schedules;
+  private final CoverageObserver coverage;
   private final KubernetesClient client;
   private final GroupRollouts groupRollouts = new GroupRollouts();
   private final EngineRegistry engines;
@@ -127,6 +132,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     this.groupSecrets = new GroupSecrets(environment.client(), environment.clock());
     this.proxies = new ProxySets(environment.client(), engines);
     this.schedules = new SetSchedules(environment.client(), SetActor.FIELD_MANAGER);
+    this.coverage = new CoverageObserver(environment.client());
     this.client = environment.client();
     this.engines = engines;
     this.deletionGuard = new SetDeletionGuard(client, environment.clock());
@@ -149,6 +155,20 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   /** Returns the reconciler of the SharedPodTemplates that these sets get. */
   public Reconciler<SharedPodTemplate> templateReconciler() {
     return templateReconciler;
+  }
+
+  /** Makes each set's status summarize its Backups. */
+  public void useBackups(BackupIndex backups) {
+    coverage.useBackups(backups, trigger::requestReconcile);
+  }
+
+  /** Returns how well its backups protect each set. */
+  public List<SetCoverage> coverage() {
+    Instant now = clock.instant();
+    return Stream.ofNullable(sets)
+        .flatMap(cache -> cache.list(set -> set.getSpec() != null))
+        .map(set -> SetCoverage.of(set, now))
+        .toList();
   }
 
   /** Counts the UnitSets that are ready and those that aren't. */
@@ -264,6 +284,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       InformerEventSource<BackupSchedule, UnitSet> source = children(BackupSchedule.class, context);
       ownSchedules = source;
       sources.add(source);
+      sources.add(coverage.watchSchedules(context));
     }
     return sources;
   }
@@ -434,8 +455,26 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       status = SetReport.withCondition(view, status, lacking);
     }
     status = status.withUpgrade(upgrade.upgrade().orElse(null), upgrade.requested().orElse(null));
+    status = withCoverage(view, status);
     return statusWriter.write(
         view.set(), status.withBinding(accessOutcome.binding().orElse(null)), Optional.of(next));
+  }
+
+  /** Without its plugin, a set keeps the previous summary. */
+  private UnitSetStatus withCoverage(ObservedSet view, UnitSetStatus status) {
+    return view.engines()
+        .engine()
+        .flatMap(engine ->
+            coverage.observe(
+                view.set(), status, view.units(), engine, setsOfCluster(view, engine), view.now()))
+        .map(status::withCoverage)
+        .orElse(status);
+  }
+
+  private List<UnitSet> setsOfCluster(ObservedSet view, Engine engine) {
+    return GroupMembership.of(view.set(), engine).map(this::setsOfGroup).orElse(List.of()).stream()
+        .map(GroupMembership::set)
+        .toList();
   }
 
   private List<String> act(ObservedSet view, SetDecision decision) {

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.upm.api.BackupStore;
+import io.upm.view.coverage.Coverage;
+import io.upm.view.coverage.SetCoverage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +15,23 @@ class RuntimeMetricsTest {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final RuntimeMetrics metrics = new RuntimeMetrics(registry);
+
+  @Test
+  void servesOneSeriesForTheCoverageOfEachSet() {
+    var noBackup = new Coverage.Finding(Coverage.Reason.NO_BACKUP, "It has no backup.");
+    metrics.coverage(List.of(orders(Coverage.State.UNPROTECTED, List.of(noBackup))));
+    assertThat(registry.scrape())
+        .contains(
+            "upm_backup_coverage{reason=\"NoBackup\",set=\"orders\",set_namespace=\"shop\",state=\"Unprotected\"} 1");
+
+    metrics.coverage(List.of(orders(Coverage.State.PROTECTED, List.of())));
+    assertThat(registry.scrape()).contains("state=\"Protected\"} 1").doesNotContain("Unprotected");
+  }
+
+  private static SetCoverage orders(Coverage.State state, List<Coverage.Finding> findings) {
+    return new SetCoverage(
+        "shop", "orders", "acme", new Coverage(state, findings, null, null, null, null));
+  }
 
   @Test
   void servesTheMetricsOfUnsafeDefaultsOnlyWhileTheyLast() {

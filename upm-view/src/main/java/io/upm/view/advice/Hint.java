@@ -144,6 +144,8 @@ public enum Hint {
   RETRY_RESTORE(
       "Fix the cause, and then retry the restore: WHERE delete grpccall --selector upm.io/restores=SELF"),
   BACKUPS("To list the backups that you can restore, run: WHERE get backups.upm.syntropycloud.io"),
+  DECLARE_DISPOSABLE(
+      "If losing its data is acceptable, run: upm set SELF -n NAMESPACE --disposable"),
   SCHEDULE(
       "Fix the cause of the failure. To list the backups, run: WHERE get backups.upm.syntropycloud.io."
           + " To change the schedule's settings, run: EDIT"),

@@ -43,7 +43,7 @@ public enum SpecFields {
   /** A test writes nothing to the bucket, and is deleted with its volumes. */
   DATA_POLICY(
       EnumSet.of(REPLACEMENT, MOVE),
-      "backup maintenanceWindow persistentVolumeClaimRetentionPolicy"),
+      "backup disposable maintenanceWindow persistentVolumeClaimRetentionPolicy"),
   /** The target of a move gets these late, so that an abandoned one can be deleted. */
   SAFEGUARD(EnumSet.of(REPLACEMENT, MOVE), "deletionProtection finalBackup"),
   /** A restore must start in a cluster that lacks what these refer to, and on a PVC. */

@@ -78,6 +78,12 @@ public final class SetEdit {
     spec.put("image", image.isEmpty() ? null : image);
   }
 
+  /** Declares whether the set needs no backups. */
+  public void disposable(boolean isDisposable) {
+    requireNoProxy("field disposable");
+    spec.put("disposable", isDisposable ? Boolean.TRUE : null);
+  }
+
   /** Sets the memory request and limit. */
   public void memory(String quantity) {
     resources().withObjectProperty("limits").put("memory", quantity);

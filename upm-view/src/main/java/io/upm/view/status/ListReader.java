@@ -36,6 +36,14 @@ public final class ListReader {
 
   /** Lists all objects, with sets before their units. */
   public List<GenericKubernetesResource> read() {
+    return read(Optional.empty());
+  }
+
+  /**
+   * @param labelSelector in kubectl's syntax, which the API server checks
+   */
+  public List<GenericKubernetesResource> read(Optional<String> labelSelector) {
+    String selector = labelSelector.map(text -> text + ",").orElse("") + "!" + Names.LABEL_CHECK_OF;
     var objects = new ArrayList<GenericKubernetesResource>();
     for (ResourceDefinitionContext kind : kinds) {
       var all = client.genericKubernetesResources(kind);
@@ -43,7 +51,7 @@ public final class ListReader {
           (namespace.isPresent() && kind.isNamespaceScoped()
                   ? all.inNamespace(namespace.get())
                   : kind.isNamespaceScoped() ? all.inAnyNamespace() : all)
-              .withoutLabel(Names.LABEL_CHECK_OF)
+              .withLabelSelector(selector)
               .list()
               .getItems());
     }

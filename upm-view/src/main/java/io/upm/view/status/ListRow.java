@@ -8,6 +8,9 @@ import io.upm.api.Conditions;
 import io.upm.api.StandbyReasons;
 import io.upm.view.DurationText;
 import io.upm.view.Fields;
+import io.upm.view.coverage.Coverage;
+import io.upm.view.coverage.CoverageLimits;
+import io.upm.view.coverage.SetCoverage;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param ready {@code 2/3} for a set, otherwise {@code yes} or {@code no}
  * @param role the observed role; empty if it has none
  * @param details engine, version and mode; for a unit, its node
- * @param message why it isn't ready; empty if it is
+ * @param message why it isn't ready; for a ready set, whether it lacks a backup
  */
 public record ListRow(
     String namespace,
@@ -71,12 +74,18 @@ public record ListRow(
                 Boolean.TRUE.equals(Fields.at(object, "spec", "pause")) ? "paused" : "")
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
-    return row(
-        object,
-        "%d/%s".formatted(ready == null ? 0 : ready, Fields.at(object, "spec", "units")),
-        "",
-        details,
-        now);
+    ListRow row =
+        row(
+            object,
+            "%d/%s".formatted(ready == null ? 0 : ready, Fields.at(object, "spec", "units")),
+            "",
+            details,
+            now);
+    Coverage.State coverage =
+        SetCoverage.of(object, CoverageLimits.DEFAULT, now).coverage().state();
+    return row.message().isEmpty() && coverage == Coverage.State.UNPROTECTED
+        ? row.withMessage("no backup")
+        : row;
   }
 
   private static String standbyRole(GenericKubernetesResource set) {
@@ -177,7 +186,11 @@ public record ListRow(
   }
 
   private ListRow withoutMessage() {
-    return new ListRow(namespace, kind, name, ready, role, details, age, "");
+    return withMessage("");
+  }
+
+  private ListRow withMessage(String other) {
+    return new ListRow(namespace, kind, name, ready, role, details, age, other);
   }
 
   private static ListRow other(GenericKubernetesResource object, Instant now) {

@@ -32,6 +32,8 @@ import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
 import io.upm.view.advice.WaitingRollout;
+import io.upm.view.coverage.CoverageWarning;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -265,6 +267,7 @@ public final class StatusAssembly {
                 .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
             snapshot.set().map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning),
             snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).findFirst(),
+            snapshot.set().flatMap(set -> CoverageWarning.of(set, Instant.now())),
             storeRules(),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),

@@ -35,6 +35,9 @@ class FollowedAdviceTest {
   private static final Set<String> FOLLOWED_WITHOUT_NODE =
       Set.of("ADOPT_DEFAULTS", "ADOPT_SAFE_DEFAULTS", "KEEP_INDEPENDENT", "RESTART_FOR_DEFAULTS");
 
+  /** CoverageIT follows this one on a control plane. */
+  private static final String FOLLOWED_BY_COVERAGE = "DECLARE_DISPOSABLE";
+
   /** RedisPeerTlsIT follows this one, as the adoption prints it. */
   private static final String FOLLOWED_AFTER_ADOPTION = "STOP_AND_START";
 
@@ -54,6 +57,7 @@ class FollowedAdviceTest {
     var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
     followed.addAll(FOLLOWED_WITHOUT_NODE);
     followed.add(FOLLOWED_AFTER_ADOPTION);
+    followed.add(FOLLOWED_BY_COVERAGE);
     for (JavaClass test : new ClassFileImporter().importPackages("io.upm.acceptance.node")) {
       List<String> hints = declaredHints(test.reflect());
       if (!hints.isEmpty()) {

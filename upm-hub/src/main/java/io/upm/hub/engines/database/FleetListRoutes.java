@@ -1,5 +1,6 @@
 package io.upm.hub.engines.database;
 
+import io.upm.api.CoverageStatus;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.Caller;
@@ -19,12 +20,15 @@ import io.upm.link.FeedItem;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
+import io.upm.view.coverage.Coverage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -57,13 +61,23 @@ public record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
       @Nullable String nextCursor,
       List<ClusterInfoRoutes.ClusterItem> unreachableClusters) {}
 
+  private record CoverageList(
+      Map<String, Long> counts, List<CoverageRow> items, int total, @Nullable String nextCursor) {}
+
+  /** Builds a list's row for the set with a key. */
+  private interface RowFactory<T> {
+    T of(FleetCluster cluster, String key, FeedItem.SetSummary set, Instant now);
+  }
+
   public void addTo(ClusterRoutes routes) {
+    routes.get("/coverage", this::coverage);
     routes.get("/unitsets", this::list);
     routes.get("/problems", this::problems);
   }
 
   /** The rows are created one at a time, so that a large fleet doesn't fill the heap for a page. */
-  private Stream<UnitSetRow> visibleRows(List<FleetCluster> clusters, Caller caller) {
+  private <T> Stream<T> visibleRows(
+      List<FleetCluster> clusters, Caller caller, RowFactory<T> rows) {
     record Visible(FleetCluster cluster, Set<String> projects) {}
     Instant now = Instant.now();
     return ClusterFleet.inParallel(
@@ -81,8 +95,7 @@ public record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
             visible.cluster().sets().entrySet().stream()
                 .filter(
                     entry -> visible.projects().contains(FleetCluster.namespaceOf(entry.getKey())))
-                .map(entry ->
-                    UnitSetRow.of(visible.cluster(), entry.getKey(), entry.getValue(), now)));
+                .map(entry -> rows.of(visible.cluster(), entry.getKey(), entry.getValue(), now)));
   }
 
   private ApiReply list(ApiCall call) {
@@ -96,13 +109,46 @@ public record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
     List<FleetCluster> clusters =
         fleet.all().stream().filter(cluster -> filter.allows("cluster", cluster.name())).toList();
     Stream<UnitSetRow> matching =
-        visibleRows(clusters, call.caller()).filter(row -> row.matches(filter));
+        visibleRows(clusters, call.caller(), UnitSetRow::of).filter(row -> row.matches(filter));
     return ApiReply.ok(
         ListPage.of(matching, UnitSetOrder.of(call.query("sort").orElse("health")), call));
   }
 
+  private ApiReply coverage(ApiCall call) {
+    ListFilter filter = ListFilter.of(call, "cluster", "project", "engine", "state");
+    var counts = new LinkedHashMap<String, Long>();
+    Stream.of(Coverage.State.values()).forEach(state -> counts.put(state.text(), 0L));
+    List<String> states =
+        counts.keySet().stream().map(state -> state.toLowerCase(Locale.ROOT)).toList();
+    filter
+        .terms()
+        .getOrDefault("state", List.of())
+        .forEach(value -> RequestFields.parseChoice("filter", value, states));
+    List<FleetCluster> clusters =
+        fleet.all().stream().filter(cluster -> filter.allows("cluster", cluster.name())).toList();
+    List<CoverageRow> rows =
+        visibleRows(clusters, call.caller(), CoverageRow::of)
+            .filter(row -> row.matches(filter))
+            .toList();
+    rows.forEach(row -> counts.merge(row.coverage().state().text(), 1L, Long::sum));
+    ListPage<CoverageRow> page =
+        ListPage.of(
+            rows.stream().filter(row -> filter.allows("state", row.coverage().state().text())),
+            CoverageRow.WORST_FIRST,
+            call);
+    return ApiReply.ok(new CoverageList(counts, page.items(), page.total(), page.nextCursor()));
+  }
+
+  private boolean isExempt(UnitSetRow row) {
+    return Optional.ofNullable(
+            fleet.require(row.cluster()).sets().get(row.project() + "/" + row.name()))
+        .map(FeedItem.SetSummary::coverage)
+        .map(CoverageStatus::exemption)
+        .isPresent();
+  }
+
   private ApiReply problems(ApiCall call) {
-    List<UnitSetRow> rows = visibleRows(fleet.all(), call.caller()).toList();
+    List<UnitSetRow> rows = visibleRows(fleet.all(), call.caller(), UnitSetRow::of).toList();
     var counts = new LinkedHashMap<String, Long>();
     Stream.of(SetHealth.values())
         .forEach(health ->
@@ -121,6 +167,7 @@ public record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
             counts,
             rows.stream()
                 .filter(row -> !row.backupScheduled() && withBackups.contains(row.engine()))
+                .filter(row -> !isExempt(row))
                 .count(),
             explain(page.items(), call.caller()),
             page.total(),

@@ -34,7 +34,8 @@ record PolicyOperations(RequestedSet set) {
     // A proxy's spec is derived from its database's.
     return SetEdit.databaseOf(set.set()).isPresent()
         ? List.of()
-        : List.of(storagePolicy(), protection(), maintenanceWindow(), rotatePassword());
+        : List.of(
+            storagePolicy(), protection(), disposable(), maintenanceWindow(), rotatePassword());
   }
 
   private SetOperation storagePolicy() {
@@ -122,6 +123,29 @@ record PolicyOperations(RequestedSet set) {
                   "Change the deletion protection",
                   HubJson.object().set("spec", spec))
               .blame("spec.", "parameters.");
+        });
+  }
+
+  private SetOperation disposable() {
+    OperationForm form =
+        new OperationForm()
+            .flag("disposable", "Losing the data is acceptable.")
+            .withDefaultsFrom(UserCluster.toJson(set.spec()));
+    return operation(
+        "disposable",
+        "Sets whether missing backups cause a warning and an alert.",
+        form,
+        Optional.empty(),
+        fields -> {
+          boolean on =
+              fields
+                  .flag("disposable")
+                  .orElseThrow(
+                      () -> ApiProblem.invalid(fields.path("disposable"), "Give true or false."));
+          return change(
+              "disposable",
+              on ? "Accept the loss of the data" : "Expect backups",
+              Patches.specField("disposable", on ? BooleanNode.TRUE : NullNode.getInstance()));
         });
   }
 

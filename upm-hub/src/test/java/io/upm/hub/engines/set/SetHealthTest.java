@@ -41,7 +41,21 @@ class SetHealthTest {
     assertThat(
             SetHealth.of(
                 new FeedItem.SetSummary(
-                    "acme", "1", "", state, ready, "", "", 3, readyUnits, "", "", "", "", related),
+                    "acme",
+                    "1",
+                    "",
+                    state,
+                    ready,
+                    "",
+                    "",
+                    3,
+                    readyUnits,
+                    "",
+                    "",
+                    "",
+                    "",
+                    null,
+                    related),
                 NOW))
         .isEqualTo(expected);
   }

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { api, button, checkPage, field, openAs, reviewAndApply, row, see } from './browser';
+
+test('the coverage lists the unprotected databases first, and filters by state', async () => {
+  const page = await openAs('admin', '/');
+  await page.getByRole('link', { name: 'Show the backup coverage' }).click();
+  await see(row(page, 'orders').getByText('Protected', { exact: true }));
+  expect(await page.getByRole('row').nth(1).innerText()).toContain('Unprotected');
+  await see(row(page, 'events').getByText('Its engine has no backups.'));
+  await see(row(page, 'warehouse').getByText('Unknown', { exact: true }));
+  await checkPage(page, 'coverage');
+
+  await field(page, 'Coverage').selectOption('Unprotected');
+  await row(page, 'orders').waitFor({ state: 'detached' });
+  await page.getByRole('link', { name: 'sessions' }).click();
+  await page.waitForURL('/databases/local/shop/sessions/backups');
+});
+
+test('the coverage is in Chinese too, and has only the projects of its user', async () => {
+  const page = await openAs('vera', '/coverage', { locale: 'zh-CN' });
+  await see(row(page, 'sessions').getByText('未受保护'));
+  expect(await row(page, 'warehouse').count()).toBe(0);
+  await checkPage(page, 'coverage-zh');
+});
+
+test('a database without backups has a warning, and can be declared disposable', async () => {
+  const path = '/clusters/local/projects/shop/unitsets/sessions';
+  const page = await openAs('olivia', '/databases/local/shop/sessions');
+  await see(page.getByText('sessions has no backup.'));
+  await checkPage(page, 'summary-no-backup');
+  await button(page, 'Disposable: Off').click();
+  await page.getByRole('dialog').getByLabel('Losing the data is acceptable').check();
+  await reviewAndApply(page, 'Set whether it is disposable');
+  await see(button(page, 'Disposable: Yes'));
+  await api('olivia', 'POST', `${path}/operations`, { operation: 'disposable', parameters: { disposable: false } });
+});
