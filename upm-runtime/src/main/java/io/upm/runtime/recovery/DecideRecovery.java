@@ -1,6 +1,5 @@
 package io.upm.runtime.recovery;
 
-import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -220,7 +219,11 @@ final class DecideRecovery {
           new Write(Verb.CREATE, objects.logBackup(observed.logSchedule().get(), primary.get())));
     }
     boolean isFinished =
-        observed.logBackup().map(Backup::getStatus).filter(BackupStatus::finished).isPresent();
+        observed
+            .logBackup()
+            .map(backup -> backup.getStatus())
+            .filter(BackupStatus::finished)
+            .isPresent();
     return isFinished ? Optional.empty() : Optional.of(status);
   }
 

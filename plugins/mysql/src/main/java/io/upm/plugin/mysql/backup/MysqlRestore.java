@@ -157,12 +157,20 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         DataExchange.REPLACED,
         0,
         clock,
-        (newData, _) -> {
-          if (!base.isAt(until)) {
+        (newData, staging) -> {
+          boolean wasAtTarget = base.isAt(until);
+          if (!wasAtTarget) {
             new InspectedReplay(base, context).run(plan(parameters, context), until);
           }
           context.progress(new ActionContext.Progress(0, 0, "copying the changed files"));
           base.copyTo(newData, layout.exchange());
+          if (wasAtTarget) {
+            // The Secret's passwords may have changed since the last replay.
+            try (PrivateServer server =
+                PrivateServer.open(context.instance(), context.processes(), newData, staging)) {
+              server.finish(new AccountScript(context.instance(), context.accounts()).forRestored());
+            }
+          }
           return new ActionResult("the data are restored up to " + until, Map.of());
         });
   }

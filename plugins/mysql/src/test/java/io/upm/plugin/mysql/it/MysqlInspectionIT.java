@@ -97,6 +97,7 @@ class MysqlInspectionIT {
 
     temporary.run("DELETE FROM shop.t");
     deleteFilesOfBackup(".*");
+    temporary.passwords().put("root", "rotated secret");
     assertThat(replay(beforeDrop)).isEmpty();
     MysqlRecoveryCalls.export(temporary, store, "shop", "t").recover(source);
     assertThat(source.value(ROWS)).isEqualTo("1,2,3");
