@@ -5,6 +5,7 @@ import io.upm.cli.backup.BackupCommand;
 import io.upm.cli.backup.BackupsCommand;
 import io.upm.cli.backup.CoverageCommand;
 import io.upm.cli.backup.RecoverCommand;
+import io.upm.cli.backup.RecoveryCommand;
 import io.upm.cli.backup.RestoreCommand;
 import io.upm.cli.backup.RestorePointCommand;
 import io.upm.cli.change.AdoptDefaultsCommand;
@@ -129,6 +130,7 @@ final class CommandCatalog {
                   new Entry("coverage", CoverageCommand.class, "Show which sets lack good backups"),
                   new Entry("restore", RestoreCommand.class, "Create a set from a backup"),
                   new Entry("recover", RecoverCommand.class, "Undo an accident in a running set"),
+                  new Entry("recovery", RecoveryCommand.class, "Move, load or cancel a recovery"),
                   new Entry(
                       "restore-point", RestorePointCommand.class, "Name a moment to return to"),
                   new Entry(

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -184,6 +185,61 @@ public abstract class TableRecoveryScenario {
 
     assertThat(set.recoverTable("prizes", "--until", now).expect(1).err())
         .contains("didn't exist at that time", "prices", "No data were changed");
+  }
+
+  @Test
+  public void anInspectedServerIsQueriedMovedForwardAndLoadedWithoutItsUsersChanges() {
+    set.sql("shop", "CREATE TABLE guessed (n int PRIMARY KEY)", "INSERT INTO guessed VALUES (1)");
+    String first = Instant.now().toString();
+    set.sql("shop", "INSERT INTO guessed VALUES (2)");
+    Tool tool = set.site.tool;
+    String ready = set.recoverTable("guessed", "--until", first, "--inspect").expect(0).out();
+    String temporary = ready.replaceFirst("(?s).*upm connect (\\S+).*", "$1");
+    String name = ready.replaceFirst("(?s).*upm recovery (\\S+).*", "$1");
+    Function<String, Tool.Result> query = sql -> tool.connect(sql, temporary, "--database", "shop");
+    String sum = "SELECT concat('sum ', sum(n)) FROM guessed;";
+    assertThat(query.apply(sum).expect(0).out()).contains("sum 1");
+    assertThat(query.apply("DELETE FROM guessed;").err()).containsPattern("(?i)read.only");
+
+    set.sql("shop", "INSERT INTO guessed VALUES (4)");
+    String second = Instant.now().toString();
+    set.sql("shop", "INSERT INTO guessed VALUES (8)", "DROP TABLE guessed");
+    assertThat(tool.runInProcess("recovery", name, "--until", second).expect(0).out())
+        .contains("shows the state at " + second);
+    assertThat(query.apply(sum).expect(0).out()).contains("sum 7");
+
+    String drop =
+        set.recover()
+            .expect(0)
+            .out()
+            .lines()
+            .filter(line -> line.matches(".*DROP TABLE.*guessed.*"))
+            .map(line -> line.strip().replaceFirst(".* ", ""))
+            .findFirst()
+            .orElseThrow();
+    tool.runInProcess("recovery", name, "--before", drop).expect(0);
+    assertThat(
+            tool.runInProcess("recovery", name, "--until", first, "--load", "--yes")
+                .expect(1)
+                .err())
+        .contains("was refused", "can't go back");
+    assertThat(
+            tool.runKubectl(
+                    "patch",
+                    "recovery",
+                    name,
+                    "--type=merge",
+                    "--patch={\"spec\": {\"table\": \"other\"}}")
+                .err())
+        .contains("only spec.until and spec.inspect");
+
+    tool.runKubectl("delete", "pod", temporary + "-0").expect(0);
+    set.cluster.await(
+        "the temporary server is back", () -> query.apply(sum).out().contains("sum 15"));
+    query.apply("START TRANSACTION READ WRITE; DELETE FROM guessed; COMMIT;").expect(0);
+    assertThat(tool.runInProcess("recovery", name, "--load", "--yes").expect(0).out())
+        .contains("4 rows");
+    assertThat(set.sql("shop", sum)).containsExactly("sum 15");
   }
 
   @Test
