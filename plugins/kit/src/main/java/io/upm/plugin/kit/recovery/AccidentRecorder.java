@@ -50,14 +50,7 @@ public final class AccidentRecorder {
   public Map<String, String> record(
       Log log, AccidentJournal journal, AccidentJournal.Author author, Instant now) {
     try {
-      log.accidents().find(pending::add);
-      AccidentCoverage before =
-          scanned
-              .filter(range -> range.reaches(log.start()))
-              .or(() -> log.previous().get().flatMap(AccidentCoverage::of))
-              .filter(range -> range.reaches(log.start()))
-              .orElse(new AccidentCoverage(log.start(), log.start(), now));
-      scanned = Optional.of(new AccidentCoverage(before.start(), log.end(), before.since()));
+      scan(log, now);
       if (pending.size() > 0 && mayWrite(now)) {
         journal.append(pending, author, now);
         pending = new AccidentBuffer();
@@ -65,10 +58,27 @@ public final class AccidentRecorder {
       if (pending.size() == 0) {
         stored = scanned;
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       LOG.warn("A log is archived without a record of its accidents: {}", e.toString());
     }
     return stored.map(AccidentCoverage::asPosition).orElse(Map.of());
+  }
+
+  /** What was found in a damaged log is recorded too, but the coverage doesn't include that log. */
+  private void scan(Log log, Instant now) {
+    try {
+      log.accidents().find(pending::add);
+    } catch (IOException e) {
+      LOG.warn("The record of a log's accidents is incomplete: {}", e.toString());
+      return;
+    }
+    AccidentCoverage before =
+        scanned
+            .filter(range -> range.reaches(log.start()))
+            .or(() -> log.previous().get().flatMap(AccidentCoverage::of))
+            .filter(range -> range.reaches(log.start()))
+            .orElse(new AccidentCoverage(log.start(), log.start(), now));
+    scanned = Optional.of(new AccidentCoverage(before.start(), log.end(), before.since()));
   }
 
   private boolean mayWrite(Instant now) {

@@ -16,6 +16,7 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.ObjectStore;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -69,6 +70,20 @@ class AccidentRecordsTest {
 
     assertThat(archive(2)).contains(new AccidentCoverage(0, 3, START));
     assertThat(list().accidents()).containsExactly(drop(1, "items"));
+  }
+
+  @Test
+  void aDamagedLogKeepsItsOtherEntriesButIsNotCovered() {
+    archive(0);
+    AccidentRecorder.Finder damaged =
+        found -> {
+          found.accept(drop(1, "items"));
+          throw new IOException("it ends within an event");
+        };
+
+    assertThat(archiveLog(1, damaged)).contains(new AccidentCoverage(0, 1, START));
+    assertThat(list().accidents()).containsExactly(drop(1, "items"));
+    assertThat(archive(2)).contains(new AccidentCoverage(2, 3, minute(2)));
   }
 
   @Test
@@ -158,8 +173,11 @@ class AccidentRecordsTest {
 
   /** Each minute has one log, whose start position is that minute. */
   private Optional<AccidentCoverage> archive(int minute, Accident... accidents) {
-    var log =
-        new AccidentRecorder.Log(minute, minute + 1L, List.of(accidents)::forEach, () -> lastLog);
+    return archiveLog(minute, List.of(accidents)::forEach);
+  }
+
+  private Optional<AccidentCoverage> archiveLog(int minute, AccidentRecorder.Finder accidents) {
+    var log = new AccidentRecorder.Log(minute, minute + 1L, accidents, () -> lastLog);
     var author =
         new AccidentJournal.Author("engine", bucket.instance(), "1", EncryptionKey.of(KEY).id());
     lastLog = Optional.of(manifest(recorder.record(log, journal, author, minute(minute))));
