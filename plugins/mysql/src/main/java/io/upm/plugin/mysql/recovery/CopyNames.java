@@ -37,8 +37,4 @@ final class CopyNames {
         ? whole
         : withSuffix(name.substring(0, name.length() - 1), suffix);
   }
-
-  static String describeRenaming(String object, String newName) {
-    return "The %s is now called %s, because its name is taken.".formatted(object, newName);
-  }
 }

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.recovery.RecoveryEngine;
 import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.binlog.RestorePointStatement;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.dump.SessionDefaults;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Exports a table or a database with {@link MysqlRecoveryExport}, and loads it with {@link
+ * Exports tables or a database with {@link MysqlRecoveryExport}, and loads it with {@link
  * MysqlRecoveryLoad}.
  */
 public final class MysqlRecoveryEngine implements RecoveryEngine {
@@ -94,6 +95,17 @@ public final class MysqlRecoveryEngine implements RecoveryEngine {
   public void discard(String id, String database, ActionContext context) throws SQLException {
     try (RecoverySession session = RecoverySession.takeOver(id, context)) {
       new StagingJournal(session).discard();
+    }
+  }
+
+  /**
+   * A statement that times out in the client could still be logged, so the server gives up first.
+   */
+  @Override
+  public void createRestorePoint(String name, ActionContext context) throws SQLException {
+    try (MysqlSession server = LocalMysql.open(context)) {
+      server.run("SET lock_wait_timeout = " + LocalMysql.TIMEOUT.dividedBy(3).toSeconds());
+      server.run(RestorePointStatement.of(name));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.recovery;
 
 import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.recovery.RecoveryEngine;
 import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -10,6 +11,8 @@ import io.upm.plugin.mysql.dump.DumpScripts;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.StoredProgram;
 import io.upm.plugin.mysql.dump.TableDefinition;
+import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
+import io.upm.records.recovery.TableName;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.StoredObject;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Dumps a table or a database from a temporary server, which has no writers. Rows and definitions
+ * Dumps tables or a database from a temporary server, which has no writers. Rows and definitions
  * are separate objects, so that the load can adapt the definitions, and no client parses users'
  * code.
  */
@@ -39,11 +42,12 @@ final class MysqlRecoveryExport {
 
   private final Subject subject;
   private final String database;
+  private final Set<String> namedTables;
   private final MysqlSession server;
   private final SchemaCatalog catalog;
   private final List<ExportedSchema.Table> tables = new ArrayList<>();
   private final List<ExportedSchema.Program> programs = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
+  private final List<RecoveryNote> notes = new ArrayList<>();
   private final List<StringBuilder> rowsScripts =
       RecoveryTransfer.PARTS.stream()
           .map(_ -> new StringBuilder(DumpScripts.startOfRowsScript()))
@@ -53,6 +57,7 @@ final class MysqlRecoveryExport {
   MysqlRecoveryExport(Subject subject, MysqlSession server) {
     this.subject = subject;
     this.database = subject.database();
+    this.namedTables = subject.tables().stream().map(TableName::name).collect(Collectors.toSet());
     this.server = server;
     this.catalog = new SchemaCatalog(server);
   }
@@ -65,18 +70,22 @@ final class MysqlRecoveryExport {
         addTable(table);
       }
     }
+    if (tables.isEmpty() && !subject.isDatabase()) {
+      throw PluginException.user(String.join(" ", RecoveryNote.condense(notes)));
+    }
     Set<String> names = tables.stream().map(ExportedSchema.Table::name).collect(Collectors.toSet());
     addPrograms(
         StoredProgram.triggers(server, database).stream()
             .filter(trigger -> names.contains(trigger.table()))
             .toList());
-    if (subject.table().isEmpty()) {
+    if (subject.isDatabase()) {
       addPrograms(StoredProgram.libraries(server, database));
       addPrograms(StoredProgram.routines(server, database));
       addPrograms(StoredProgram.events(server, database));
       addViews(collation);
     }
-    noteLimits();
+    var allNotes = new ArrayList<>(RecoveryNote.condense(notes));
+    allNotes.addAll(describeLimits());
     transfer.putSchema(
         new ExportedSchema(
             collation,
@@ -84,7 +93,7 @@ final class MysqlRecoveryExport {
             MysqlForeignKey.touching(database, names::contains, catalog),
             programs,
             catalog.privileges(database, this::includes),
-            notes),
+            allNotes),
         dump);
     transfer.putRows(rowsScripts.stream().map(StringBuilder::toString).toList(), diskBytes, dump);
     // Stale statistics must not hide a large table. Binary values are twice as long in the dump.
@@ -93,7 +102,7 @@ final class MysqlRecoveryExport {
   }
 
   private boolean includes(String table) {
-    return subject.table().map(only -> only.name().equals(table)).orElse(true);
+    return subject.isDatabase() || namedTables.contains(table);
   }
 
   private void addTable(String name) throws SQLException {
@@ -104,19 +113,21 @@ final class MysqlRecoveryExport {
     Map<String, String> storage = server.rows(STORAGE, database, name).getFirst();
     String engine = storage.getOrDefault("engine", "");
     if (engine.matches("(?i)MRG_MYISAM|FEDERATED")) {
-      String note =
-          "Table %s is not restored, because its engine %s keeps the rows in other tables. Create it again."
-              .formatted(name, engine);
-      if (subject.table().isPresent()) {
-        throw PluginException.user(note);
-      }
-      notes.add(note);
+      notes.add(
+          new RecoveryNote(
+              Topic.OMITTED,
+              "table " + name,
+              "Table %s is not restored, because its engine %s keeps the rows in other tables. Create it again."
+                  .formatted(name, engine)));
       return;
     }
     if (engine.equals("MEMORY")) {
       notes.add(
-          "Table %s uses the MEMORY engine, so it lacks the rows from before a physical backup."
-              .formatted(name));
+          new RecoveryNote(
+              Topic.MEMORY_TABLE,
+              name,
+              "Table %s uses the MEMORY engine, so it lacks the rows from before a physical backup."
+                  .formatted(name)));
     }
     var table = new DumpedTable(database, name);
     TableDefinition definition = TableDefinition.read(table, server);
@@ -159,8 +170,7 @@ final class MysqlRecoveryExport {
       StoredProgram.Script script = program.read(server);
       if (script.statements().isEmpty()) {
         notes.add(
-            "The %s is not restored, because the server can't parse its stored text."
-                .formatted(program));
+            RecoveryNote.ofOmission(program.toString(), "the server can't parse its stored text"));
       } else {
         programs.add(
             new ExportedSchema.Program(
@@ -189,23 +199,30 @@ final class MysqlRecoveryExport {
                 StoredProgram.Definition.of(text, shown, collation)));
       } catch (SQLException e) {
         RecoverySession.throwIfInterrupted(e);
-        notes.add("The view %s is not restored: %s.".formatted(view, RecoverySession.describe(e)));
+        notes.add(RecoveryNote.ofOmission("view " + view, RecoverySession.describe(e)));
       }
       server.run("SET NAMES utf8mb4");
     }
   }
 
-  private void noteLimits() throws SQLException {
+  private List<String> describeLimits() throws SQLException {
+    var limits = new ArrayList<String>();
     DumpLimits.describeColumns(
             server, (schema, table) -> schema.equals(database) && includes(table))
-        .forEach(clause -> notes.add("As in any dump, %s.".formatted(clause)));
-    catalog
-        .names(
-            "SELECT DISTINCT table_name AS name FROM information_schema.column_statistics WHERE schema_name = ?",
-            database)
-        .stream()
-        .filter(this::includes)
-        .forEach(table ->
-            notes.add("The optimizer's histograms of table %s are not restored.".formatted(table)));
+        .forEach(clause -> limits.add("As in any dump, %s.".formatted(clause)));
+    List<String> withHistograms =
+        catalog
+            .names(
+                "SELECT DISTINCT table_name AS name FROM information_schema.column_statistics WHERE schema_name = ?",
+                database)
+            .stream()
+            .filter(this::includes)
+            .toList();
+    if (!withHistograms.isEmpty()) {
+      limits.add(
+          "The optimizer's histograms of these tables are not restored: %s."
+              .formatted(ImportFindings.list(withHistograms)));
+    }
+    return limits;
   }
 }

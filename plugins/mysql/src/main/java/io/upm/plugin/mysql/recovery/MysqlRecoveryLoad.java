@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.recovery;
 
+import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.event.EventRefresh;
@@ -13,7 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Loads a recovery's dump into the source.
@@ -22,7 +26,8 @@ import java.util.TreeSet;
  *   <li>The tables are created and filled in the staging database, without foreign keys and
  *       triggers.
  *   <li>They move to their database under their staging names, because a table with triggers can't
- *       change its database. There they get their triggers and foreign keys.
+ *       change its database. There they get their triggers and foreign keys, unless they are
+ *       copies.
  *   <li>One atomic RENAME TABLE publishes all of them.
  *   <li>Views and other tables' foreign keys follow, because they need the final names.
  * </ol>
@@ -40,6 +45,12 @@ final class MysqlRecoveryLoad {
   private final StagingJournal journal;
   private final String staging;
 
+  /** The check constraints of all staged tables, which share one namespace. */
+  private final Set<String> checkNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** The notes of this attempt, until the journal has them. */
+  private final List<RecoveryNote> newNotes = new ArrayList<>();
+
   MysqlRecoveryLoad(Subject subject, ExportedSchema schema, RecoverySession session) {
     this.subject = subject;
     this.schema = schema;
@@ -55,23 +66,23 @@ final class MysqlRecoveryLoad {
   RecoveredData run(Runnable loadRows, EventRefresh events) throws SQLException {
     if (!journal.isPublished()) {
       journal.discard();
-      RecoveryDestination destination = RecoveryDestination.choose(subject, catalog);
+      RecoveryDestination destination = RecoveryDestination.choose(subject, schema, catalog);
       journal.create();
       for (ExportedSchema.Table table : schema.tables()) {
         createStagedTable(table, destination);
       }
       fillStagedTables(loadRows);
       moveStagedTables(destination);
-      new RecoveredPrograms(schema, destination, session).createBeforePublishing(journal);
+      newNotes.addAll(
+          new RecoveredPrograms(schema, destination, session).createBeforePublishing(journal));
       if (!schema.programsOf("EVENT").isEmpty()) {
         // A failover enables the events that the source hasn't reported as disabled.
         events.awaitRefresh();
       }
-      new RecoveredKeys(schema, destination, session).addToStagedTables(journal);
+      newNotes.addAll(new RecoveredKeys(schema, destination, session).addToStagedTables());
       publish(destination);
     }
-    return finish(
-        new RecoveryDestination(subject, journal.read(EntryKind.COPY).stream().findFirst()));
+    return finish(new RecoveryDestination(subject, journal.readCopies()));
   }
 
   private void createStagedTable(ExportedSchema.Table table, RecoveryDestination destination)
@@ -86,31 +97,34 @@ final class MysqlRecoveryLoad {
                 tablespace.get())
             .isEmpty()) {
       definition = ShownDefinitions.withOwnTablespace(definition);
-      journal.add(
-          EntryKind.NOTE,
-          "Table %s has its own file, because tablespace %s no longer exists."
-              .formatted(destination.nameOf(table), tablespace.get()));
+      newNotes.add(
+          new RecoveryNote(
+              RecoveryNote.Topic.OWN_FILE,
+              destination.nameOf(table),
+              "Table %s has its own file, because tablespace %s no longer exists."
+                  .formatted(destination.nameOf(table), tablespace.get())));
     }
     session.runBytes(
-        ShownDefinitions.renameChecks(definition, chooseCheckNames(definition, destination)));
+        ShownDefinitions.renameChecks(definition, chooseCheckNames(table, destination)));
   }
 
   /** These names are unique within a database, so a table's copy leaves them to the original. */
-  private Map<String, String> chooseCheckNames(String definition, RecoveryDestination destination)
-      throws SQLException {
+  private Map<String, String> chooseCheckNames(
+      ExportedSchema.Table table, RecoveryDestination destination) throws SQLException {
     var names = new HashMap<String, String>();
     CopyNames.Lookup lookup =
         name ->
-            names.containsValue(name)
+            checkNames.contains(name)
                 || catalog.has(SchemaCatalog.Namespace.CHECK, destination.database(), name);
-    for (String check : ShownDefinitions.checks(definition)) {
+    for (String check : ShownDefinitions.checks(table.definition())) {
       String name =
-          destination.isTableCopy()
+          destination.isTableCopy(table.name())
               ? CopyNames.firstFree(check, lookup)
               : CopyNames.ownOrFirstFree(check, lookup);
       names.put(check, name);
+      checkNames.add(name);
       if (!name.equals(check)) {
-        journal.add(EntryKind.NOTE, CopyNames.describeRenaming("check constraint " + check, name));
+        newNotes.add(RecoveryNote.ofRenaming("check constraint " + check, name));
       }
     }
     return names;
@@ -131,18 +145,29 @@ final class MysqlRecoveryLoad {
             "Table %s had %d rows, but %d were loaded. Nothing was recovered."
                 .formatted(table.name(), table.rows(), rows));
       }
-      session.run("ANALYZE TABLE " + Sql.quoted(staging, table.stagedName()));
+    }
+    runForAllTables("ANALYZE TABLE", table -> Sql.quoted(staging, table.stagedName()));
+  }
+
+  /** One statement waits for the disk and the replicas only once. */
+  private void runForAllTables(String statement, Function<ExportedSchema.Table, String> clause)
+      throws SQLException {
+    if (!schema.tables().isEmpty()) {
+      session.run(
+          schema.tables().stream()
+              .map(clause)
+              .collect(Collectors.joining(", ", statement + " ", "")));
     }
   }
 
   private void moveStagedTables(RecoveryDestination destination) throws SQLException {
-    if (!RecoveryDestination.choose(subject, catalog).equals(destination)) {
+    if (!RecoveryDestination.choose(subject, schema, catalog).equals(destination)) {
       throw nameChanged();
     }
     String database = destination.database();
     journal.add(EntryKind.DATABASE, database);
     if (destination.isWholeDatabase()) {
-      if (destination.isCopy()) {
+      if (destination.isDatabaseCopy()) {
         journal.add(EntryKind.CREATED_DATABASE, database);
       }
       journal.add(EntryKind.COLLATION, catalog.collation(database).orElse(schema.collation()));
@@ -150,19 +175,17 @@ final class MysqlRecoveryLoad {
           "CREATE DATABASE IF NOT EXISTS %s COLLATE %s"
               .formatted(Sql.quoted(database), Sql.quoted(schema.collation())));
     }
-    for (ExportedSchema.Table table : schema.tables()) {
-      session.run(
-          "RENAME TABLE %s TO %s"
-              .formatted(
-                  Sql.quoted(staging, table.stagedName()),
-                  Sql.quoted(database, table.stagedName())));
-    }
+    runForAllTables(
+        "RENAME TABLE",
+        table ->
+            Sql.quoted(staging, table.stagedName())
+                + " TO "
+                + Sql.quoted(database, table.stagedName()));
   }
 
   private void publish(RecoveryDestination destination) throws SQLException {
-    if (destination.isCopy()) {
-      journal.add(EntryKind.COPY, destination.copy().orElseThrow());
-    }
+    journal.addNotes(newNotes);
+    journal.addCopies(destination.copies());
     String database = destination.database();
     try {
       journal.publish(
@@ -183,26 +206,21 @@ final class MysqlRecoveryLoad {
 
   private static PluginException nameChanged() {
     return PluginException.retryable(
-        "Another session has taken or freed the name during the load, which must start again.",
-        null);
+        "Another session has taken or freed a name during the load, which must start again.", null);
   }
 
   private RecoveredData finish(RecoveryDestination destination) throws SQLException {
-    var notes = new ArrayList<String>();
-    destination
-        .copy()
-        .ifPresent(copy ->
-            notes.add(
-                "The name %s is taken, so the copy is called %s. No trigger or foreign key connects it to live tables, and privileges on the original name don't apply to it."
-                    .formatted(
-                        subject.table().map(TableName::name).orElse(subject.database()), copy)));
-    if (destination.isTableCopy()) {
-      describeInsertTriggers(subject.table().orElseThrow().name()).ifPresent(notes::add);
-    }
-    notes.addAll(journal.read(EntryKind.NOTE));
-    notes.addAll(new RecoveredPrograms(schema, destination, session).finish());
-    notes.addAll(new RecoveredKeys(schema, destination, session).finish());
-    if (!destination.isCopy()) {
+    var ofObjects = new ArrayList<>(journal.readNotes());
+    var programs = new RecoveredPrograms(schema, destination, session);
+    ofObjects.addAll(programs.finish());
+    ofObjects.addAll(new RecoveredKeys(schema, destination, session).finish());
+    var notes = new ArrayList<>(new CopyNotes(schema, destination, catalog).describe());
+    notes.addAll(RecoveryNote.condense(ofObjects));
+    programs.describeStaleReferences().ifPresent(notes::add);
+    if (destination.copies().isEmpty()
+        || !schema.tables().stream()
+            .map(ExportedSchema.Table::name)
+            .allMatch(destination::isCopy)) {
       describeRevokedPrivileges().ifPresent(notes::add);
     }
     notes.addAll(schema.notes());
@@ -213,20 +231,6 @@ final class MysqlRecoveryLoad {
                 new RecoveredData.Table(new TableName("", destination.nameOf(table)), table.rows()))
             .toList(),
         notes);
-  }
-
-  /** The next step is usually INSERT ... SELECT, in which a trigger may replace the old values. */
-  private Optional<String> describeInsertTriggers(String liveTable) throws SQLException {
-    List<String> triggers =
-        catalog.names(
-            "SELECT trigger_name AS name FROM information_schema.triggers WHERE event_object_schema = ? AND event_object_table = ? AND event_manipulation = 'INSERT' ORDER BY 1",
-            subject.database(),
-            liveTable);
-    return triggers.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "If you insert the rows into %s, these triggers can change them or other tables: %s."
-                .formatted(liveTable, String.join(", ", triggers)));
   }
 
   /**
@@ -240,6 +244,6 @@ final class MysqlRecoveryLoad {
         ? Optional.empty()
         : Optional.of(
             "These privileges have been revoked since, and are not granted again: %s."
-                .formatted(String.join(", ", revoked)));
+                .formatted(ImportFindings.list(List.copyOf(revoked))));
   }
 }

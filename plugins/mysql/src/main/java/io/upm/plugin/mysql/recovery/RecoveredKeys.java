@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.recovery;
 
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.TableDefinition;
-import io.upm.plugin.mysql.recovery.StagingJournal.EntryKind;
+import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,34 +20,29 @@ record RecoveredKeys(
     ExportedSchema schema, RecoveryDestination destination, RecoverySession session) {
   private static final Duration ORPHAN_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
-  /** A database's copy keeps the keys between its own tables, and a table's copy gets none. */
-  void addToStagedTables(StagingJournal journal) throws SQLException {
-    var omitted = new ArrayList<String>();
+  /**
+   * Adds the recovered tables' own keys, and returns the notes. If a parent's name is taken, the
+   * key refers to the live table.
+   */
+  List<RecoveryNote> addToStagedTables() throws SQLException {
+    var notes = new ArrayList<RecoveryNote>();
     for (MysqlForeignKey key : schema.keys()) {
       Optional<ExportedSchema.Table> child = recovered(key.child());
-      boolean isInternal = child.isPresent() && recovered(key.parent()).isPresent();
-      if (destination.isTableCopy() || (destination.isCopy() && !isInternal)) {
-        omitted.add(key.toString());
-      } else if (child.isPresent()) {
-        Optional<String> note =
-            add(key, staged(key.child()), staged(key.parent()), child.get().definition());
-        if (note.isPresent()) {
-          journal.add(EntryKind.NOTE, note.get());
-        }
+      if (child.isPresent() && !destination.omits(key, schema)) {
+        add(key, staged(key.child()), staged(key.parent()), child.get().definition())
+            .ifPresent(notes::add);
       }
     }
-    if (!omitted.isEmpty()) {
-      journal.add(
-          EntryKind.NOTE,
-          "These foreign keys are not copied: %s.".formatted(String.join(", ", omitted)));
-    }
+    return notes;
   }
 
-  /** Adds the keys that other tables have lost, and returns the notes. It can be repeated. */
-  List<String> finish() throws SQLException {
-    var notes = new ArrayList<String>();
+  /** Adds the keys that live tables have lost, and returns the notes. It can be repeated. */
+  List<RecoveryNote> finish() throws SQLException {
+    var notes = new ArrayList<RecoveryNote>();
     for (MysqlForeignKey key : schema.keys()) {
-      if (!destination.isCopy() && recovered(key.child()).isEmpty()) {
+      if (!destination.isDatabaseCopy()
+          && recovered(key.child()).isEmpty()
+          && recovered(key.parent()).isPresent()) {
         addToLiveTable(key).ifPresent(notes::add);
       }
     }
@@ -63,7 +58,7 @@ record RecoveredKeys(
   /**
    * A key outlives a parent that is dropped without foreign_key_checks, and then needs no change.
    */
-  private Optional<String> addToLiveTable(MysqlForeignKey key) throws SQLException {
+  private Optional<RecoveryNote> addToLiveTable(MysqlForeignKey key) throws SQLException {
     MysqlForeignKey.End child = key.child();
     if (!exists(child)) {
       return Optional.of(describeOmission(key, "that table doesn't exist"));
@@ -89,7 +84,7 @@ record RecoveredKeys(
   }
 
   /** Adds a key between tables under their current names. Returns a note unless it is as it was. */
-  private Optional<String> add(
+  private Optional<RecoveryNote> add(
       MysqlForeignKey key,
       MysqlForeignKey.End child,
       MysqlForeignKey.End parent,
@@ -118,30 +113,39 @@ record RecoveredKeys(
     }
     return name.equals(key.name())
         ? Optional.empty()
-        : Optional.of(CopyNames.describeRenaming("foreign key " + key, name));
+        : Optional.of(RecoveryNote.ofRenaming("foreign key " + key, name));
   }
 
-  private String describeOmission(MysqlForeignKey key, String reason) {
-    return "The foreign key %s is not restored: %s.".formatted(key, reason)
-        + (destination.isCopy() ? "" : " To add it later, run: " + key.addStatement());
+  private RecoveryNote describeOmission(MysqlForeignKey key, String reason) {
+    return new RecoveryNote(
+        Topic.OMITTED_KEY,
+        key.toString(),
+        "The foreign key %s is not restored: %s.".formatted(key, reason)
+            + (destination.isDatabaseCopy() ? "" : " To add it later, run: " + key.addStatement()));
   }
 
-  private Optional<String> describeOrphans(MysqlForeignKey key) {
+  private Optional<RecoveryNote> describeOrphans(MysqlForeignKey key) {
     try {
       String orphans = session.catalog().server().value(key.orphansQuery(ORPHAN_CHECK_TIMEOUT));
       return orphans.equals("0")
           ? Optional.empty()
           : Optional.of(
-              "The foreign key %s has %s without a parent in %s. No row was deleted."
-                  .formatted(
-                      key,
-                      orphans.equals("1") ? "1 row" : orphans + " rows",
-                      key.parent().table()));
+              new RecoveryNote(
+                  Topic.ORPHANS,
+                  key.toString(),
+                  "The foreign key %s has %s without a parent in %s. No row was deleted."
+                      .formatted(
+                          key,
+                          orphans.equals("1") ? "1 row" : orphans + " rows",
+                          key.parent().table())));
     } catch (SQLException e) {
       RecoverySession.throwIfInterrupted(e);
       return Optional.of(
-          "The foreign key %s was not checked for rows without a parent: %s."
-              .formatted(key, RecoverySession.describe(e)));
+          new RecoveryNote(
+              Topic.UNCHECKED_KEY,
+              key.toString(),
+              "The foreign key %s was not checked for rows without a parent: %s."
+                  .formatted(key, RecoverySession.describe(e))));
     }
   }
 
@@ -150,9 +154,7 @@ record RecoveredKeys(
   }
 
   private Optional<ExportedSchema.Table> recovered(MysqlForeignKey.End end) {
-    return end.database().equals(destination.subject().database())
-        ? schema.table(end.table())
-        : Optional.empty();
+    return destination.findSuccessor(end, schema);
   }
 
   private MysqlForeignKey.End staged(MysqlForeignKey.End end) {

@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.event.ScheduledEvent;
 import io.upm.plugin.mysql.recovery.ExportedSchema.Program;
+import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
 import io.upm.plugin.mysql.recovery.StagingJournal.EntryKind;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -31,62 +33,63 @@ record RecoveredPrograms(
       WHERE definer NOT IN (SELECT CONCAT(user, '@', host) FROM mysql.user) ORDER BY 1, 2
       """;
 
-  /** Creates all but the views. A copy gets no triggers, because they may write to live tables. */
-  void createBeforePublishing(StagingJournal journal) throws SQLException {
+  /**
+   * Creates all but the views, and returns the notes. A copy gets no triggers, because they may
+   * write to live tables.
+   */
+  List<RecoveryNote> createBeforePublishing(StagingJournal journal) throws SQLException {
+    var notes = new ArrayList<RecoveryNote>();
     session.run("USE " + Sql.quoted(destination.database()));
     for (Program program : schema.programsOf("LIBRARY", "FUNCTION", "PROCEDURE", "EVENT")) {
-      createRoutineOrEvent(program, journal);
+      createRoutineOrEvent(program, journal).ifPresent(notes::add);
     }
-    List<Program> triggers = schema.programsOf("TRIGGER");
-    if (!destination.isCopy()) {
-      for (Program trigger : triggers) {
-        createTrigger(trigger, journal);
+    for (Program trigger : schema.programsOf("TRIGGER")) {
+      if (!destination.isCopy(trigger.table())) {
+        notes.addAll(createTrigger(trigger));
       }
-    } else if (!triggers.isEmpty()) {
-      journal.add(
-          EntryKind.NOTE,
-          "These triggers are not copied: %s."
-              .formatted(triggers.stream().map(Program::name).collect(Collectors.joining(", "))));
     }
     if (destination.isWholeDatabase()) {
       session.setCollation(destination.database(), schema.collation());
     }
+    return notes;
   }
 
-  private void createRoutineOrEvent(Program program, StagingJournal journal) throws SQLException {
+  private Optional<RecoveryNote> createRoutineOrEvent(Program program, StagingJournal journal)
+      throws SQLException {
     EntryKind kind = EntryKind.valueOf(program.kind());
     String text = program.definition().text();
     session.setCollation(destination.database(), program.definition().databaseCollation());
     journal.add(kind, program.name());
-    Optional<String> omission =
+    Optional<RecoveryNote> omission =
         create(
             program,
             kind == EntryKind.EVENT ? ShownDefinitions.disableEvent(text) : Optional.of(text));
     if (omission.isPresent()) {
       // A client may have taken the name, and its program must not be dropped.
       journal.remove(kind, program.name());
-      journal.add(EntryKind.NOTE, omission.get());
     } else if (kind == EntryKind.EVENT
         && !session
             .catalog()
             .has(SchemaCatalog.Namespace.EVENT, destination.database(), program.name())) {
-      journal.add(
-          EntryKind.NOTE,
-          "The %s is not restored, because its schedule has ended.".formatted(program));
+      return Optional.of(RecoveryNote.ofOmission(program.toString(), "its schedule has ended"));
     }
+    return omission;
   }
 
-  private void createTrigger(Program trigger, StagingJournal journal) throws SQLException {
+  private List<RecoveryNote> createTrigger(Program trigger) throws SQLException {
+    var notes = new ArrayList<RecoveryNote>();
     String database = destination.database();
     String collation = trigger.definition().databaseCollation();
     if (destination.isWholeDatabase()) {
       session.setCollation(database, collation);
     } else if (!session.catalog().collation(database).equals(Optional.of(collation))) {
       // Changing a live database's default would lock all its tables, and affect clients' new ones.
-      journal.add(
-          EntryKind.NOTE,
-          "Variables of the %s now default to the database's current collation instead of %s."
-              .formatted(trigger, collation));
+      notes.add(
+          new RecoveryNote(
+              Topic.TRIGGER_COLLATION,
+              trigger.name(),
+              "Variables of the %s now default to the database's current collation instead of %s."
+                  .formatted(trigger, collation)));
     }
     String name =
         CopyNames.ownOrFirstFree(
@@ -94,46 +97,58 @@ record RecoveredPrograms(
             candidate ->
                 session.catalog().has(SchemaCatalog.Namespace.TRIGGER, database, candidate));
     String table = Sql.quoted(schema.table(trigger.table()).orElseThrow().stagedName());
-    Optional<String> omission =
+    Optional<RecoveryNote> omission =
         create(
             trigger,
             ShownDefinitions.moveTrigger(
                 trigger.definition().text(), quoteFor(trigger, name), table));
     if (omission.isPresent()) {
-      journal.add(EntryKind.NOTE, omission.get());
+      notes.add(omission.get());
     } else if (!name.equals(trigger.name())) {
-      journal.add(EntryKind.NOTE, CopyNames.describeRenaming(trigger.toString(), name));
+      notes.add(RecoveryNote.ofRenaming(trigger.toString(), name));
     }
+    return notes;
   }
 
   /** Creates the views, and returns the notes. It can be repeated. */
-  List<String> finish() throws SQLException {
+  List<RecoveryNote> finish() throws SQLException {
     String database = destination.database();
-    MysqlSession server = session.catalog().server();
     var notes = new ArrayList<>(keepEventsDisabled());
     notes.addAll(createViews());
-    if (destination.isWholeDatabase() && destination.isCopy()) {
-      String original = destination.subject().database();
-      List<String> stale = new DatabaseRename(original, database, server).findReferences();
-      if (!stale.isEmpty()) {
+    Set<String> tables =
+        schema.tables().stream().map(destination::nameOf).collect(Collectors.toSet());
+    for (Map<String, String> row :
+        session.catalog().server().rows(WITHOUT_DEFINER, database, database, database)) {
+      if (destination.isWholeDatabase() || tables.contains(row.get("parent"))) {
+        String program = row.get("kind") + " " + row.get("name");
         notes.add(
-            "These routines and events still refer to database %s: %s."
-                .formatted(original, String.join(", ", stale)));
-      }
-    }
-    for (Map<String, String> row : server.rows(WITHOUT_DEFINER, database, database, database)) {
-      if (destination.isWholeDatabase()
-          || destination.nameOf(schema.tables().getFirst()).equals(row.get("parent"))) {
-        notes.add(
-            "The %s %s fails until its definer %s exists again."
-                .formatted(row.get("kind"), row.get("name"), row.get("definer")));
+            new RecoveryNote(
+                Topic.MISSING_DEFINER,
+                program,
+                "The %s fails until its definer %s exists again."
+                    .formatted(program, row.get("definer"))));
       }
     }
     return notes;
   }
 
+  /** Names the programs of a database's copy that use the original. */
+  Optional<String> describeStaleReferences() throws SQLException {
+    String original = destination.subject().database();
+    List<String> stale =
+        destination.isDatabaseCopy()
+            ? new DatabaseRename(original, destination.database(), session.catalog().server())
+                .findReferences()
+            : List.of();
+    return stale.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "These routines and events still refer to database %s: %s."
+                .formatted(original, String.join(", ", stale)));
+  }
+
   /** A new source doesn't know that a replicated event was created disabled. */
-  private List<String> keepEventsDisabled() throws SQLException {
+  private List<RecoveryNote> keepEventsDisabled() throws SQLException {
     MysqlSession server = session.catalog().server();
     Map<String, Program> recovered =
         schema.programsOf("EVENT").stream()
@@ -144,24 +159,27 @@ record RecoveredPrograms(
         event.disable(server);
       }
     }
-    var notes = new ArrayList<String>();
+    var notes = new ArrayList<RecoveryNote>();
     for (ScheduledEvent event : ScheduledEvent.of(destination.database(), "TRUE", server)) {
       Program original = recovered.get(event.name());
       if (original != null && !ShownDefinitions.isDisabledEvent(original.definition().text())) {
         notes.add(
-            "The %s is disabled, so that it can't change the recovered rows. To enable it, run: %sENABLE"
-                .formatted(original, event.statement()));
+            new RecoveryNote(
+                Topic.DISABLED_EVENT,
+                event.name(),
+                "The %s is disabled, so that it can't change the recovered rows. To enable it, run: %sENABLE"
+                    .formatted(original, event.statement())));
       }
     }
     return notes;
   }
 
   /** A view may need other views, so the failed ones are repeated while that helps. */
-  private List<String> createViews() throws SQLException {
+  private List<RecoveryNote> createViews() throws SQLException {
     session.run("USE " + Sql.quoted(destination.database()));
     List<Program> remaining = schema.programsOf("VIEW");
     while (true) {
-      var omissions = new LinkedHashMap<Program, String>();
+      var omissions = new LinkedHashMap<Program, RecoveryNote>();
       for (Program view : remaining) {
         if (!session
             .catalog()
@@ -183,12 +201,13 @@ record RecoveredPrograms(
   }
 
   /** Returns a note if the program can't be created. */
-  private Optional<String> create(Program program, Optional<String> text) throws SQLException {
+  private Optional<RecoveryNote> create(Program program, Optional<String> text)
+      throws SQLException {
     Optional<String> objection =
         text.isPresent()
             ? session.tryCreate(program.definition().settings(), text.get())
             : Optional.of("its definition can't be read");
-    return objection.map(reason -> "The %s is not restored: %s.".formatted(program, reason));
+    return objection.map(reason -> RecoveryNote.ofOmission(program.toString(), reason));
   }
 
   /** Quotes a name in the character set of a program's text. */

@@ -4,23 +4,28 @@ import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
- * Where a recovery puts its tables.
+ * Where a recovery puts its tables. A database is placed as a whole, and named tables one by one.
  *
- * @param copy the name that the table or the database gets, if its own is taken
+ * @param copies the names that the database or the tables get whose own names are taken
  */
-record RecoveryDestination(Subject subject, Optional<String> copy) {
+record RecoveryDestination(Subject subject, Map<String, String> copies) {
   /** An empty database doesn't take the name, because a Database object recreates a dropped one. */
-  static RecoveryDestination choose(Subject subject, SchemaCatalog catalog) throws SQLException {
+  static RecoveryDestination choose(Subject subject, ExportedSchema schema, SchemaCatalog catalog)
+      throws SQLException {
     String database = subject.database();
-    if (subject.table().isEmpty()) {
+    if (subject.isDatabase()) {
       return new RecoveryDestination(
           subject,
           catalog.isAbsentOrEmpty(database)
-              ? Optional.empty()
-              : Optional.of(
+              ? Map.of()
+              : Map.of(
+                  database,
                   CopyNames.firstFree(database, name -> catalog.collation(name).isPresent())));
     }
     if (catalog.collation(database).isEmpty()) {
@@ -28,39 +33,69 @@ record RecoveryDestination(Subject subject, Optional<String> copy) {
           "Database %s no longer exists. Recover the whole database by omitting --table, or create it first: CREATE DATABASE %s"
               .formatted(database, Sql.quoted(database)));
     }
-    String table = subject.table().get().name();
+    var reserved = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    schema.tables().forEach(table -> reserved.add(table.name()));
     CopyNames.Lookup exists =
         name -> catalog.has(SchemaCatalog.Namespace.TABLE_OR_VIEW, database, name);
-    return new RecoveryDestination(
-        subject,
-        exists.isTaken(table)
-            ? Optional.of(
-                CopyNames.firstFree(
-                    table,
-                    name ->
-                        exists.isTaken(name)
-                            || catalog.has(
-                                SchemaCatalog.Namespace.REFERENCED_TABLE, database, name)))
-            : Optional.empty());
+    var copies = new HashMap<String, String>();
+    for (ExportedSchema.Table table : schema.tables()) {
+      if (exists.isTaken(table.name())) {
+        String copy =
+            CopyNames.firstFree(
+                table.name(),
+                name ->
+                    reserved.contains(name)
+                        || exists.isTaken(name)
+                        || catalog.has(SchemaCatalog.Namespace.REFERENCED_TABLE, database, name));
+        reserved.add(copy);
+        copies.put(table.name(), copy);
+      }
+    }
+    return new RecoveryDestination(subject, copies);
   }
 
   boolean isWholeDatabase() {
-    return subject.table().isEmpty();
+    return subject.isDatabase();
   }
 
-  boolean isCopy() {
-    return copy.isPresent();
+  boolean isDatabaseCopy() {
+    return isWholeDatabase() && !copies.isEmpty();
   }
 
-  boolean isTableCopy() {
-    return isCopy() && !isWholeDatabase();
+  /** Whether a recovered table gets another name in the live database. */
+  boolean isTableCopy(String table) {
+    return !isWholeDatabase() && copies.containsKey(table);
+  }
+
+  /** Whether a recovered table must not affect live ones. */
+  boolean isCopy(String table) {
+    return isDatabaseCopy() || isTableCopy(table);
+  }
+
+  /** A database's copy keeps the keys between its own tables, and a table's copy gets none. */
+  boolean omits(MysqlForeignKey key, ExportedSchema schema) {
+    boolean hasChild = findTable(key.child(), schema).isPresent();
+    boolean hasParent = findTable(key.parent(), schema).isPresent();
+    return isDatabaseCopy()
+        ? !(hasChild && hasParent)
+        : isTableCopy((hasChild ? key.child() : key.parent()).table());
+  }
+
+  /** Returns the recovered table that takes the place of a key's table; a table's copy doesn't. */
+  Optional<ExportedSchema.Table> findSuccessor(MysqlForeignKey.End end, ExportedSchema schema) {
+    return findTable(end, schema).filter(table -> !isTableCopy(table.name()));
+  }
+
+  private Optional<ExportedSchema.Table> findTable(MysqlForeignKey.End end, ExportedSchema schema) {
+    return end.database().equals(subject.database()) ? schema.table(end.table()) : Optional.empty();
   }
 
   String database() {
-    return isWholeDatabase() ? copy.orElse(subject.database()) : subject.database();
+    String original = subject.database();
+    return isWholeDatabase() ? copies.getOrDefault(original, original) : original;
   }
 
   String nameOf(ExportedSchema.Table table) {
-    return isWholeDatabase() ? table.name() : copy.orElse(table.name());
+    return isWholeDatabase() ? table.name() : copies.getOrDefault(table.name(), table.name());
   }
 }

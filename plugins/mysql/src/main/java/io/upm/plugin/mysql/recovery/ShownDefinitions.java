@@ -32,6 +32,11 @@ final class ShownDefinitions {
   private static final Pattern TABLESPACE = outsideQuotes("(?<= /\\*!50100 TABLESPACE )" + NAME);
   private static final Pattern FLOAT_DEFAULT =
       outsideQuotes("\n  (" + NAME + ") float[^'`\n]*? DEFAULT ('[-+.e\\d]++')");
+  private static final Pattern COLUMN =
+      outsideQuotes("\n  (" + NAME + ") ((?:" + NAME + "|" + STRING + "|,(?!\n)|[^`',\n])*+)");
+  private static final Pattern AFTER_TYPE =
+      outsideQuotes(" (?:NOT |NULL|DEFAULT |GENERATED |COMMENT |/\\*)");
+  private static final Pattern DEFAULT_EXPRESSION = outsideQuotes(" DEFAULT \\(");
   private static final Pattern QUALIFIED_NAME =
       outsideQuotes("((?:from|join) \\(*+)?(" + NAME + ")(\\." + NAME + ")(\\." + NAME + "|\\()?");
 
@@ -62,6 +67,25 @@ final class ShownDefinitions {
     return replace(FOREIGN_KEY, table, _ -> "")
         .replaceFirst(
             "^CREATE TABLE " + NAME, Matcher.quoteReplacement("CREATE TABLE " + quotedName));
+  }
+
+  /** Returns what follows a column's name in its table's definition, as text. */
+  static String column(String table, String name) {
+    return find(COLUMN, table)
+        .filter(match -> unquote(match.group(2)).equals(name))
+        .map(match -> decode(match.group(3)))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns the start of a {@link #column}: its type, character set and collation. */
+  static String typeOfColumn(String column) {
+    return column.substring(
+        0, find(AFTER_TYPE, column).map(MatchResult::start).findFirst().orElse(column.length()));
+  }
+
+  static boolean hasDefaultExpression(String column) {
+    return find(DEFAULT_EXPRESSION, column).findAny().isPresent();
   }
 
   static List<String> checks(String table) {
@@ -159,10 +183,10 @@ final class ShownDefinitions {
   }
 
   private static String unquote(String name) {
-    return new String(
-        name.substring(1, name.length() - 1)
-            .replace("``", "`")
-            .getBytes(StandardCharsets.ISO_8859_1),
-        StandardCharsets.UTF_8);
+    return decode(name.substring(1, name.length() - 1).replace("``", "`"));
+  }
+
+  private static String decode(String bytes) {
+    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 }

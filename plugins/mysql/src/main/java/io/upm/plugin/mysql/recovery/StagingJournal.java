@@ -4,6 +4,8 @@ import io.upm.plugin.mysql.client.Sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Records a load's decisions in the staging database, from where they replicate. Each entry
@@ -14,11 +16,14 @@ final class StagingJournal {
   private static final String PENDING = "pending";
   private static final String PUBLISHED = "published";
 
+  /** No identifier has this character. */
+  private static final String NAME_SEPARATOR = "\0";
+
   /** The kinds of entries. The last four name the programs that the load has created. */
   enum EntryKind {
     /** The database that gets the tables. */
     DATABASE,
-    /** The name of the table's or the database's copy, if the original name is taken. */
+    /** A table's or the database's name that is taken, and the name of its copy. */
     COPY,
     /** A database that was created for a copy. */
     CREATED_DATABASE,
@@ -49,9 +54,41 @@ final class StagingJournal {
   }
 
   void add(EntryKind kind, String content) throws SQLException {
-    session.run(
-        "INSERT INTO %s (kind, content) VALUES ('%s', %s)"
-            .formatted(Sql.quoted(staging, PENDING), kind, Sql.literal(content)));
+    addAll(kind, List.of(content));
+  }
+
+  private void addAll(EntryKind kind, List<String> contents) throws SQLException {
+    if (!contents.isEmpty()) {
+      session.run(
+          "INSERT INTO %s (kind, content) VALUES %s"
+              .formatted(
+                  Sql.quoted(staging, PENDING),
+                  contents.stream()
+                      .map(content -> "('%s', %s)".formatted(kind, Sql.literal(content)))
+                      .collect(Collectors.joining(", "))));
+    }
+  }
+
+  void addNotes(List<RecoveryNote> notes) throws SQLException {
+    addAll(EntryKind.NOTE, notes.stream().map(RecoveryNote::encode).toList());
+  }
+
+  List<RecoveryNote> readNotes() throws SQLException {
+    return read(EntryKind.NOTE).stream().map(RecoveryNote::decode).toList();
+  }
+
+  void addCopies(Map<String, String> copies) throws SQLException {
+    addAll(
+        EntryKind.COPY,
+        copies.entrySet().stream()
+            .map(copy -> copy.getKey() + NAME_SEPARATOR + copy.getValue())
+            .toList());
+  }
+
+  Map<String, String> readCopies() throws SQLException {
+    return read(EntryKind.COPY).stream()
+        .map(entry -> entry.split(NAME_SEPARATOR, 2))
+        .collect(Collectors.toMap(names -> names[0], names -> names[1]));
   }
 
   void remove(EntryKind kind, String content) throws SQLException {
@@ -60,7 +97,7 @@ final class StagingJournal {
             .formatted(Sql.quoted(staging, PENDING), kind, Sql.literal(content)));
   }
 
-  List<String> read(EntryKind kind) throws SQLException {
+  private List<String> read(EntryKind kind) throws SQLException {
     return catalog.names(
         "SELECT content AS name FROM %s WHERE kind = ? ORDER BY id"
             .formatted(Sql.quoted(staging, isPublished() ? PUBLISHED : PENDING) + Sql.NOT_A_VIEW),

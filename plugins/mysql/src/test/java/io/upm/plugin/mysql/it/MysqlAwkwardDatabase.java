@@ -18,6 +18,12 @@ final class MysqlAwkwardDatabase {
 
   /** Returns the lines that the script prints. */
   static List<String> run(String script, MysqlUnit unit) throws IOException {
+    return runText(
+        Files.readAllBytes(Path.of("src/test/resources/awkward", script + ".sql")), unit);
+  }
+
+  /** Runs any statements, as if they were pasted. */
+  static List<String> runText(byte[] statements, MysqlUnit unit) throws IOException {
     Path options = unit.box().root().resolve("awkward.cnf");
     Files.writeString(
         options,
@@ -40,7 +46,7 @@ final class MysqlAwkwardDatabase {
                         "--skip-column-names"),
                     Map.of(),
                     unit.box().root()),
-                Files.readAllBytes(Path.of("src/test/resources/awkward", script + ".sql")),
+                statements,
                 Duration.ofMinutes(3));
     assertThat(result.succeeded()).as(result.output()).isTrue();
     return result.output().lines().toList();

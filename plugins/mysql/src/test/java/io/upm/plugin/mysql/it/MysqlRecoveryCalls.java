@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kit.recovery.CreateRestorePoint;
 import io.upm.plugin.kit.recovery.RecoveryEngine;
 import io.upm.plugin.kit.recovery.RecoveryParameters;
 import io.upm.plugin.kit.recovery.RecoverySteps;
@@ -18,10 +19,10 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.engine.S3Server;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the actions of one recovery. A server before its accident stands in for the temporary one.
@@ -32,18 +33,19 @@ final class MysqlRecoveryCalls {
   private final String id = Integer.toHexString(IDS.incrementAndGet());
   private final S3Server store;
   private final String database;
-  private final @Nullable String table;
+  private final List<String> tables;
   private ExportedDump dump = new ExportedDump("", "", 0);
 
-  private MysqlRecoveryCalls(S3Server store, String database, @Nullable String table) {
+  private MysqlRecoveryCalls(S3Server store, String database, List<String> tables) {
     this.store = store;
     this.database = database;
-    this.table = table;
+    this.tables = tables;
   }
 
+  /** Without tables, it exports the whole database. */
   static MysqlRecoveryCalls export(
-      MysqlUnit unit, S3Server store, String database, @Nullable String table) {
-    var calls = new MysqlRecoveryCalls(store, database, table);
+      MysqlUnit unit, S3Server store, String database, String... tables) {
+    var calls = new MysqlRecoveryCalls(store, database, List.of(tables));
     var context =
         new BackupContext(unit, BackupContext.KEY) {
           @Override
@@ -54,6 +56,11 @@ final class MysqlRecoveryCalls {
     calls.dump =
         RecoveryCodec.decodeDump(calls.call(RecoveryActions.EXPORT, unit, context)).orElseThrow();
     return calls;
+  }
+
+  static void createRestorePoint(String name, MysqlUnit unit) {
+    new CreateRestorePoint(new MysqlRecoveryEngine(new EventRefresh()))
+        .run(new CreateRestorePoint.Parameters(name), new MysqlUnitContext(unit));
   }
 
   static Instance asTemporary(MysqlUnit unit) {
@@ -132,8 +139,8 @@ final class MysqlRecoveryCalls {
                     "db",
                     id,
                     database,
-                    table,
                     null,
+                    tables,
                     null,
                     null,
                     dump.location(),

@@ -59,7 +59,7 @@ class MysqlReplicatedRecoveryIT {
       var rentals = new MysqlRentalsDatabase(units.getFirst());
       rentals.create();
       var original = rentals.fingerprint();
-      var recovery = MysqlRecoveryCalls.export(rentals.unit(), store, "rentals", null);
+      var recovery = MysqlRecoveryCalls.export(rentals.unit(), store, "rentals");
       rentals.run("DROP DATABASE rentals");
       loadAndKill(recovery, rentals.unit(), () -> rentals.has("rental"));
 
@@ -104,6 +104,10 @@ class MysqlReplicatedRecoveryIT {
             .orElseThrow();
 
     assertThat(recovery.recover(primary).notes()).isEmpty();
+    // The survivors must apply a restore point too.
+    String before = primary.value("SELECT @@gtid_executed");
+    MysqlRecoveryCalls.createRestorePoint("recovered", primary);
+    assertThat(primary.value("SELECT @@gtid_executed")).isNotEqualTo(before);
 
     String executed = primary.value("SELECT @@gtid_executed");
     for (MysqlUnit unit : survivors) {

@@ -13,6 +13,7 @@ import io.upm.spi.PluginException;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.S3Server;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,8 +21,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,7 +81,7 @@ class MysqlTableRecoveryIT {
     }
     assertThat(MysqlAwkwardDatabase.run("fingerprint", unit)).containsExactlyElementsOf(original);
 
-    MysqlRecoveryCalls whole = export("awkward", null);
+    MysqlRecoveryCalls whole = export("awkward");
     unit.run("DROP DATABASE awkward");
     RecoveredData data = whole.recover(unit);
     assertThat(unit.rows("SHOW EVENTS FROM awkward WHERE status = 'DISABLED'")).hasSize(2);
@@ -123,7 +125,7 @@ class MysqlTableRecoveryIT {
   }
 
   @Test
-  void tablesThatWereDroppedTogetherGetTheirKeysWhenBothAreBack() {
+  void tablesThatWereDroppedTogetherGetTheirKeysWhenBothAreBack() throws IOException {
     var original = rentals.fingerprint();
     MysqlRecoveryCalls child = export("rentals", "payment");
     MysqlRecoveryCalls parent = export("rentals", "rental");
@@ -140,6 +142,119 @@ class MysqlTableRecoveryIT {
     unit.run("ALTER TABLE rentals.payment DROP FOREIGN KEY paid");
     followAdvice(first);
     assertThat(rentals.fingerprint()).isEqualTo(original);
+  }
+
+  @Test
+  void oneRecoveryReturnsSeveralTablesWithTheKeysBetweenThem() {
+    var original = rentals.fingerprint();
+    MysqlRecoveryCalls recovery = export("rentals", "payment", "rental", "audit");
+    unit.run("DROP TABLE rentals.rental, rentals.payment, rentals.audit");
+
+    assertThat(recovery.recover(unit))
+        .isEqualTo(
+            new RecoveredData(
+                "rentals",
+                List.of(table("audit", 3), table("payment", 2), table("rental", 3)),
+                List.of()));
+    assertThat(rentals.fingerprint()).isEqualTo(original);
+  }
+
+  @Test
+  void aMigrationIsUndoneAtOnceWhereverItsLoadStops() throws IOException {
+    var original = rentals.fingerprint();
+    MysqlRecoveryCalls recovery = export("rentals", "rental", "payment", "customer");
+    rentals.run(
+        "ALTER TABLE rentals.payment DROP FOREIGN KEY paid, DROP COLUMN rental",
+        "DROP TABLE rentals.rental",
+        "UPDATE rentals.customer SET id = id + 10 WHERE id = 3");
+    for (int statements = 1; !rentals.has("rental"); statements += 3) {
+      assertThat(rentals.has("%recovered%")).isFalse();
+      var remaining = new AtomicInteger(statements);
+      assertThatThrownBy(() ->
+              recovery.load(unit, () -> remaining.getAndDecrement() <= 0 || rentals.has("rental")))
+          .hasMessageContaining("cancelled");
+    }
+    assertThat(unit.rows("SHOW TABLES FROM rentals LIKE '%recovered%'")).hasSize(2);
+
+    RecoveredData data = recovery.recover(unit);
+
+    assertThat(data.tables())
+        .containsExactly(
+            table("customer_recovered", 3), table("payment_recovered", 2), table("rental", 3));
+    assertThat(data.notes())
+        .satisfiesExactly(
+            note -> assertThat(note).contains("2 tables", "customer_recovered, payment_recovered"),
+            note ->
+                assertThat(note)
+                    .startsWith("Table payment lacks these columns of its copy: rental."),
+            note ->
+                assertThat(note)
+                    .isEqualTo("These foreign keys are not copied: paid of rentals.payment."),
+            note -> assertThat(note).contains("key paid", "To add it later"),
+            note ->
+                assertThat(note).contains("rental_ibfk_1", "1 row without a parent in customer"));
+    followAdvice(data);
+    assertThat(unit.value("SELECT GROUP_CONCAT(rental) FROM rentals.payment")).isEqualTo("2");
+    rentals.run(
+        "UPDATE rentals.customer SET id = 3 WHERE id = 13",
+        "DROP TABLE rentals.customer_recovered, rentals.payment_recovered");
+    assertThat(rentals.fingerprint()).isEqualTo(original);
+  }
+
+  @Test
+  void theSqlInANotePutsDroppedColumnsBack() throws IOException {
+    rentals.run(
+        "USE rentals",
+        """
+        CREATE TABLE people (title VARCHAR(9) NOT NULL DEFAULT 'a'', NULL' COMMENT 'é', shop INT, id INT, `e``mail` VARCHAR(40), born DATE NOT NULL,
+          mood ENUM('👍', ' NOT ') CHARSET utf8mb4, token CHAR(36) DEFAULT (UUID()), size INT AS (LENGTH(`e``mail`)), home POINT NOT NULL SRID 0,
+          changed TIMESTAMP DEFAULT '2020-01-01' ON UPDATE CURRENT_TIMESTAMP, PRIMARY KEY (shop, id)) COLLATE utf8mb4_bin
+        """,
+        "INSERT INTO people (title, shop, id, `e``mail`, born, mood, home) VALUES ('Dr', 1, 1, 'ä@b', '2000-01-01', '👍', POINT(1, 2)), ('', 2, 1, NULL, '2001-01-01', NULL, POINT(3, 4))",
+        "CREATE TABLE keyless (a INT, b INT)");
+    String all = "SELECT *, ST_AsText(home) AS home FROM rentals.people WHERE id = 1 ORDER BY shop";
+    var original = unit.rows(all);
+    MysqlRecoveryCalls recovery = export("rentals", "people", "keyless");
+    rentals.run(
+        "USE rentals",
+        "ALTER TABLE people DROP title, DROP size, DROP `e``mail`, DROP born, DROP mood, DROP token, DROP home, DEFAULT CHARSET latin1",
+        "INSERT INTO people (shop, id) VALUES (1, 2)",
+        "ALTER TABLE keyless DROP b");
+
+    RecoveredData data = recovery.recover(unit);
+    followAdvice(data);
+
+    assertThat(String.join("\n", data.notes()))
+        .contains("keyless lacks these columns of its copy: b. The two tables share no primary key")
+        .contains("Newer rows have no value for born, token, home");
+    assertThat(unit.rows(all).toString()).isEqualTo(original.toString());
+    assertThat(unit.value("SELECT title FROM rentals.people WHERE id = 2")).isEqualTo("a', NULL");
+    assertThat(unit.value("SELECT COLLATION(`e``mail`) FROM rentals.people"))
+        .isEqualTo("utf8mb4_bin");
+  }
+
+  @Test
+  void manyTablesGetDistinctNamesAndFewNotes() {
+    List<String> names =
+        Stream.concat(Stream.of("t1_recovered"), IntStream.range(0, 30).mapToObj(n -> "t" + n))
+            .toList();
+    rentals.run(
+        names.stream()
+            .map(
+                "CREATE TABLE rentals.%s (id INT PRIMARY KEY, CHECK (id > 0), FOREIGN KEY (id) REFERENCES rentals.customer (id))"
+                    ::formatted)
+            .toArray(String[]::new));
+    MysqlRecoveryCalls recovery = export("rentals", names.toArray(String[]::new));
+    unit.run("DROP TABLE rentals.t1_recovered");
+
+    RecoveredData data = recovery.recover(unit);
+
+    assertThat(data.tables())
+        .hasSize(31)
+        .contains(table("t1_recovered", 0), table("t1_recovered_2", 0));
+    assertThat(String.join("\n", data.notes()))
+        .contains("30 tables", "and 20 more")
+        .hasSizeLessThan(2500);
   }
 
   @Test
@@ -169,7 +284,7 @@ class MysqlTableRecoveryIT {
         "CREATE VIEW broken AS SELECT id FROM gone",
         "DROP TABLE gone");
 
-    RecoveredData data = export("rentals", null).recover(unit);
+    RecoveredData data = export("rentals").recover(unit);
 
     assertThat(data.database()).isEqualTo("rentals_recovered");
     assertThat(data.tables())
@@ -227,7 +342,7 @@ class MysqlTableRecoveryIT {
         "CREATE VIEW `ü` AS SELECT 'é' AS `ö` FROM texts LIMIT 1");
     var original = unit.rows("SHOW CREATE TABLE rentals.address");
     var view = unit.rows("TABLE rentals.`Ã¼`");
-    MysqlRecoveryCalls recovery = export("rentals", null);
+    MysqlRecoveryCalls recovery = export("rentals");
     unit.run("DROP DATABASE rentals");
 
     assertThat(recovery.recover(unit).notes())
@@ -290,7 +405,7 @@ class MysqlTableRecoveryIT {
 
   @Test
   void discardEndsLeftoverSessionsAndUndoesAnUnpublishedLoad() throws SQLException {
-    MysqlRecoveryCalls recovery = export("rentals", null);
+    MysqlRecoveryCalls recovery = export("rentals");
     assertThatThrownBy(() ->
             recovery.load(
                 unit,
@@ -357,7 +472,7 @@ class MysqlTableRecoveryIT {
     await().until(() -> unit.probe().alive());
     assertThat(unit.value("SELECT @@event_scheduler")).isEqualTo("DISABLED");
     unit.run("SET GLOBAL super_read_only = ON");
-    MysqlRecoveryCalls recovery = export("rentals", null);
+    MysqlRecoveryCalls recovery = export("rentals");
     unit.stop();
     unit.start();
     rentals.run("DROP DATABASE rentals", "CREATE DATABASE rentals");
@@ -372,8 +487,8 @@ class MysqlTableRecoveryIT {
         .isEmpty();
   }
 
-  private MysqlRecoveryCalls export(String database, @Nullable String table) {
-    return MysqlRecoveryCalls.export(unit, store, database, table);
+  private MysqlRecoveryCalls export(String database, String... tables) {
+    return MysqlRecoveryCalls.export(unit, store, database, tables);
   }
 
   private RecoveredData dropAndRecover(String database, String table) {
@@ -382,10 +497,14 @@ class MysqlTableRecoveryIT {
     return recovery.recover(unit);
   }
 
-  private void followAdvice(RecoveredData data) {
-    data.notes().stream()
-        .filter(note -> note.contains("run: "))
-        .forEach(note -> unit.run(note.split("run: ", 2)[1]));
+  private void followAdvice(RecoveredData data) throws IOException {
+    String statements =
+        data.notes().stream()
+            .filter(note -> note.contains("run: "))
+            .map(note -> note.split("run: ", 2)[1] + ";\n")
+            .collect(Collectors.joining());
+    MysqlAwkwardDatabase.runText(
+        statements.replace(";;", ";").getBytes(StandardCharsets.UTF_8), unit);
   }
 
   private static RecoveredData.Table table(String name, long rows) {

@@ -1,0 +1,79 @@
+package io.upm.plugin.mysql.recovery;
+
+import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Says which copies a recovery has created, what they lack, and how to get their data back. */
+record CopyNotes(ExportedSchema schema, RecoveryDestination destination, SchemaCatalog catalog) {
+  private static final String WRITE_TRIGGERS =
+      "SELECT trigger_name AS name FROM information_schema.triggers WHERE event_object_schema = ? AND event_object_table = ? AND event_manipulation <> 'DELETE' ORDER BY 1";
+
+  List<String> describe() throws SQLException {
+    if (destination.copies().isEmpty()) {
+      return List.of();
+    }
+    var ofTables = new ArrayList<RecoveryNote>();
+    for (ExportedSchema.Table table : schema.tables()) {
+      if (destination.isCopy(table.name())) {
+        LostColumns.find(table, destination, catalog)
+            .map(LostColumns::describe)
+            .ifPresent(ofTables::add);
+      }
+      if (destination.isTableCopy(table.name())) {
+        describeLiveTriggers(table.name()).ifPresent(ofTables::add);
+      }
+    }
+    var notes = new ArrayList<>(List.of(describeNames()));
+    notes.addAll(RecoveryNote.condense(ofTables));
+    describeOmitted(
+            "triggers",
+            schema.programsOf("TRIGGER").stream()
+                .filter(trigger -> destination.isCopy(trigger.table()))
+                .map(ExportedSchema.Program::name)
+                .toList())
+        .ifPresent(notes::add);
+    describeOmitted(
+            "foreign keys",
+            schema.keys().stream()
+                .filter(key -> destination.omits(key, schema))
+                .map(MysqlForeignKey::toString)
+                .toList())
+        .ifPresent(notes::add);
+    return notes;
+  }
+
+  private String describeNames() {
+    List<String> originals = destination.copies().keySet().stream().sorted().toList();
+    List<String> copies = originals.stream().map(destination.copies()::get).toList();
+    return copies.size() == 1
+        ? "The name %s is taken, so the copy is called %s. No trigger or foreign key connects it to live tables, and privileges on the original name don't apply to it."
+            .formatted(originals.getFirst(), copies.getFirst())
+        : "The names of %d tables are taken, so their copies are called %s. No trigger or foreign key connects them to other tables, and privileges on the original names don't apply to them."
+            .formatted(copies.size(), ImportFindings.list(copies));
+  }
+
+  /**
+   * The next step is usually an INSERT or UPDATE, in which a trigger may replace the old values.
+   */
+  private Optional<RecoveryNote> describeLiveTriggers(String table) throws SQLException {
+    List<String> triggers = catalog.names(WRITE_TRIGGERS, destination.database(), table);
+    return triggers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new RecoveryNote(
+                Topic.LIVE_TRIGGERS,
+                table,
+                "If you copy the rows into %s, these triggers can change them or other tables: %s."
+                    .formatted(table, ImportFindings.list(triggers))));
+  }
+
+  private static Optional<String> describeOmitted(String kind, List<String> names) {
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of("These %s are not copied: %s.".formatted(kind, ImportFindings.list(names)));
+  }
+}
