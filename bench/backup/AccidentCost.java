@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * Measures the scan for accidents, which is all that recording adds to archiving a log without any.
@@ -16,6 +18,7 @@ import java.util.concurrent.Future;
  */
 abstract class AccidentCost {
   private static final int CLIENTS = 4;
+  private static final int UPDATED_TABLE_ROWS = 100_000;
 
   private record Run(
       double statementsPerSecond,
@@ -32,27 +35,45 @@ abstract class AccidentCost {
 
   /** Needs an empty schema d, and a function of the engine that returns a number below 1. */
   final void compare(String random, String[] arguments) throws Exception {
+    Duration time = Duration.ofSeconds(Long.parseLong(arguments[0]));
+    int rounds = Integer.parseInt(arguments[1]);
     try (SqlSession session = connect()) {
       session.run("CREATE TABLE d.t (id serial PRIMARY KEY, customer int, note text)");
       session.run("CREATE INDEX by_customer ON d.t (customer)");
       for (int rows : List.of(1, 1000)) {
-        String insert =
-            ("INSERT INTO d.t (customer, note) WITH RECURSIVE s (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s WHERE n < %d)"
-                    + " SELECT %s * 1e5, repeat('some words', 10) FROM s")
-                .formatted(rows, random);
-        System.out.printf("Rows in each commit: %d%n", rows);
-        compare(
-            session,
-            insert,
-            Duration.ofSeconds(Long.parseLong(arguments[0])),
-            Integer.parseInt(arguments[1]));
+        String insert = insert(rows, random);
+        System.out.printf("Inserted rows in each commit: %d%n", rows);
+        compare(session, () -> insert, time, rounds);
+      }
+      session.run("TRUNCATE d.t");
+      for (int rows = 0; rows < UPDATED_TABLE_ROWS; rows += 1000) {
+        session.run(insert(1000, random));
+      }
+      session.run("CREATE TABLE d.u (id int PRIMARY KEY, customer int, note text)");
+      session.run("INSERT INTO d.u SELECT row_number() OVER (), customer, note FROM d.t");
+      for (int rows : List.of(10, 1000)) {
+        System.out.printf("Updated rows in each commit: %d%n", rows);
+        compare(session, () -> update(rows), time, rounds);
       }
     }
   }
 
-  private void compare(SqlSession session, String insert, Duration time, int rounds)
+  private static String insert(int rows, String random) {
+    return ("INSERT INTO d.t (customer, note) WITH RECURSIVE s (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s WHERE n < %d)"
+            + " SELECT %s * 1e5, repeat('some words', 10) FROM s")
+        .formatted(rows, random);
+  }
+
+  /** It changes no index, so it is the cheapest for the server. */
+  private static String update(int rows) {
+    int first = 1 + rows * ThreadLocalRandom.current().nextInt(UPDATED_TABLE_ROWS / rows);
+    return "UPDATE d.u SET customer = customer + 1 WHERE id BETWEEN %d AND %d"
+        .formatted(first, first + rows - 1);
+  }
+
+  private void compare(SqlSession session, Supplier<String> change, Duration time, int rounds)
       throws Exception {
-    Run last = write(session, insert, time, () -> {});
+    Run last = write(session, change, time, () -> {});
     last.scanOfItsLog().run();
     var ratios = new ArrayList<Double>();
     double scanSeconds = 0;
@@ -60,7 +81,7 @@ abstract class AccidentCost {
     for (int round = 0; round < rounds; round++) {
       double ratio = 1;
       for (boolean scans : List.of(round % 2 == 0, round % 2 != 0)) {
-        Run run = write(session, insert, time, scans ? last.scanOfItsLog() : () -> {});
+        Run run = write(session, change, time, scans ? last.scanOfItsLog() : () -> {});
         ratio *= scans ? run.statementsPerSecond() : 1 / run.statementsPerSecond();
         scanSeconds += scans ? run.scanSeconds() : 0;
         serverSeconds += scans ? last.serverSeconds() : 0;
@@ -79,7 +100,8 @@ abstract class AccidentCost {
         scanSeconds, 100 * scanSeconds / serverSeconds, serverSeconds);
   }
 
-  private Run write(SqlSession session, String insert, Duration time, LocalUnit.Work beside)
+  private Run write(
+      SqlSession session, Supplier<String> change, Duration time, LocalUnit.Work beside)
       throws Exception {
     session.run("TRUNCATE d.t");
     var sessions = new ArrayList<SqlSession>();
@@ -91,7 +113,7 @@ abstract class AccidentCost {
     try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
       List<Future<Long>> clients =
           sessions.stream()
-              .map(one -> threads.submit(() -> repeat(one, insert, start + time.toNanos())))
+              .map(one -> threads.submit(() -> repeat(one, change, start + time.toNanos())))
               .toList();
       long scanBefore = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       beside.run();
@@ -111,11 +133,11 @@ abstract class AccidentCost {
     }
   }
 
-  private static long repeat(SqlSession session, String statement, long deadline)
+  private static long repeat(SqlSession session, Supplier<String> statement, long deadline)
       throws SQLException {
     long count = 0;
     for (; System.nanoTime() - deadline < 0; count++) {
-      session.run(statement);
+      session.run(statement.get());
     }
     return count;
   }

@@ -2,6 +2,7 @@ import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlPlugin;
 import io.upm.plugin.mysql.backup.pitr.BinlogAccidentScan;
+import io.upm.plugin.mysql.backup.pitr.TableStatistics;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.records.recovery.Accident;
@@ -21,10 +22,15 @@ final class MysqlAccidentCost extends AccidentCost {
   void main(String[] arguments) throws Exception {
     unit = new LocalUnit(new MysqlPlugin(), "8.4.2", "source", Map.of());
     unit.start();
-    try (SqlSession session = connect()) {
-      session.run("CREATE SCHEMA d");
+    for (String compression : List.of("OFF", "ON")) {
+      System.out.println("binlog_transaction_compression = " + compression);
+      try (SqlSession session = connect()) {
+        session.run("SET GLOBAL binlog_transaction_compression = " + compression);
+        session.run("DROP SCHEMA IF EXISTS d");
+        session.run("CREATE SCHEMA d");
+      }
+      compare("rand()", arguments);
     }
-    compare("rand()", arguments);
     unit.stop();
   }
 
@@ -44,12 +50,18 @@ final class MysqlAccidentCost extends AccidentCost {
     nextFile = names.getLast();
     return () -> {
       var found = new ArrayList<Accident>();
-      for (String name : names.subList(0, names.size() - 1)) {
-        Path file = MysqlDataLayout.of(unit.instance()).binaryLogs().resolve(name);
-        BinlogAccidentScan.read(file, Files.size(file), found::add);
+      try (var statistics = new TableStatistics(unit.instance(), unit.accounts())) {
+        var scan = new BinlogAccidentScan(statistics::estimateRows);
+        for (String name : names.subList(0, names.size() - 1).reversed()) {
+          Path file = MysqlDataLayout.of(unit.instance()).binaryLogs().resolve(name);
+          scan.read(file, Files.size(file), found::add)
+              .ifPresent(damage -> {
+                throw new IllegalStateException(damage);
+              });
+        }
       }
-      if (found.isEmpty()) {
-        throw new IllegalStateException("The scan has missed the truncation.");
+      if (found.isEmpty() || found.stream().anyMatch(one -> one.kind().changesRows())) {
+        throw new IllegalStateException("The scan should find only truncations: " + found);
       }
     };
   }

@@ -24,6 +24,8 @@
         <exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- Reads compressed transactions in binary logs. -->
+    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId><scope>test</scope></dependency>

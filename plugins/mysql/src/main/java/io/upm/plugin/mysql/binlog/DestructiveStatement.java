@@ -9,14 +9,25 @@ import java.util.Set;
  * What a logged statement has dropped or truncated. Has no side effects.
  *
  * @param table empty for a database
+ * @param detail the name of the column, or those of the partitions; otherwise empty
  */
-public record DestructiveStatement(Accident.Kind kind, String database, String table) {
+public record DestructiveStatement(
+    Accident.Kind kind, String database, String table, String detail) {
   private static final Set<String> SYSTEM_DATABASES = Set.of("mysql", "sys", "performance_schema");
 
   /** A restarted server logs this for each MEMORY table. */
   private static final String IMPLICIT = "implicitly emptying in-memory table */";
 
-  /** Returns an entry for each object. A table that has lost a partition counts as truncated. */
+  /** What ALTER TABLE can drop without losing data. All are reserved words. */
+  private static final List<String> KEYS_AND_CONSTRAINTS =
+      List.of("INDEX", "KEY", "FOREIGN", "PRIMARY", "CHECK", "CONSTRAINT");
+
+  /** Whether a database has the server's own data, whose changes are no accidents. */
+  public static boolean isSystemDatabase(String database) {
+    return SYSTEM_DATABASES.contains(database);
+  }
+
+  /** Returns an entry for each database, table and column, and one for a table's partitions. */
   public static List<DestructiveStatement> parse(LoggedStatement statement) {
     var tokens = new SqlTokens(statement.text());
     List<DestructiveStatement> found = List.of();
@@ -26,10 +37,9 @@ public record DestructiveStatement(Accident.Kind kind, String database, String t
       tokens.accept("TABLE");
       found = List.of(readTable(Accident.Kind.TRUNCATE, tokens, statement));
     } else if (tokens.accept("ALTER") && tokens.accept("TABLE")) {
-      DestructiveStatement table = readTable(Accident.Kind.TRUNCATE, tokens, statement);
-      found = removesPartition(tokens) ? List.of(table) : List.of();
+      found = parseAlter(readTable(Accident.Kind.TRUNCATE, tokens, statement), tokens);
     }
-    return found.stream().filter(one -> !SYSTEM_DATABASES.contains(one.database)).toList();
+    return found.stream().filter(one -> !isSystemDatabase(one.database)).toList();
   }
 
   private static List<DestructiveStatement> parseDrop(SqlTokens tokens, LoggedStatement statement) {
@@ -40,7 +50,10 @@ public record DestructiveStatement(Accident.Kind kind, String database, String t
       // The event names the dropped database, in UTF-8 whatever the client's character set is.
       return List.of(
           new DestructiveStatement(
-              Accident.Kind.DROP_DATABASE, statement.database(), /* table= */ ""));
+              Accident.Kind.DROP_DATABASE,
+              statement.database(),
+              /* table= */ "",
+              /* detail= */ ""));
     }
     var tables = new ArrayList<DestructiveStatement>();
     if (tokens.accept("TABLE") && !hasFoundNothing(tokens, statement)) {
@@ -59,23 +72,47 @@ public record DestructiveStatement(Accident.Kind kind, String database, String t
     return tokens.accept("IF") && tokens.accept("EXISTS") && !statement.inEngine();
   }
 
-  private static boolean removesPartition(SqlTokens tokens) {
+  /** A clause starts after the table's name or a comma. Elsewhere, DROP belongs to ALTER COLUMN. */
+  private static List<DestructiveStatement> parseAlter(
+      DestructiveStatement table, SqlTokens tokens) {
+    var found = new ArrayList<DestructiveStatement>();
     while (tokens.hasNext()) {
-      if (!tokens.accept("DROP") && !tokens.accept("TRUNCATE")) {
-        tokens.next();
-      } else if (tokens.accept("PARTITION")) {
+      if (tokens.accept("DROP")) {
+        if (tokens.accept("PARTITION")) {
+          found.add(table.with(Accident.Kind.DROP_PARTITION, readNames(tokens)));
+        } else if (tokens.accept("COLUMN")
+            || KEYS_AND_CONSTRAINTS.stream().noneMatch(tokens::accept)) {
+          found.add(table.with(Accident.Kind.DROP_COLUMN, tokens.next()));
+        }
+      } else if (tokens.accept("TRUNCATE") && tokens.accept("PARTITION") && !tokens.accept("BY")) {
         // TRUNCATE is not reserved, so it may be a name before PARTITION BY.
-        return !tokens.accept("BY");
+        found.add(
+            table.with(Accident.Kind.TRUNCATE, tokens.accept("ALL") ? "" : readNames(tokens)));
+      }
+      while (tokens.hasNext() && !tokens.accept(",")) {
+        tokens.next();
       }
     }
-    return false;
+    return found;
+  }
+
+  private static String readNames(SqlTokens tokens) {
+    var names = new ArrayList<String>();
+    do {
+      names.add(tokens.next());
+    } while (tokens.accept(","));
+    return String.join(", ", names);
+  }
+
+  private DestructiveStatement with(Accident.Kind newKind, String newDetail) {
+    return new DestructiveStatement(newKind, database, table, newDetail);
   }
 
   private static DestructiveStatement readTable(
       Accident.Kind kind, SqlTokens tokens, LoggedStatement statement) {
     String first = tokens.next();
     return tokens.accept(".")
-        ? new DestructiveStatement(kind, first, tokens.next())
-        : new DestructiveStatement(kind, statement.database(), first);
+        ? new DestructiveStatement(kind, first, tokens.next(), /* detail= */ "")
+        : new DestructiveStatement(kind, statement.database(), first, /* detail= */ "");
   }
 }

@@ -10,6 +10,8 @@ package io.upm.plugin.mysql.binlog;
  * @param size the size of its body
  */
 public record LogEvent(int type, long at, int size) {
+  public static final int HEADER_BYTES = 19;
+
   public static final int GTID = 33;
 
   /** The first event of a transaction without a GTID. */
@@ -22,6 +24,8 @@ public record LogEvent(int type, long at, int size) {
   public static final int PREVIOUS_GTIDS = 35;
 
   public static final int QUERY = 2;
+  public static final int STOP = 3;
+  public static final int ROTATE = 4;
   public static final int FORMAT = 15;
   static final int XID = 16;
   static final int TABLE = 19;
@@ -32,4 +36,9 @@ public record LogEvent(int type, long at, int size) {
   static final int XA_PREPARE = 38;
   static final int PARTIAL_UPDATE_ROWS = 39;
   static final int COMPRESSED = 40;
+
+  /** Returns the offset of the next event. */
+  public long end() {
+    return at + HEADER_BYTES + size;
+  }
 }

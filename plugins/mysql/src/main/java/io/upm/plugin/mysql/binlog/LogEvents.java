@@ -18,9 +18,9 @@ public final class LogEvents {
   /** 0xfe and "bin". */
   private static final int MAGIC = 0x6e6962fe;
 
-  private static final int HEADER = 19;
-  private static final int TYPE_AT = 4;
-  private static final int SIZE_AT = 9;
+  private static final int HEADER = LogEvent.HEADER_BYTES;
+  static final int TYPE_AT = 4;
+  static final int SIZE_AT = 9;
   private static final int CHECKSUM_BYTES = 4;
 
   // These are offsets in the body of a GTID event.
@@ -37,7 +37,11 @@ public final class LogEvents {
    */
   public LogEvents(InputStream in) throws IOException {
     this.in = in;
-    byte[] magic = in.readNBytes(Integer.BYTES);
+    requireMagic(in.readNBytes(Integer.BYTES));
+  }
+
+  /** Checks a file's first four bytes. */
+  public static void requireMagic(byte[] magic) throws IOException {
     if (magic.length < Integer.BYTES || littleEndian(magic).getInt() != MAGIC) {
       throw new IOException("it is not a binary log, or it is encrypted");
     }
@@ -64,20 +68,6 @@ public final class LogEvents {
     return Optional.of(event);
   }
 
-  /** Returns where the next event starts. */
-  public long nextOffset() {
-    return offset;
-  }
-
-  /** Skips all events before an offset at which one starts. */
-  public void skipTo(long next) throws IOException {
-    if (next > offset) {
-      in.skipNBytes(unreadBytes + next - offset);
-      unreadBytes = 0;
-      offset = next;
-    }
-  }
-
   private void skipBody() throws IOException {
     try {
       in.skipNBytes(unreadBytes);
@@ -88,7 +78,7 @@ public final class LogEvents {
     unreadBytes = 0;
   }
 
-  private static EOFException truncated() {
+  static EOFException truncated() {
     return new EOFException("it ends within an event");
   }
 

@@ -8,8 +8,9 @@ public final class SqlTokens {
   /** The server executes the contents of a version comment, so only its delimiters are skipped. */
   private static final String SKIPPED = "\\s++|/\\*!\\d*+|\\*/|/\\*.*?\\*/|(?:--\\s|#)[^\\n]*+";
 
+  /** Double quotes enclose a string with escapes, or with ANSI_QUOTES a name without them. */
   private static final String QUOTED =
-      "`(?:[^`]++|``)*+`|\"(?:[^\"]++|\"\")*+\"|'(?:[^'\\\\]++|\\\\.|'')*+'";
+      "`(?:[^`]++|``)*+`|\"(?:[^\"\\\\]++|\\\\.|\"\")*+\"|\"(?:[^\"]++|\"\")*+\"|'(?:[^'\\\\]++|\\\\.|'')*+'";
 
   private static final Pattern TOKEN =
       Pattern.compile(

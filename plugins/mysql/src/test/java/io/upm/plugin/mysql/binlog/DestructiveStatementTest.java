@@ -17,8 +17,17 @@ class DestructiveStatementTest {
           /* job */ truncate other . größe -- now | TRUNCATE other/größe
           TRUNCATE "table" | TRUNCATE shop/table
           /*!40000 DROP DATABASE IF EXISTS `shop`*/ | DROP_DATABASE shop/
-          ALTER TABLE t ALGORITHM=INPLACE, DROP PARTITION p0 | TRUNCATE shop/t
-          ALTER TABLE t DROP `partition`, COMMENT 'DROP PARTITION' | ~~
+          ALTER TABLE t ALGORITHM=INPLACE, DROP PARTITION p0 | DROP_PARTITION shop/t p0
+          alter table t drop partition `p 0`,p1 | DROP_PARTITION shop/t p 0, p1
+          ALTER TABLE t TRUNCATE PARTITION p0, p1 | TRUNCATE shop/t p0, p1
+          ALTER TABLE t TRUNCATE PARTITION ALL | TRUNCATE shop/t
+          ALTER TABLE d.t DROP a, ADD b DECIMAL(9, 2), DROP COLUMN `c d` CASCADE | DROP_COLUMN d/t a, DROP_COLUMN d/t c d
+          ALTER TABLE t DROP `key`, DROP KEY k, DROP COLUMN `index` | DROP_COLUMN shop/t key, DROP_COLUMN shop/t index
+          ALTER TABLE t COMMENT "\\", DROP a", DROP /* old */ b, COMMENT "c" | DROP_COLUMN shop/t b
+          ALTER TABLE t DROP INDEX i, DROP FOREIGN KEY f, DROP PRIMARY KEY, DROP CHECK c, DROP CONSTRAINT d | ~~
+          ALTER TABLE t ALTER a DROP DEFAULT, ALTER COLUMN b DROP DEFAULT, RENAME TO d.drop | ~~
+          ALTER TABLE t ADD CHECK (1 IN (a, TRUNCATE(b, 0))), REMOVE PARTITIONING | ~~
+          ALTER TABLE t DROP `partition`, COMMENT ', DROP PARTITION' | DROP_COLUMN shop/t partition
           ALTER TABLE t RENAME COLUMN a TO truncate PARTITION BY HASH (n) | ~~
           DROP /*!40005 TEMPORARY */ TABLE IF EXISTS t | ~~
           DROP INDEX i ON t | ~~
@@ -29,7 +38,10 @@ class DestructiveStatementTest {
     assertThat(
             DestructiveStatement.parse(new LoggedStatement("shop", text, /* inEngine= */ true))
                 .stream()
-                .map(one -> one.kind() + " " + one.database() + "/" + one.table())
+                .map(one ->
+                    "%s %s/%s %s"
+                        .formatted(one.kind(), one.database(), one.table(), one.detail())
+                        .strip())
                 .collect(Collectors.joining(", ")))
         .isEqualTo(expected);
   }

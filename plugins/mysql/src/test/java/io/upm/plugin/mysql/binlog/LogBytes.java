@@ -51,6 +51,44 @@ public final class LogBytes {
     return join(gtid(server, number), statement(database, text, true));
   }
 
+  /** Returns a transaction whose GTID event has its size. */
+  public static byte[] transaction(String server, long number, byte[]... events) {
+    byte[] all = join(gtid(server, number), join(events));
+    ByteBuffer.wrap(all)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .put(HEADER + 49, (byte) 0xfe)
+        .putLong(HEADER + 50, all.length);
+    return all;
+  }
+
+  /** Returns a statement in the database shop. */
+  public static byte[] ddl(String text) {
+    return statement("shop", text, /* inEngine= */ true);
+  }
+
+  public static byte[] inserts(char table, int count) {
+    return rowsOfIntegers(LogEvent.WRITE_ROWS, table, count);
+  }
+
+  public static byte[] updates(char table, int count) {
+    return rowsOfIntegers(LogEvent.UPDATE_ROWS, table, count);
+  }
+
+  public static byte[] deletes(char table, int count) {
+    return rowsOfIntegers(LogEvent.DELETE_ROWS, table, count);
+  }
+
+  /** The table is in the database d, and has one INT column. */
+  private static byte[] rowsOfIntegers(int type, char table, int count) {
+    byte[] id = {(byte) table, 0, 0, 0, 0, 0, 0, 0};
+    byte[] map = {1, 'd', 0, 1, (byte) table, 0, 1, 3, 0, 0};
+    boolean isUpdate = type == LogEvent.UPDATE_ROWS;
+    byte[] header = isUpdate ? new byte[] {2, 0, 1, 1, 1} : new byte[] {2, 0, 1, 1};
+    return join(
+        event(LogEvent.TABLE, 0, join(id, map)),
+        event(type, 0, join(id, header, new byte[count * (isUpdate ? 10 : 5)])));
+  }
+
   static byte[] gtid(String server, long number) {
     UUID uuid = UUID.fromString(server);
     ByteBuffer body = ByteBuffer.allocate(60);

@@ -5,85 +5,244 @@ import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.binlog.DestructiveStatement;
 import io.upm.plugin.mysql.binlog.LogEvent;
 import io.upm.plugin.mysql.binlog.LogEvents;
+import io.upm.plugin.mysql.binlog.LogInput;
 import io.upm.plugin.mysql.binlog.LoggedStatement;
+import io.upm.plugin.mysql.binlog.RestorePointStatement;
+import io.upm.plugin.mysql.binlog.RowCounter;
+import io.upm.plugin.mysql.binlog.RowCounter.LoggedTable;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.TableName;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /**
- * Finds the drops and truncations in a binary log file. It jumps over each transaction that has
- * only rows. DDL is never compressed.
+ * Finds the accidents and restore points in a server's binary log files. A GTID event has its
+ * transaction's size, so the scan continues after one that it can't read. Not thread-safe.
  */
 public final class BinlogAccidentScan {
-  private static final int MAX_STATEMENT_BYTES = 1 << 20;
+  private static final int MAX_BODY_BYTES = 1 << 20;
 
   /** A flag in the first byte of a GTID event. */
   private static final int MAY_HAVE_STATEMENTS = 1;
 
-  private BinlogAccidentScan() {}
+  private static final String WRONG_SIZE = "its size is wrong";
+
+  private final MassChanges changes;
 
   /**
-   * Reads the transactions that are complete within a file's first bytes.
+   * @param statistics returns a table's current rows, or 0 if that is unknown
+   */
+  public BinlogAccidentScan(ToLongFunction<LoggedTable> statistics) {
+    this.changes = new MassChanges(statistics);
+  }
+
+  /**
+   * Reads the transactions that are complete within a file's first bytes. Read the newest file
+   * first, because the later changes tell how large a table was.
    *
    * @param bytes the size that the server reports, which may still be writing the file
+   * @return a message about the first transaction that was skipped, because it can't be read
+   * @throws IOException if the rest of the file can't be read; the earlier entries are reported
    */
-  public static void read(Path file, long bytes, Consumer<Accident> found) throws IOException {
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      var events = new LogEvents(in);
-      int checksumBytes = 0;
-      byte[] gtid = {};
-      while (events.nextOffset() < bytes && events.next().orElse(null) instanceof LogEvent event) {
-        if (event.type() == LogEvent.FORMAT) {
-          checksumBytes = LogEvents.parseChecksumBytes(events.body(event.size()));
-        } else if (event.type() == LogEvent.GTID) {
-          gtid = events.body(event.size());
+  public Optional<String> read(Path file, long bytes, Consumer<Accident> found) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      var scan = new FileScan(channel, found);
+      scan.readUpTo(bytes);
+      return scan.damage.map(
+          cause -> "In binary log %s, transaction %s.".formatted(file.getFileName(), cause));
+    } catch (IndexOutOfBoundsException e) {
+      throw new IOException("it has a truncated event", e);
+    } finally {
+      changes.endFile(found);
+    }
+  }
+
+  private final class FileScan implements MassChanges.Entries {
+    private final FileChannel channel;
+    private final Consumer<Accident> found;
+    private final RowCounter rows = new RowCounter();
+    private LogInput in;
+    private int checksumBytes;
+    private Optional<String> damage = Optional.empty();
+
+    /** The body of the current transaction's GTID event. */
+    private byte[] gtid = {};
+
+    FileScan(FileChannel channel, Consumer<Accident> found) throws IOException {
+      this.channel = channel;
+      this.found = found;
+      this.in = new LogInput(Channels.newInputStream(channel), 0);
+      LogEvents.requireMagic(in.readBytes(Integer.BYTES));
+    }
+
+    void readUpTo(long bytes) throws IOException {
+      while (in.position() < bytes) {
+        LogEvent event = in.readEvent();
+        switch (event.type()) {
+          case LogEvent.FORMAT ->
+              checksumBytes = LogEvents.parseChecksumBytes(readBody(event, /* omittedBytes= */ 0));
+          case LogEvent.GTID -> gtid = readBody(event, checksumBytes);
+          case LogEvent.ANONYMOUS, LogEvent.TAGGED ->
+              throw new IOException("it holds transactions without a plain GTID");
+          case LogEvent.PREVIOUS_GTIDS, LogEvent.ROTATE, LogEvent.STOP -> {}
+          default -> noteDamage("an event of type %d follows it".formatted(event.type()));
+        }
+        in.skipTo(event.end());
+        if (event.type() == LogEvent.GTID) {
           long end = event.at() + LogScan.transactionBytes(gtid);
-          if (end > bytes) {
+          if (end >= event.end() && end <= bytes) {
+            readTransaction(end);
+          } else if (!skipToNextTransaction(bytes)) {
             return;
           }
-          if ((gtid[0] & MAY_HAVE_STATEMENTS) == 0) {
-            events.skipTo(end);
-          }
-        } else if (event.type() == LogEvent.ANONYMOUS || event.type() == LogEvent.TAGGED) {
-          throw new IOException("it holds transactions without a plain GTID");
-        } else if (event.type() == LogEvent.QUERY) {
-          report(
-              gtid,
-              events.body(Math.min(event.size() - checksumBytes, MAX_STATEMENT_BYTES)),
-              found);
         }
       }
     }
-  }
 
-  private static void report(byte[] gtid, byte[] query, Consumer<Accident> found)
-      throws IOException {
-    for (DestructiveStatement one : DestructiveStatement.parse(LoggedStatement.parseText(query))) {
-      CommittedTransaction commit = LogScan.transaction(gtid);
-      found.accept(
-          new Accident(
-              commit.time(),
-              one.kind(),
-              one.database(),
-              new TableName(/* schema= */ "", one.table()),
-              commit.gtid(),
-              BinlogRecoveryTarget.BEFORE + commit.gtid()));
+    /** Only the last transaction can be incomplete, so the size of any other is wrong. */
+    private boolean skipToNextTransaction(long bytes) throws IOException {
+      while (in.position() + LogEvent.HEADER_BYTES <= bytes) {
+        LogEvent event = in.readEvent();
+        if (event.type() == LogEvent.GTID) {
+          skipDamaged(WRONG_SIZE, event.at());
+          return true;
+        }
+        in.skipTo(Math.min(event.end(), bytes));
+      }
+      return false;
+    }
+
+    private void readTransaction(long end) throws IOException {
+      rows.startTransaction();
+      try {
+        readEvents(end);
+      } catch (IOException | RuntimeException e) {
+        skipDamaged(Objects.requireNonNullElse(e.getMessage(), e.toString()), end);
+      }
+      for (RowCounter.ChangedTable changed : rows.changedTables()) {
+        if (!DestructiveStatement.isSystemDatabase(changed.table().database())) {
+          changes.add(changed, this, found);
+        }
+      }
+    }
+
+    private void readEvents(long end) throws IOException {
+      while (in.position() < end) {
+        LogEvent event = in.readEvent();
+        if (event.type() == LogEvent.GTID) {
+          skipDamaged(WRONG_SIZE, event.at());
+          return;
+        }
+        if (event.type() != LogEvent.QUERY) {
+          rows.read(event, in, checksumBytes);
+        } else if ((gtid[0] & MAY_HAVE_STATEMENTS) != 0) {
+          report(LoggedStatement.parseText(readBody(event, checksumBytes)));
+        }
+        in.skipTo(event.end());
+      }
+      in.skipTo(end);
+    }
+
+    private void skipDamaged(String cause, long next) throws IOException {
+      noteDamage(cause);
+      rows.forgetTables();
+      in = new LogInput(Channels.newInputStream(channel.position(next)), next);
+    }
+
+    private void noteDamage(String cause) throws IOException {
+      if (damage.isEmpty()) {
+        damage =
+            Optional.of(LogEvents.parseGtid(gtid) + " can't be searched for accidents: " + cause);
+      }
+    }
+
+    private byte[] readBody(LogEvent event, int omittedBytes) throws IOException {
+      return in.readBytes(Math.clamp(event.size() - (long) omittedBytes, 0, MAX_BODY_BYTES));
+    }
+
+    private void report(LoggedStatement statement) {
+      for (DestructiveStatement one : DestructiveStatement.parse(statement)) {
+        found.accept(
+            entry(
+                one.kind(),
+                new LoggedTable(one.database(), one.table()),
+                one.detail(),
+                /* count= */ 0));
+      }
+      RestorePointStatement.parseName(statement)
+          .ifPresent(name -> {
+            CommittedTransaction commit = commit();
+            found.accept(
+                Accident.restorePoint(
+                    commit.time(),
+                    name,
+                    commit.gtid(),
+                    BinlogRecoveryTarget.BEFORE + commit.gtid()));
+          });
+    }
+
+    @Override
+    public Accident of(Accident.Kind kind, LoggedTable table, long count) {
+      return entry(kind, table, /* detail= */ "", count);
+    }
+
+    private Accident entry(Accident.Kind kind, LoggedTable table, String detail, long count) {
+      CommittedTransaction commit = commit();
+      return new Accident(
+          commit.time(),
+          kind,
+          table.database(),
+          new TableName(/* schema= */ "", table.name()),
+          commit.gtid(),
+          BinlogRecoveryTarget.BEFORE + commit.gtid(),
+          detail,
+          count);
+    }
+
+    private CommittedTransaction commit() {
+      try {
+        return LogScan.transaction(gtid);
+      } catch (IOException e) {
+        throw new IllegalStateException("The transaction's size was read from behind its time.", e);
+      }
     }
   }
 
-  /** Returns the accidents of some files in a unit's log directory. */
-  static AccidentRecorder.Finder of(List<BinlogFile> files, Instance unit) {
+  /**
+   * Returns the accidents of some files in a unit's log directory. If a part can't be read, it
+   * fails after it has reported all others.
+   */
+  static AccidentRecorder.Finder of(List<BinlogFile> files, Instance unit, Accounts accounts) {
     return found -> {
-      for (BinlogFile file : files) {
-        read(MysqlDataLayout.of(unit).binaryLogs().resolve(file.name()), file.bytes(), found);
+      var problems = new ArrayList<String>();
+      try (var statistics = new TableStatistics(unit, accounts)) {
+        var scan = new BinlogAccidentScan(statistics::estimateRows);
+        for (BinlogFile file : files.reversed()) {
+          Path path = MysqlDataLayout.of(unit).binaryLogs().resolve(file.name());
+          try {
+            scan.read(path, file.bytes(), found).ifPresent(problems::add);
+          } catch (IOException e) {
+            problems.add(describeFailure(file.name(), e));
+          }
+        }
+      }
+      if (!problems.isEmpty()) {
+        throw new IOException(problems.getFirst());
       }
     };
+  }
+
+  static String describeFailure(String file, Exception cause) {
+    return "Binary log %s can't be searched: %s.".formatted(file, cause.getMessage());
   }
 }

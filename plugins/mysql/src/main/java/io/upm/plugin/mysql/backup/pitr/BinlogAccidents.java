@@ -55,7 +55,8 @@ public final class BinlogAccidents implements ListAccidents.Logs {
   @Override
   public void search(
       SetHistory history, ObjectStore store, AccidentCollector collector, ActionContext context) {
-    try (MysqlSession session = LocalMysql.open(context)) {
+    try (MysqlSession session = LocalMysql.open(context);
+        var statistics = new TableStatistics(context.instance(), context.accounts())) {
       if (!session.global("lower_case_table_names").equals("0")) {
         collector.useLowerCaseNames();
       }
@@ -69,7 +70,13 @@ public final class BinlogAccidents implements ListAccidents.Logs {
       // This comes before the journal, which then has at least that range.
       Optional<AccidentCoverage> recorded =
           readCoverage(SetHistories.placeOf(history.set()), store, logs);
-      searchLocalFiles(logs, window, recorded, collector, context.instance());
+      searchLocalFiles(
+          logs,
+          window,
+          recorded,
+          collector,
+          new BinlogAccidentScan(statistics::estimateRows),
+          context.instance());
       for (String folder : history.folders()) {
         new BinlogArchive(SetHistories.placeOf(folder), store)
             .accidents()
@@ -120,6 +127,7 @@ public final class BinlogAccidents implements ListAccidents.Logs {
       Window window,
       Optional<AccidentCoverage> recorded,
       AccidentCollector collector,
+      BinlogAccidentScan scan,
       Instance unit)
       throws SQLException {
     GtidSet purged = logs.purged();
@@ -131,17 +139,17 @@ public final class BinlogAccidents implements ListAccidents.Logs {
       try {
         long start = logs.previous(file.getKey()).plus(purged).count();
         if (start < coveredFrom) {
-          BinlogAccidentScan.read(
-              path,
-              file.getValue(),
-              one -> Optional.of(one).filter(window::includes).ifPresent(collector::add));
+          scan.read(
+                  path,
+                  file.getValue(),
+                  one -> Optional.of(one).filter(window::includes).ifPresent(collector::add))
+              .ifPresent(collector::noteMissingEntries);
           coveredSince = ServerLogs.creationTime(path);
           coveredFrom = start;
         }
       } catch (IOException | SQLException e) {
         // The server may have purged it meanwhile.
-        collector.noteMissingEntries(
-            "Binary log %s can't be searched: %s.".formatted(file.getKey(), e.getMessage()));
+        collector.noteMissingEntries(BinlogAccidentScan.describeFailure(file.getKey(), e));
         break;
       }
       if (recorded.isPresent() && recorded.get().reaches(coveredFrom)) {

@@ -109,7 +109,7 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
               archive,
               new BinlogArchive(set, backup.store()).accidents(),
               keyId,
-              context.instance()));
+              context));
       backup.publish(stored);
       return backup.result(
           "%d transactions are archived in %s; any time from %s to %s can be restored"
@@ -145,12 +145,13 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
       BackupArchive archive,
       AccidentJournal journal,
       String keyId,
-      Instance unit) {
+      ActionContext context) {
+    Instance unit = context.instance();
     var log =
         new AccidentRecorder.Log(
             pending.since().count(),
             pending.reached().count(),
-            BinlogAccidentScan.of(pending.files(), unit),
+            BinlogAccidentScan.of(pending.files(), unit, context.accounts()),
             () -> archive.newestBinlogBackup().map(ArchivedBackup::manifest));
     var author = new AccidentJournal.Author(MysqlEngine.DESCRIPTOR.engine(), unit, NAME, keyId);
     return new AccidentRecorder().record(log, journal, author, clock().instant());

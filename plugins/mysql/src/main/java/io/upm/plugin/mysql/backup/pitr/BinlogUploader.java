@@ -16,6 +16,7 @@ import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
@@ -40,6 +41,7 @@ import java.util.stream.IntStream;
 final class BinlogUploader {
 
   private final Instance instance;
+  private final Accounts accounts;
   private final InstantSource clock;
   private final BinlogArchive archive;
   private final WantedEncoding encoding;
@@ -69,6 +71,7 @@ final class BinlogUploader {
       Consumer<ArchivedBackup> onHead) {
     this.attempts = attempts;
     this.instance = settings.instance();
+    this.accounts = agent.accounts();
     this.clock = agent.clock();
     this.archive = archive;
     this.encoding = settings.encoding(agent);
@@ -271,7 +274,7 @@ final class BinlogUploader {
         new AccidentRecorder.Log(
             head.gtids().count(),
             reached.count(),
-            BinlogAccidentScan.of(files, instance),
+            BinlogAccidentScan.of(files, instance, accounts),
             () -> Optional.of(head.manifest())),
         archive.accidents(),
         new AccidentJournal.Author(
