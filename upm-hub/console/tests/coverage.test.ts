@@ -11,8 +11,8 @@ test('the coverage lists the unprotected databases first, and filters by state',
   await checkPage(page, 'coverage');
 
   await field(page, 'Coverage').selectOption('Unprotected');
-  await row(page, 'orders').waitFor({ state: 'detached' });
-  await page.getByRole('link', { name: 'sessions' }).click();
+  await page.getByRole('link', { name: 'orders', exact: true }).waitFor({ state: 'detached' });
+  await page.getByRole('link', { name: 'sessions', exact: true }).click();
   await page.waitForURL('/databases/local/shop/sessions/backups');
 });
 
@@ -26,7 +26,7 @@ test('the coverage is in Chinese too, and has only the projects of its user', as
 test('a database without backups has a warning, and can be declared disposable', async () => {
   const path = '/clusters/local/projects/shop/unitsets/sessions';
   const page = await openAs('olivia', '/databases/local/shop/sessions');
-  await see(page.getByText('sessions has no backup.'));
+  await see(page.getByText('This database is unprotected'));
   await checkPage(page, 'summary-no-backup');
   await button(page, 'Disposable: Off').click();
   await page.getByRole('dialog').getByLabel('Losing the data is acceptable').check();

@@ -680,7 +680,7 @@ paths:
       operationId: listCoverage
       tags: [Databases]
       summary: Lists the backup coverage of the UnitSets of all clusters, the unprotected first.
-      description: The filter has the keys cluster, project, engine and state.
+      description: The filter has the keys cluster, project, name, engine and state.
       parameters:
         - {$ref: '#/components/parameters/filter'}
         - {$ref: '#/components/parameters/cursor'}

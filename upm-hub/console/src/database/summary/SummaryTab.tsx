@@ -13,6 +13,7 @@ import { hasOneUnit, useDatabase, useOperations, useOwnEngine } from '../context
 import { CallProgress } from '../operations/CallProgress';
 import { Concerns } from './Concerns';
 import { ConnectionSection } from './ConnectionSection';
+import { CoverageAlert } from './CoverageAlert';
 import { isStarting } from './startup';
 import { LoadSection } from './LoadSection';
 import { OpenTickets } from './OpenTickets';
@@ -41,6 +42,7 @@ export default function SummaryTab() {
             />
           )}
           <Concerns />
+          <CoverageAlert />
           <RunningOperations />
           <LoadSection />
         </>

@@ -72,7 +72,7 @@ class DecideCoverageTest {
           """)
   void appliesTheUsersLimits(String expected, String backup, String tested, String restore) {
     String summary =
-        "schedule: Active, %s, lastTestRestore: {backup: b, time: %s, passed: true}, measuredRestore: {source: TestRestore, time: %2$s, %s}"
+        "schedule: Active, backupDue: +8h, %s, lastTestRestore: {backup: b, time: %s, passed: true}, measuredRestore: {source: TestRestore, time: %2$s, %s}"
             .formatted(backup, tested, restore);
 
     assertThat(describe(decide(summary, limits()))).isEqualTo(expected);

@@ -32,6 +32,7 @@ record CoverageRow(
   /** Applies all of the filter but the state, whose counts are shown for each value. */
   boolean matches(ListFilter filter) {
     return filter.allows("project", project)
+        && filter.allows("name", name)
         && filter.allows("engine", engine)
         && filter.isFoundIn(name, project, engine);
   }

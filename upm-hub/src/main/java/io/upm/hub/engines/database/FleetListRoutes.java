@@ -115,7 +115,7 @@ public record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
   }
 
   private ApiReply coverage(ApiCall call) {
-    ListFilter filter = ListFilter.of(call, "cluster", "project", "engine", "state");
+    ListFilter filter = ListFilter.of(call, "cluster", "project", "name", "engine", "state");
     var counts = new LinkedHashMap<String, Long>();
     Stream.of(Coverage.State.values()).forEach(state -> counts.put(state.text(), 0L));
     List<String> states =
