@@ -49,26 +49,37 @@ record CopyAccess(RecoveryStaging staging) {
   private static final String DATABASE_OWNER_IS_OTHER =
       "SELECT 1 FROM pg_database c, pg_database l WHERE c.datname = ?::name AND l.datname = ?::name AND NOT pg_has_role(c.datdba, l.datdba, 'MEMBER')";
 
-  List<String> limitTable(TableName copy, TableName live) throws SQLException {
+  List<RecoveryNote> limitTable(TableName copy, TableName live) throws SQLException {
     PostgresRecoverySession session = staging.session();
     String[] both = {PostgresRecoverySession.quote(copy), PostgresRecoverySession.quote(live)};
-    var notes = new ArrayList<String>();
+    var notes = new ArrayList<RecoveryNote>();
     for (String roles : session.column(LOST_GRANTEES, both)) {
       notes.add(
-          "%s omits grants to %s, because %s doesn't have them, or limits them to some rows or columns."
-              .formatted(copy, roles, live));
+          new RecoveryNote(
+              "These copies omit grants too",
+              "%s (to %s)".formatted(copy, roles),
+              "%s omits grants to %s, because %s doesn't have them, or limits them to some rows or columns."
+                  .formatted(copy, roles, live)));
     }
     for (String statement : session.column(REGRANT, both)) {
       session.run(statement);
     }
     for (String liveOwner : session.column(LIVE_OWNER_IF_OTHER, both)) {
-      String owner = powerlessOwner();
+      // The functions of one owner's indexes must not read the copies of another.
+      String owner =
+          powerlessOwner(
+              session
+                  .column("SELECT '_' || relowner FROM pg_class WHERE oid = ?::regclass", both[0])
+                  .getFirst());
       session.run(
           "ALTER TABLE %1$s OWNER TO %2$s; GRANT SELECT ON %1$s TO %3$s"
               .formatted(both[0], owner, liveOwner));
       notes.add(
-          "%s has another owner now, who can read %s. The copy belongs to the new role %s, which you can drop after it."
-              .formatted(live, copy, owner));
+          new RecoveryNote(
+              "These copies belong to such a role too",
+              copy.toString(),
+              "%s has another owner now, who can read %s. The copy belongs to the new role %s, which you can drop after it."
+                  .formatted(live, copy, owner)));
     }
     return notes;
   }
@@ -86,7 +97,7 @@ record CopyAccess(RecoveryStaging staging) {
               .formatted(name, clients));
     }
     if (session.hasRow(DATABASE_OWNER_IS_OTHER, copy, live)) {
-      String owner = powerlessOwner();
+      String owner = powerlessOwner(/* suffix= */ "");
       session.run("ALTER DATABASE %s OWNER TO %s".formatted(name, owner));
       notes.add(
           "Database %s has another owner now, so the copy belongs to the new role %s."
@@ -96,8 +107,8 @@ record CopyAccess(RecoveryStaging staging) {
   }
 
   /** The live owner must not get the copy, whose indexes may call the old owner's functions. */
-  private String powerlessOwner() throws SQLException {
-    String role = staging.schema().replace(RecoveryEngine.STAGING_PREFIX, "recovered_");
+  private String powerlessOwner(String suffix) throws SQLException {
+    String role = staging.schema().replace(RecoveryEngine.STAGING_PREFIX, "recovered_") + suffix;
     if (!staging.session().hasRow("SELECT 1 FROM pg_roles WHERE rolname = ?::name", role)) {
       staging.session().run("CREATE ROLE " + role);
     }

@@ -32,19 +32,21 @@ final class LiveTableChanges {
   private static final String LOCK =
       "SET LOCAL lock_timeout = '3s'; LOCK %s, %s IN SHARE UPDATE EXCLUSIVE MODE; SET LOCAL lock_timeout = '200ms'";
 
+  /** The arrays let the server use its indexes, because this runs for each foreign key. */
   private static final String USERS_CODE =
       """
       WITH RECURSIVE named(id) AS (VALUES (?::regclass::oid), (?::regclass::oid)),
-      tree(id) AS (TABLE named UNION SELECT inhrelid FROM tree JOIN pg_inherits ON inhparent = id),
+      tree(id) AS (TABLE named UNION SELECT unnest(ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = id)) FROM tree),
       involved(id) AS (TABLE tree UNION SELECT relid FROM named, pg_partition_ancestors(id)),
       ordinary AS (SELECT oid FROM pg_roles WHERE NOT rolsuper),
-      expression AS (SELECT tree FROM (%s UNION ALL SELECT tableoid, oid, stxexprs::text FROM pg_statistic_ext) e(class, id, tree)
-        WHERE id IN (TABLE involved UNION SELECT objid FROM pg_depend WHERE refobjid IN (TABLE involved) AND deptype IN ('a', 'i')
-          UNION SELECT indexrelid FROM pg_index WHERE indrelid IN (TABLE involved))),
-      types AS (SELECT atttypid FROM pg_attribute WHERE attrelid IN (TABLE involved)
+      part(id) AS (TABLE involved
+        UNION SELECT objid FROM pg_depend WHERE refclassid = 'pg_class'::regclass AND refobjid = ANY (ARRAY(TABLE involved)) AND deptype IN ('a', 'i')
+        UNION SELECT indexrelid FROM pg_index WHERE indrelid = ANY (ARRAY(TABLE involved))),
+      expression AS (SELECT tree FROM (%s UNION ALL SELECT tableoid, oid, stxexprs::text FROM pg_statistic_ext) e(class, id, tree) WHERE id = ANY (ARRAY(TABLE part))),
+      types AS (SELECT atttypid FROM pg_attribute WHERE attrelid = ANY (ARRAY(TABLE involved))
         UNION SELECT found[1]::oid FROM expression, regexp_matches(tree, '(?:consttype|resulttype|typeid) ([0-9]+)', 'g') found)
       SELECT 1 FROM expression, %s WHERE proowner IN (TABLE ordinary) OR %s
-      UNION ALL SELECT 1 FROM pg_type WHERE oid IN (TABLE types) AND typowner IN (TABLE ordinary) AND typtype <> 'e'
+      UNION ALL SELECT 1 FROM pg_type WHERE oid = ANY (ARRAY(TABLE types)) AND typowner IN (TABLE ordinary) AND typtype <> 'e'
       UNION ALL SELECT 1 FROM pg_cast JOIN pg_proc p ON p.oid = castfunc WHERE castsource IN (TABLE types) AND proowner IN (TABLE ordinary)
       """
           .formatted(OwnerCode.TABLE_EXPRESSIONS, OwnerCode.CALLS, OwnerCode.HAS_EFFECTS);

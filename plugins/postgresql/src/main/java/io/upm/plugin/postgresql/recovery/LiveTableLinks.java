@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Restores the foreign keys and parents of visible tables, and validates their constraints. It
@@ -33,75 +32,76 @@ final class LiveTableLinks {
 
   private final PostgresRecoverySession session;
   private final LiveTableChanges changes;
-  private final List<String> notes = new ArrayList<>();
+  private final List<RecoveryNote> notes = new ArrayList<>();
 
   LiveTableLinks(RecoveryStaging staging) {
     this.session = staging.session();
     this.changes = new LiveTableChanges(staging);
   }
 
-  /** Returns the notes. */
-  List<String> restore(List<Link> links) throws SQLException {
-    for (Link link : links) {
-      String table = quote(link.table());
-      boolean exists =
-          switch (link.kind()) {
-            case CHECK -> validate(link, table, table);
-            case FOREIGN_KEY -> restoreForeignKey(link, table);
-            case INHERITANCE ->
-                inherits(table, link.other())
-                    || alter(link, table, link.action(), Blocking.WRITERS);
-            case PARTITION ->
-                inherits(link.other(), table)
-                    || alter(
-                        link,
-                        table,
-                        link.action(),
-                        session.hasRow(DEFAULT_PARTITION_OR_KEYS, table)
-                            ? Blocking.WRITERS
-                            : Blocking.NOBODY);
-          };
-      if (exists && !link.followUp().isEmpty()) {
-        session
-            .attempt(() -> session.run(link.followUp()))
-            .ifPresent(failure ->
-                notes.add(
-                    "The %s is incomplete: %s."
-                        .formatted(link.object(), PostgresFailure.message(failure))));
-      }
-    }
-    return notes;
-  }
-
-  /** Returns the notes. */
-  List<String> validateChecksOfCopy(List<Link> links, Map<TableName, TableName> copies)
+  /**
+   * Returns the notes.
+   *
+   * @param names the tables' present names by their original ones
+   */
+  List<RecoveryNote> restore(
+      List<Link> links, TablePlacement placement, Map<TableName, TableName> names)
       throws SQLException {
     for (Link link : links) {
-      if (link.kind() == LinkKind.CHECK) {
-        String copy = quote(Objects.requireNonNull(copies.get(link.table())));
+      if (placement.restoresAny(link.trees())) {
+        restore(link);
+      } else if (link.kind() == LinkKind.CHECK) {
+        String copy = quote(Objects.requireNonNull(names.get(link.table())));
         validate(link, copy, copy);
+      } else if (link.kind() == LinkKind.FOREIGN_KEY) {
+        noteIfLost(link);
       }
     }
     return notes;
   }
 
-  /**
-   * Returns notes about the keys that other tables have lost, if the original was dropped and
-   * created again.
-   */
-  List<String> describeLostKeys(List<Link> links, Set<TableName> copied) throws SQLException {
-    var lost = new ArrayList<String>();
-    for (Link link : links) {
-      String table = quote(link.table());
-      if (link.kind() == LinkKind.FOREIGN_KEY
-          && !copied.contains(link.table())
-          && !hasKey(link, table)) {
-        lost.add(
-            "The %s is missing. When %s has its rows again, run: ALTER TABLE %s %s;"
-                .formatted(link.object(), link.other(), table, link.action()));
-      }
+  private void restore(Link link) throws SQLException {
+    String table = quote(link.table());
+    boolean exists =
+        switch (link.kind()) {
+          case CHECK -> validate(link, table, table);
+          case FOREIGN_KEY -> restoreForeignKey(link, table);
+          case INHERITANCE ->
+              inherits(table, link.other()) || alter(link, table, link.action(), Blocking.WRITERS);
+          case PARTITION ->
+              inherits(link.other(), table)
+                  || alter(
+                      link,
+                      table,
+                      link.action(),
+                      session.hasRow(DEFAULT_PARTITION_OR_KEYS, table)
+                          ? Blocking.WRITERS
+                          : Blocking.NOBODY);
+        };
+    if (exists && !link.followUp().isEmpty()) {
+      session
+          .attempt(() -> session.run(link.followUp()))
+          .ifPresent(failure ->
+              notes.add(
+                  new RecoveryNote(
+                      "These are incomplete too",
+                      link.object(),
+                      "The %s is incomplete: %s."
+                          .formatted(link.object(), PostgresFailure.message(failure)))));
     }
-    return lost;
+  }
+
+  /** A live table has lost its key if either table was dropped and created again. */
+  private void noteIfLost(Link key) throws SQLException {
+    String table = quote(key.table());
+    if (!hasKey(key, table)) {
+      notes.add(
+          new RecoveryNote(
+              "These keys are missing too",
+              key.object(),
+              "The %s is missing. When both tables have their rows again, run: ALTER TABLE %s %s;"
+                  .formatted(key.object(), table, key.action())));
+    }
   }
 
   /**
@@ -150,8 +150,11 @@ final class LiveTableLinks {
     Optional<String> failure = changes.apply(change, Blocking.NOBODY);
     failure.ifPresent(reason ->
         notes.add(
-            "The %s is NOT VALID, and applies only to new changes: %s. When that is fixed, run: %s;"
-                .formatted(link.object(), reason, change.statement())));
+            new RecoveryNote(
+                "These constraints are NOT VALID too",
+                link.object(),
+                "The %s is NOT VALID, and applies only to new changes: %s. When that is fixed, run: %s;"
+                    .formatted(link.object(), reason, change.statement()))));
     return failure.isEmpty();
   }
 
@@ -164,9 +167,10 @@ final class LiveTableLinks {
   }
 
   private void noteFailure(Link link, String reason, Alteration change) {
+    RecoveryNote note = RecoveryNote.notRestored(link.object(), reason);
     notes.add(
-        "%s To restore it later, run: %s;"
-            .formatted(StepOutcomes.notRestored(link.object(), reason), change.statement()));
+        note.withText(
+            "%s To restore it later, run: %s;".formatted(note.text(), change.statement())));
   }
 
   private boolean hasKey(Link key, String table) throws SQLException {

@@ -27,14 +27,17 @@ record MissingRoles(RecoveryStaging staging) {
     }
   }
 
-  List<String> notes() throws SQLException {
+  List<RecoveryNote> notes() throws SQLException {
     return staging
         .session()
         .column(MARKED + " AND " + IS_USED + " ORDER BY 1", staging.schema())
         .stream()
-        .map(
-            "Role %s was missing, and was recreated without its login, password and memberships."
-                ::formatted)
+        .map(role ->
+            new RecoveryNote(
+                "These roles were recreated too",
+                role,
+                "Role %s was missing, and was recreated without its login, password and memberships."
+                    .formatted(role)))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Loads a whole database under the staging name. One transaction renames it, and records its name
@@ -26,7 +27,11 @@ record PostgresDatabaseLoad(
     if (visibleName().isEmpty()) {
       loadAndReveal(dump);
     }
-    return new RecoveredData(visibleName().orElseThrow(), plan.counts(), staging.notes());
+    return new RecoveredData(
+        visibleName().orElseThrow(),
+        plan.counts(),
+        RecoveryNote.summarize(
+            Stream.concat(staging.notes().stream(), plan.notes().stream()).toList()));
   }
 
   private Optional<String> visibleName() throws SQLException {
@@ -56,10 +61,10 @@ record PostgresDatabaseLoad(
     }
     session.commit(() -> {
       staged.reveal(dump, name);
-      staging.addNotes(notes);
       if (!name.equals(database)) {
-        staging.addNotes(new CopyAccess(staging).limitDatabase(name, database));
+        notes.addAll(new CopyAccess(staging).limitDatabase(name, database));
       }
+      staging.addNotes(notes.stream().map(RecoveryNote::of).toList());
       staging.addToMarker(List.of(new SectionRow(VISIBLE, Map.of("name", name))));
     });
   }

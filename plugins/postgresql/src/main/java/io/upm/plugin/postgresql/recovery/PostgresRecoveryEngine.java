@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Recovers one table or database of PostgreSQL. No code of an ordinary user runs as the superuser,
- * on either server.
+ * Recovers tables, schemas or a database of PostgreSQL. No code of an ordinary user runs as the
+ * superuser, on either server.
  */
 public final class PostgresRecoveryEngine implements RecoveryEngine {
   @Override
@@ -55,6 +55,20 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
   }
 
   @Override
+  public boolean hasSchemas() {
+    return true;
+  }
+
+  @Override
+  public List<String> schemas(String database, ActionContext context) throws SQLException {
+    try (PostgresRecoverySession session = PostgresRecoverySession.asSuperuser(database, context)) {
+      return session.column(
+          "SELECT nspname FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$|%s)' ORDER BY 1"
+              .formatted(STAGING_PREFIX));
+    }
+  }
+
+  @Override
   public List<TableName> tables(String database, ActionContext context) throws SQLException {
     try (PostgresRecoverySession session = PostgresRecoverySession.asSuperuser(database, context)) {
       return session
@@ -77,31 +91,31 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
   public RecoveredData load(Subject subject, FoundBackup dump, ActionContext context)
       throws SQLException {
     String database = subject.database();
-    boolean isTable = subject.table().isPresent();
-    if (isTable && !databases(context).contains(database)) {
+    if (!subject.isDatabase() && !databases(context).contains(database)) {
       throw PluginException.user(
-          "Database %s no longer exists, or accepts no connections, so it can't get table %s. Omit --table to recover the whole database."
-              .formatted(database, subject.table().orElseThrow()));
+          "Database %s no longer exists, or accepts no connections, so it can't get %s. Omit --table and --schema to recover the whole database."
+              .formatted(
+                  database,
+                  RecoveryNote.list(
+                      subject.schemas().isEmpty() ? subject.tables() : subject.schemas())));
     }
     PostgresRecoveryPlan plan = PostgresRecoveryPlan.readFrom(dump, context);
     try (PostgresRecoverySession session =
         PostgresRecoverySession.asSuperuser(
-            isTable ? database : PostgresLogin.MAINTENANCE, context)) {
+            subject.isDatabase() ? PostgresLogin.MAINTENANCE : database, context)) {
       RecoveryStaging staging = RecoveryStaging.of(subject.id(), session);
       staging.takeOver();
       var roles = new MissingRoles(staging);
       roles.create(plan.roles());
       RecoveredData data =
-          isTable
-              ? new PostgresTableLoad(staging, plan, database, context).run(dump)
-              : new PostgresDatabaseLoad(staging, plan, database, context).run(dump);
+          subject.isDatabase()
+              ? new PostgresDatabaseLoad(staging, plan, database, context).run(dump)
+              : new PostgresTableLoad(staging, plan, database, context).run(dump);
       staging.confirmMarker();
       return new RecoveredData(
           data.database(),
           data.tables(),
-          Stream.of(data.notes(), roles.notes(), plan.notes())
-              .flatMap(List::stream)
-              .distinct()
+          Stream.concat(data.notes().stream(), RecoveryNote.summarize(roles.notes()).stream())
               .toList());
     } catch (PluginException e) {
       throw isPermanent(e) ? PluginException.user(String.valueOf(e.getMessage()), e) : e;
@@ -130,8 +144,8 @@ public final class PostgresRecoveryEngine implements RecoveryEngine {
       }
       staging.silenceEventTriggers();
       new StagedDatabase(staging.schema(), maintenance.sql(), context).drop();
-      // The role outlives a database that was dropped during the load.
-      RestrictedRole.dropAll(maintenance.sql(), staging.schema());
+      // The roles outlive a database that was dropped during the load.
+      RestrictedRole.dropAll(maintenance.sql(), staging.rolePattern());
       staging.drop();
       new MissingRoles(staging).release();
     }

@@ -18,22 +18,30 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Stores the plan and the rows of a recovery. A database is dumped by pg_dump. A table is not,
- * because pg_dump omits its types and inbound foreign keys, and can neither rename it nor separate
- * it from its parent.
+ * Stores the plan and the rows of a recovery. A database is dumped by pg_dump. Tables and schemas
+ * are not, because pg_dump omits their outside types and inbound foreign keys, and can neither
+ * rename a table nor separate it from its parent.
  */
 record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext context) {
   private static final List<String> DATABASE_SCRIPTS = List.of("common", "database");
   private static final List<String> TABLE_SCRIPTS =
       List.of(
-          "common", "table-scope", "table-definition", "table-prerequisites", "table-privileges");
+          "common",
+          "table-scope",
+          "object-definition",
+          "table-definition",
+          "table-prerequisites",
+          "table-privileges");
 
   /**
    * With logical replication, {@link StagedRows} briefly needs one table's rows twice. The space
    * check doubles this sum.
    */
   private static final String TABLE_BYTES =
-      "SELECT sum(pg_total_relation_size(id)) + CASE current_setting('wal_level') WHEN 'logical' THEN max(pg_table_size(id)) / 2 ELSE 0 END FROM member";
+      """
+      SELECT coalesce(sum(pg_total_relation_size(id)) + CASE current_setting('wal_level') WHEN 'logical' THEN max(pg_table_size(id)) / 2 ELSE 0 END, 0)
+      FROM (SELECT id FROM member UNION SELECT id FROM plan_dependent WHERE filled_view IS NOT NULL AND '0' = ANY (string_to_array(trees, ','))) filled
+      """;
 
   Export run() throws SQLException {
     try (PostgresRecoverySession session =
@@ -48,12 +56,12 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
               session
                   .sql()
                   .value(
-                      subject.table().isPresent()
-                          ? TABLE_BYTES
-                          : "SELECT pg_database_size(current_database())"));
+                      subject.isDatabase()
+                          ? "SELECT pg_database_size(current_database())"
+                          : TABLE_BYTES));
       session.run("ROLLBACK");
       plan.storeIn(dump, context);
-      if (subject.table().isEmpty()) {
+      if (subject.isDatabase()) {
         return new Export(DatabaseDump.store(subject.database(), dump, context), bytes);
       }
       new StagedRows(staging, plan, subject.database(), context).storeIn(dump);
@@ -72,26 +80,31 @@ record PostgresRecoveryExport(Subject subject, NewBackup dump, ActionContext con
 
   private PostgresRecoveryPlan readPlan(RecoveryStaging staging) throws SQLException {
     PostgresRecoverySession session = staging.session();
-    session.run("SET temp_file_limit = -1");
+    session.run("SET temp_file_limit = -1; SET work_mem = '32MB'");
     session.run(
         PostgresSession.executeEach(
             "SELECT format('ALTER EVENT TRIGGER %I DISABLE', evtname) FROM pg_event_trigger"));
-    String relation =
-        subject.table().isEmpty()
-            ? ""
-            : session
-                .column(
-                    "SELECT ?::regclass::oid", PostgresRecoverySession.quote(subject.table().get()))
-                .getFirst();
+    session.run("CREATE TEMP TABLE named_table (id oid); CREATE TEMP TABLE named_schema (id oid)");
     session
         .sql()
         .run(
-            "SELECT set_config('upm.relation', ?, true), set_config('upm.prefix', ?, true), set_config('upm.staging', ?, true), set_config('upm.loader', ?, true)",
-            relation,
+            """
+            WITH tables AS (INSERT INTO named_table SELECT name::regclass FROM unnest(?::text[]) name)
+            INSERT INTO named_schema SELECT oid FROM pg_namespace WHERE nspname = ANY (?::name[])
+            """,
+            subject.tables().stream().map(PostgresRecoverySession::quote).toArray(String[]::new),
+            subject.schemas().toArray(String[]::new));
+    session
+        .sql()
+        .run(
+            "SELECT set_config('upm.prefix', ?, true), set_config('upm.staging', ?, true), set_config('upm.creator', ?, true)",
             RecoveryEngine.STAGING_PREFIX,
             staging.tableSchema(),
-            staging.loader().name());
-    for (String script : subject.table().isPresent() ? TABLE_SCRIPTS : DATABASE_SCRIPTS) {
+            staging.creator());
+    // A restored server has the statistics of its backup, however many tables it has got since.
+    session.run(
+        "ANALYZE named_table, named_schema, pg_class, pg_depend, pg_constraint, pg_index, pg_inherits");
+    for (String script : subject.isDatabase() ? DATABASE_SCRIPTS : TABLE_SCRIPTS) {
       session.run(readScript(script));
     }
     var rows = new ArrayList<SectionRow>();

@@ -6,31 +6,41 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.TableName;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * All that a load needs besides the rows. The SQL scripts of this package read it from the
  * temporary server's catalog.
  *
  * <p>An {@code object} is the server's description, such as "index public.by_name". An object is
- * active if it could affect live tables, so that a copy omits it.
+ * active if it could affect live tables, so that a copy omits it. A {@code tree} identifies a table
+ * with its partitions and children, and a {@code loader} the role that builds it.
  */
 record PostgresRecoveryPlan(List<SectionRow> rows) {
   private static final String OBJECT = "plan.txt";
   private static final String FOLDER_PREFIX = ".recovery-plan-";
+  private static final SectionRow FORMAT = new SectionRow("format", Map.of("version", "2"));
 
-  /** When a step runs. The superuser runs PREREQUISITE, HANDOVER and VIEW. */
+  /** The tree of the objects that return because their schema does. It is never a copy. */
+  static final String SCHEMAS = "0";
+
+  /** When a step runs. The superuser runs PREREQUISITE, HANDOVER and DEPENDENT. */
   enum Phase {
     PREREQUISITE,
+    TABLE,
     BEFORE_ROWS,
+    SEQUENCE,
     AFTER_ROWS,
     RESTRICTIVE_POLICIES,
     PERMISSIVE_POLICIES,
     HANDOVER,
-    VIEW
+    DEPENDENT
   }
 
   enum OnFailure {
@@ -51,7 +61,14 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
    *
    * @param aspect such as "comment"; empty if the step creates the object
    */
-  record Step(Phase phase, OnFailure onFailure, String object, String aspect, String statement) {
+  record Step(
+      Phase phase,
+      OnFailure onFailure,
+      String object,
+      String aspect,
+      String statement,
+      String tree,
+      int loader) {
     String description() {
       return aspect.isEmpty() ? object : aspect + " of " + object;
     }
@@ -63,7 +80,14 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
    * @param kind its keyword in SQL
    * @param staged its name in the staging schema, which needs no quotes
    */
-  record NamedPart(String kind, TableName original, String staged, String owner, boolean hasRows) {
+  record NamedPart(
+      String kind,
+      TableName original,
+      String staged,
+      String tree,
+      int loader,
+      boolean hasRows,
+      boolean hasToast) {
     boolean isTable() {
       return kind.equals("TABLE");
     }
@@ -74,29 +98,43 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
   }
 
   /**
-   * An object that the tables need.
+   * A role that builds tables.
    *
-   * @param probe a query that fails if it is missing
+   * @param owner empty if its trees have several
    */
-  record Prerequisite(
-      String object, String probe, String schema, boolean needsSuperuser, String statement) {}
+  record Loader(int number, String owner) {}
 
   /**
-   * A view or materialized view that needs the tables.
+   * An object besides the tables, which is created if it is missing.
    *
-   * @param grants the statements that let the loading role create it
-   * @param refresh the statement that fills it; empty if it stored no rows
+   * @param probe a query that fails if it is missing
+   * @param schema empty if it is a schema
+   * @param grants the statements that let a temporary role create it
+   * @param filledView its quoted name if it is a materialized view that had rows
+   * @param trees those that need it, or that it was dropped with
    */
-  record DependentView(
+  record Definition(
       String object,
       String probe,
       String schema,
+      boolean needsSuperuser,
       String grants,
       String statement,
-      String refresh) {}
+      String filledView,
+      List<String> trees) {
+    boolean returnsWithSchema() {
+      return trees.contains(SCHEMAS);
+    }
+  }
 
-  /** Any other object that needs the tables. It is named if it is still missing in the end. */
-  record Dependent(String object, String probe) {}
+  /**
+   * An object of the schemas, or one that needs them or the tables. It is named if it is missing in
+   * the end.
+   *
+   * @param parent the object that it is a part of; may be empty
+   * @param advice a sentence; may be empty
+   */
+  record InventoryItem(String object, String probe, String parent, String advice) {}
 
   /**
    * An action of ALTER TABLE that runs when the tables are visible.
@@ -115,7 +153,8 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
       String name,
       String action,
       boolean wasValid,
-      String followUp) {}
+      String followUp,
+      List<String> trees) {}
 
   static PostgresRecoveryPlan readFrom(FoundBackup dump, ActionContext context) {
     return FileWork.get(
@@ -125,7 +164,12 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
               StagingFolder.make(context.instance().layout().data(), FOLDER_PREFIX)) {
             Path file = folder.path().resolve(OBJECT);
             dump.getFile(OBJECT, file, _ -> {});
-            return new PostgresRecoveryPlan(SectionRow.decode(Files.readString(file)));
+            List<SectionRow> rows = SectionRow.decode(Files.readString(file));
+            if (!rows.contains(FORMAT)) {
+              throw PluginException.user(
+                  "The dump was written by another version of the plugin. Repeat the recovery.");
+            }
+            return new PostgresRecoveryPlan(rows);
           }
         });
   }
@@ -137,18 +181,21 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
           try (StagingFolder folder =
               StagingFolder.make(context.instance().layout().data(), FOLDER_PREFIX)) {
             dump.putFile(
-                OBJECT, Files.writeString(folder.path().resolve(OBJECT), SectionRow.encode(rows)));
+                OBJECT,
+                Files.writeString(
+                    folder.path().resolve(OBJECT),
+                    SectionRow.encode(List.of(FORMAT)) + SectionRow.encode(rows)));
           }
         });
   }
 
-  PostgresRecoveryPlan withoutActiveObjects() {
-    return new PostgresRecoveryPlan(
-        rows.stream().filter(row -> !"t".equals(row.columns().get("is_active"))).toList());
+  List<RecoveryNote> notes() {
+    return SectionRow.select(rows, "note", RecoveryNote::fromRow);
   }
 
-  List<String> notes() {
-    return SectionRow.select(rows, "note", row -> row.text("text"));
+  List<Loader> loaders() {
+    return SectionRow.select(
+        rows, "loader", row -> new Loader(row.number("number"), row.text("owner")));
   }
 
   /** Returns the roles without which the load would fail. */
@@ -156,7 +203,7 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
     return SectionRow.select(rows, "role", row -> row.text("name"));
   }
 
-  /** Returns queries that select a GRANT statement if the loading role needs it. */
+  /** Returns queries that select a GRANT statement if a loading role needs it. */
   List<String> accessQueries() {
     return SectionRow.select(rows, "access", row -> row.text("query"));
   }
@@ -178,8 +225,10 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
                 row.text("kind"),
                 row.table(),
                 row.text("staged"),
-                row.text("owner"),
-                row.isTrue("has_rows")));
+                row.text("tree"),
+                row.number("loader"),
+                row.isTrue("has_rows"),
+                row.isTrue("has_toast")));
   }
 
   List<NamedPart> tables() {
@@ -197,44 +246,36 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
                     OnFailure.valueOf(row.text("on_failure")),
                     row.text("object"),
                     row.text("aspect"),
-                    row.text("statement")));
+                    row.text("statement"),
+                    row.text("tree"),
+                    row.number("loader")));
     return all.stream().filter(step -> step.phase() == phase).toList();
   }
 
-  List<Step> stepsOf(String object, Phase phase) {
-    return steps(phase).stream().filter(step -> step.object().equals(object)).toList();
-  }
-
-  List<DependentView> views() {
+  /** Returns the objects of the phase PREREQUISITE or DEPENDENT. */
+  List<Definition> definitions(Phase phase) {
     return SectionRow.select(
         rows,
-        "view",
+        phase.name().toLowerCase(Locale.ROOT),
         row ->
-            new DependentView(
-                row.text("object"),
-                row.text("probe"),
-                row.text("schema"),
-                row.text("grants"),
-                row.text("statement"),
-                row.text("refresh")));
-  }
-
-  List<Prerequisite> prerequisites() {
-    return SectionRow.select(
-        rows,
-        "prerequisite",
-        row ->
-            new Prerequisite(
+            new Definition(
                 row.text("object"),
                 row.text("probe"),
                 row.text("schema"),
                 row.isTrue("needs_superuser"),
-                row.text("statement")));
+                row.text("grants"),
+                row.text("statement"),
+                row.text("filled_view"),
+                row.list("trees")));
   }
 
-  List<Dependent> dependents() {
+  List<InventoryItem> inventory() {
     return SectionRow.select(
-        rows, "dependent", row -> new Dependent(row.text("object"), row.text("probe")));
+        rows,
+        "inventory",
+        row ->
+            new InventoryItem(
+                row.text("object"), row.text("probe"), row.text("parent"), row.text("advice")));
   }
 
   List<Link> links() {
@@ -251,6 +292,7 @@ record PostgresRecoveryPlan(List<SectionRow> rows) {
                 row.text("name"),
                 row.text("action"),
                 row.isTrue("was_valid"),
-                row.text("follow_up")));
+                row.text("follow_up"),
+                row.list("trees")));
   }
 }

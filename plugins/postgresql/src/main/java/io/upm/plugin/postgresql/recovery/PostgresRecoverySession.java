@@ -101,10 +101,6 @@ record PostgresRecoverySession(PostgresSession sql) implements AutoCloseable {
     }
   }
 
-  boolean isMissing(String probe) throws SQLException {
-    return attempt(() -> run(probe)).isPresent();
-  }
-
   /** Keeps a schema's owner from giving its name to another schema until the transaction ends. */
   void pinSchema(String name) throws SQLException {
     if (!hasRow("SELECT 1 FROM pg_namespace WHERE nspname = ?::name FOR SHARE", name)) {

@@ -7,8 +7,8 @@ import io.upm.plugin.postgresql.load.RestrictedRole;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 
 /**
  * A recovery's staging schema, whose comment is the marker of the load's progress. A comment
@@ -24,8 +24,17 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
       SET LOCAL allow_system_table_mods = on; CREATE SCHEMA %2$s; SET LOCAL allow_system_table_mods = off;
       CREATE FUNCTION %1$s.run(statement text, path text) RETURNS boolean LANGUAGE plpgsql
         AS $$BEGIN PERFORM set_config('search_path', path, true); EXECUTE statement; RETURN false; END$$;
-      GRANT EXECUTE ON FUNCTION %1$s.run TO PUBLIC
+      GRANT EXECUTE ON FUNCTION %1$s.run TO PUBLIC;
+      CREATE FUNCTION %1$s.fails(probe text) RETURNS boolean LANGUAGE plpgsql AS $$
+      BEGIN
+        EXECUTE probe;
+        RAISE SQLSTATE 'UPM00'; -- This releases the probe's locks.
+      EXCEPTION WHEN SQLSTATE 'UPM00' THEN RETURN false; WHEN insufficient_resources THEN RAISE; WHEN OTHERS THEN RETURN true;
+      END$$
       """;
+
+  /** Dropping a table locks each of its parts until the commit. */
+  private static final int DROPS_PER_TRANSACTION = 20;
 
   private static final String REVOKE_DEFAULT_PRIVILEGES =
       """
@@ -55,8 +64,19 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
     return "pg_" + schema;
   }
 
-  RestrictedRole loader() {
-    return new RestrictedRole(session.sql(), schema);
+  /** Returns the name of the role that creates one object besides the tables. */
+  String creator() {
+    return new RestrictedRole(session.sql(), schema).name();
+  }
+
+  /** Returns a role that builds tables. Its name is that of {@link #creator} with the number. */
+  RestrictedRole loader(int number) {
+    return new RestrictedRole(session.sql(), schema + "_" + number);
+  }
+
+  /** Returns a regular expression for the schemas of all the recovery's roles. */
+  String rolePattern() {
+    return schema + "(_[0-9]+)?";
   }
 
   /** Ends what an earlier attempt still runs, and creates the schema unless that attempt has. */
@@ -77,9 +97,10 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
   void endOtherSessions() throws SQLException {
     session.run("SET application_name = " + schema);
     String others =
-        " FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND (usename = ?::name OR usename = session_user AND application_name = ?)";
-    session.sql().run("SELECT pg_terminate_backend(pid, 60000)" + others, loader().name(), schema);
-    if (session.hasRow("SELECT pid" + others, loader().name(), schema)) {
+        " FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND (usename ~ ? OR usename = session_user AND application_name = ?)";
+    String loaders = "^%s(_[0-9]+)?$".formatted(creator());
+    session.sql().run("SELECT pg_terminate_backend(pid, 60000)" + others, loaders, schema);
+    if (session.hasRow("SELECT pid" + others, loaders, schema)) {
       throw PluginException.retryable(
           "A session of the recovery's previous attempt has not ended yet.", null);
     }
@@ -108,9 +129,13 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
   }
 
   void addToMarker(List<SectionRow> rows) throws SQLException {
-    session.run(
-        "COMMENT ON SCHEMA %s IS %s"
-            .formatted(schema, Quoted.literal(marker() + SectionRow.encode(rows))));
+    if (!rows.isEmpty()) {
+      writeMarker(marker() + SectionRow.encode(rows));
+    }
+  }
+
+  private void writeMarker(String text) throws SQLException {
+    session.run("COMMENT ON SCHEMA %s IS %s".formatted(schema, Quoted.literal(text)));
   }
 
   /**
@@ -118,15 +143,15 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
    * them.
    */
   void confirmMarker() throws SQLException {
-    addToMarker(List.of());
+    writeMarker(marker());
   }
 
-  List<String> notes() throws SQLException {
-    return readMarker("note", row -> row.text("text"));
+  List<RecoveryNote> notes() throws SQLException {
+    return readMarker("note", RecoveryNote::fromRow);
   }
 
-  void addNotes(List<String> notes) throws SQLException {
-    addToMarker(notes.stream().map(note -> new SectionRow("note", Map.of("text", note))).toList());
+  void addNotes(List<RecoveryNote> notes) throws SQLException {
+    addToMarker(notes.stream().map(RecoveryNote::toRow).toList());
   }
 
   private String marker() throws SQLException {
@@ -145,19 +170,45 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
             Quoted.identifier(role)));
   }
 
-  /** Drops the loading role, and with it all tables that are not visible yet. */
-  void dropLoader() throws SQLException {
-    if (session.hasRow("SELECT 1 FROM pg_roles WHERE rolname = ?::name", loader().name())) {
-      session.run("DROP OWNED BY %s CASCADE".formatted(loader().quotedName()));
-      loader().revokeAccess();
-      RestrictedRole.dropAll(session.sql(), schema);
+  /** Returns the objects whose probes fail. */
+  <T> List<T> findMissing(List<T> objects, Function<T, String> probe) throws SQLException {
+    return session
+        .sql()
+        .rows(
+            "SELECT n FROM unnest(?::text[]) WITH ORDINALITY p(probe, n) WHERE %s.fails(probe) ORDER BY n"
+                .formatted(schema),
+            objects.stream().map(probe).toArray(String[]::new))
+        .stream()
+        .map(row -> objects.get(Integer.parseInt(row.getOrDefault("n", "")) - 1))
+        .toList();
+  }
+
+  /** Drops all tables that are not visible yet, and the loading roles. */
+  void dropUnfinished() throws SQLException {
+    List<String> tables =
+        session.column(
+            "SELECT oid::regclass FROM pg_class WHERE relnamespace = to_regnamespace(?) AND relkind IN ('r', 'p') ORDER BY relkind = 'p', oid DESC",
+            tableSchema());
+    for (List<String> some :
+        tables.stream().gather(Gatherers.windowFixed(DROPS_PER_TRANSACTION)).toList()) {
+      session.run("DROP TABLE IF EXISTS %s CASCADE".formatted(String.join(", ", some)));
     }
+    for (String number :
+        session.column(
+            "SELECT substring(rolname FROM '[0-9]+$') FROM pg_roles WHERE rolname ~ ?",
+            "^%s_[0-9]+$".formatted(creator()))) {
+      RestrictedRole loader = loader(Integer.parseInt(number));
+      session.run(
+          "DROP OWNED BY %s CASCADE; DROP SCHEMA IF EXISTS %s CASCADE"
+              .formatted(loader.quotedName(), loader.schema()));
+    }
+    RestrictedRole.dropAll(session.sql(), rolePattern());
   }
 
   void drop() throws SQLException {
     if (exists()) {
       silenceEventTriggers();
-      dropLoader();
+      dropUnfinished();
       session.run("DROP SCHEMA IF EXISTS %s, %s CASCADE".formatted(schema, tableSchema()));
     }
   }

@@ -23,6 +23,20 @@ record SectionRow(String section, Map<String, String> columns) {
     return text(column).equals("t");
   }
 
+  int number(String column) {
+    return Integer.parseInt(text(column));
+  }
+
+  List<String> list(String column) {
+    return List.of(text(column).split(",", -1));
+  }
+
+  SectionRow with(String column, String value) {
+    var changed = new HashMap<>(columns);
+    changed.put(column, value);
+    return new SectionRow(section, changed);
+  }
+
   TableName table() {
     return new TableName(text("schema"), text("name"));
   }

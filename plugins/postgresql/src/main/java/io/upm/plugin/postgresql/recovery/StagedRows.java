@@ -16,19 +16,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Moves the rows of all tables as one psql script, from the temporary server into the staging
- * schema.
+ * schema. The script logs in again for each loading role, and then runs its variable {@code
+ * settings}.
  */
 record StagedRows(
     RecoveryStaging staging, PostgresRecoveryPlan plan, String database, ActionContext context) {
   private static final String OBJECT = "rows.sql";
 
   void storeIn(NewBackup dump) throws SQLException {
+    if (tablesWithRows().isEmpty()) {
+      return;
+    }
     // Names are in UTF-8, but the rows keep their bytes.
     String encoding = Quoted.literal(staging.session().sql().value("SHOW server_encoding"));
     var script =
@@ -36,7 +41,14 @@ record StagedRows(
             "\\encoding UTF8\nSET synchronize_seqscans = off; "
                 + PostgresRecoverySession.FORMATS
                 + "\n");
+    int loader = 0;
     for (NamedPart table : tablesWithRows()) {
+      if (table.loader() != loader) {
+        loader = table.loader();
+        script.append(
+            "SELECT %s;\nSELECT ':settings;';\n"
+                .formatted(Quoted.literal("\\connect - " + staging.loader(loader).quotedName())));
+      }
       script.append(
           """
           SELECT %s;
@@ -63,46 +75,55 @@ record StagedRows(
    * have. So with logical replication, the tables are unlogged meanwhile: SET LOGGED writes them to
    * the WAL in a form that is not decoded.
    */
-  void load(FoundBackup dump, PostgresRecoverySession loader, Password password)
-      throws SQLException {
-    boolean mayBeDecoded = staging.session().sql().value("SHOW wal_level").equals("logical");
-    var detours = new ArrayList<UncheckedDomains>();
-    for (NamedPart table : tablesWithRows()) {
-      if (mayBeDecoded) {
-        loader.run("ALTER TABLE %s SET UNLOGGED".formatted(stagedName(table)));
-      }
-      UncheckedDomains.divertRows(table.staged(), staging, loader).ifPresent(detours::add);
+  void load(FoundBackup dump, TableLoaders loaders) throws SQLException {
+    List<NamedPart> tables = tablesWithRows();
+    if (tables.isEmpty()) {
+      return;
     }
-    copy(dump, password);
+    boolean mayBeDecoded = staging.session().sql().value("SHOW wal_level").equals("logical");
+    boolean hasUncheckedDomains = UncheckedDomains.exist(staging.session());
+    var detours = new ArrayList<UncheckedDomains>();
+    for (NamedPart table : tables) {
+      if (mayBeDecoded) {
+        loaders
+            .session(table.loader())
+            .run("ALTER TABLE %s SET UNLOGGED".formatted(stagedName(table)));
+      }
+      if (hasUncheckedDomains) {
+        UncheckedDomains.divertRows(table, staging, loaders).ifPresent(detours::add);
+      }
+    }
+    copy(dump, staging.loader(tables.getFirst().loader()).name(), loaders.passwords());
     for (UncheckedDomains detour : detours) {
       detour.convertRows();
     }
     if (mayBeDecoded) {
-      for (NamedPart table : tablesWithRows()) {
-        loader.run("ALTER TABLE %s SET LOGGED".formatted(stagedName(table)));
+      for (NamedPart table : tables) {
+        loaders
+            .session(table.loader())
+            .run("ALTER TABLE %s SET LOGGED".formatted(stagedName(table)));
       }
     }
   }
 
-  private void copy(FoundBackup dump, Password password) throws SQLException {
-    String role = staging.loader().name();
+  private void copy(FoundBackup dump, String role, Map<String, Password> passwords)
+      throws SQLException {
     // Arguments are limited to ASCII in some locales.
     String path =
         HexFormat.of()
             .formatHex(staging.session().usersSearchPath().getBytes(StandardCharsets.UTF_8));
     String settings =
         PostgresRecoverySession.FORMATS
-            + " SELECT FROM set_config('search_path', convert_from('\\x%s', 'UTF8'), false)"
+            + " SET synchronous_commit = off; SELECT FROM set_config('search_path', convert_from('\\x%s', 'UTF8'), false)"
                 .formatted(path);
     Path passfile =
-        Passfile.write(
-            context.instance().layout().run().resolve("recovery-pgpass"), Map.of(role, password));
+        Passfile.write(context.instance().layout().run().resolve("recovery-pgpass"), passwords);
     try {
       dump.get(
           OBJECT,
           Feed.of(
               PostgresClient.of(context.instance(), role, passfile)
-                  .psql(database, "--command=" + settings, "--file=-")),
+                  .psql(database, "--set=settings=" + settings, "--file=-")),
           bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
     } finally {
       FileWork.run("The password file can't be deleted", () -> Files.delete(passfile));
@@ -110,7 +131,10 @@ record StagedRows(
   }
 
   private List<NamedPart> tablesWithRows() {
-    return plan.tables().stream().filter(NamedPart::hasRows).toList();
+    return plan.tables().stream()
+        .filter(NamedPart::hasRows)
+        .sorted(Comparator.comparingInt(NamedPart::loader))
+        .toList();
   }
 
   private String stagedName(NamedPart table) {

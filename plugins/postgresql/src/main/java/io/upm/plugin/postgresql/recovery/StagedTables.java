@@ -1,135 +1,140 @@
 package io.upm.plugin.postgresql.recovery;
 
 import io.upm.plugin.kit.backup.FoundBackup;
-import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.client.Quoted;
-import io.upm.plugin.postgresql.client.SystemRoles;
-import io.upm.plugin.postgresql.client.Unlogged;
-import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.NamedPart;
+import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.Phase;
-import io.upm.spi.Password;
-import io.upm.spi.PluginException;
+import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.Step;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
-/**
- * Builds the tables in the staging schema, which clients can't use. A {@link RestrictedRole} owns
- * them meanwhile, and runs every statement that can evaluate an expression.
- */
+/** Builds the tables in the staging schema, which clients can't use. */
 final class StagedTables {
+  /** Each step holds its locks until its transaction ends. */
+  private static final int STEPS_PER_TRANSACTION = 50;
+
   private final RecoveryStaging staging;
   private final PostgresRecoverySession session;
   private final PostgresRecoveryPlan plan;
+  private final TablePlacement placement;
+  private final MissingObjects prerequisites;
   private final StepOutcomes outcomes = new StepOutcomes();
-  private final Password password = Password.of(UUID.randomUUID().toString());
-  private final String verifier = SystemRoles.verifier(password);
-  private List<String> prerequisiteNotes = List.of();
+  private List<RecoveryNote> missingPrerequisites = List.of();
 
-  StagedTables(RecoveryStaging staging, PostgresRecoveryPlan plan) {
+  /**
+   * @param plan as placed
+   */
+  StagedTables(RecoveryStaging staging, PostgresRecoveryPlan plan, TablePlacement placement) {
     this.staging = staging;
     this.session = staging.session();
     this.plan = plan;
+    this.placement = placement;
+    this.prerequisites = new MissingObjects(staging, plan, Phase.PREREQUISITE);
   }
 
   void build(String database, FoundBackup dump, ActionContext context) throws SQLException {
-    createLoader(database);
-    var prerequisites = new MissingPrerequisites(staging, plan);
-    prerequisiteNotes = prerequisites.create();
-    try (PostgresRecoverySession loader =
-        PostgresRecoverySession.open(
-            PostgresLogin.local(context.instance(), staging.loader().name(), password)
-                .withDatabase(database))) {
-      // The commit that makes the tables visible waits for all of this.
-      loader.run("SET synchronous_commit = off");
-      run(Phase.BEFORE_ROWS, loader);
-      if (!prerequisiteNotes.isEmpty()) {
-        // A function may need the table's row type.
-        prerequisiteNotes = prerequisites.create();
-      }
-      lendOwnersPrivileges();
-      new StagedRows(staging, plan, database, context).load(dump, loader, password);
+    try (var loaders = new TableLoaders(staging, plan.loaders(), database, context)) {
+      loaders.create();
+      createPrerequisites();
+      createTables(loaders);
+      outcomes.run(steps(Phase.BEFORE_ROWS), loaders::attempt);
+      new StagedRows(staging, plan, database, context).load(dump, loaders);
       context.progress(new Progress(dump.bytes(), dump.bytes(), "building indexes"));
-      run(Phase.AFTER_ROWS, loader);
-      if (run(Phase.RESTRICTIVE_POLICIES, loader)) {
-        run(Phase.PERMISSIVE_POLICIES, loader);
-      } else {
-        plan.steps(Phase.PERMISSIVE_POLICIES)
-            .forEach(step ->
-                outcomes.omit(step, "it would allow too much without the restrictive policies"));
-      }
+      outcomes.run(steps(Phase.SEQUENCE), loaders::attempt);
+      retryPrerequisites();
+      outcomes.run(steps(Phase.AFTER_ROWS), loaders::attempt);
+      createPolicies(loaders);
+      loaders.requireUnchangedPasswords();
     }
-    // Any role may change its own password, and no event trigger sees that.
-    if (!session
-        .column(
-            "SELECT rolpassword FROM pg_authid WHERE rolname = ?::name", staging.loader().name())
-        .contains(verifier)) {
-      throw PluginException.user(
-          "The load was stopped, because a function of the table has changed the password of the role that loads it.");
+    // This spares the transaction that makes them visible many locks.
+    for (List<Step> some :
+        plan.steps(Phase.HANDOVER).stream()
+            .filter(step -> !placement.isCopy(step.tree()))
+            .gather(Gatherers.windowFixed(STEPS_PER_TRANSACTION))
+            .toList()) {
+      session.commit(() -> handOver(some));
     }
   }
 
   /**
-   * Gives the tables their owners, privileges and comments, in the transaction that makes them
-   * visible.
+   * Gives the copies their owners, privileges and comments. It must run in the transaction that
+   * limits those, because a privilege shows a table's statistics even in the staging schema.
    */
-  void handOver() throws SQLException {
+  void handOverCopies() throws SQLException {
+    handOver(
+        plan.steps(Phase.HANDOVER).stream().filter(step -> placement.isCopy(step.tree())).toList());
+  }
+
+  /** Names the parts of the tables that could not be restored so far. */
+  List<RecoveryNote> notes() {
+    return outcomes.notes();
+  }
+
+  List<RecoveryNote> missingPrerequisites() {
+    return missingPrerequisites;
+  }
+
+  private void handOver(List<Step> steps) throws SQLException {
     // Grantors must be able to name the tables.
     session.run("GRANT USAGE ON SCHEMA %s TO PUBLIC".formatted(staging.tableSchema()));
-    outcomes.run(plan.steps(Phase.HANDOVER), session::attemptNested);
+    outcomes.run(steps, step -> session.attemptNested(step.statement()));
     session.run("REVOKE USAGE ON SCHEMA %s FROM PUBLIC".formatted(staging.tableSchema()));
   }
 
-  /** Names what could not be restored so far. */
-  List<String> notes() {
-    return Stream.concat(prerequisiteNotes.stream(), outcomes.notes().stream()).toList();
-  }
-
-  private void createLoader(String database) throws SQLException {
-    String role = staging.loader().quotedName();
-    session.run(Unlogged.NO_SAMPLING);
-    session.commit(() -> {
-      staging.loader().create();
-      session.run(
-          Unlogged.statements(
-              "ALTER ROLE %s NOBYPASSRLS PASSWORD %s".formatted(role, Quoted.literal(verifier))));
-      session.run(
-          "GRANT CONNECT ON DATABASE %2$s TO %1$s; GRANT ALL ON SCHEMA %3$s TO %1$s"
-              .formatted(role, Quoted.identifier(database), staging.tableSchema()));
-      if (staging.hasEventTriggers()) {
-        session.run("ALTER ROLE %s SET session_replication_role = replica".formatted(role));
-      }
-    });
-  }
-
-  /**
-   * The tables' functions may need what their owner may do. With several owners, one's code would
-   * get another's privileges.
-   */
-  private void lendOwnersPrivileges() throws SQLException {
-    List<String> owners = plan.tables().stream().map(NamedPart::owner).distinct().toList();
-    String owner = owners.getFirst();
-    if (owners.size() == 1
-        && !owner.startsWith("pg_")
-        && !session.hasRow(
-            "SELECT 1 FROM pg_roles WHERE rolsuper AND pg_has_role(?::name, oid, 'MEMBER')",
-            owner)) {
-      session.run(
-          "GRANT %s TO %s".formatted(Quoted.identifier(owner), staging.loader().quotedName()));
+  /** If a grant fails, the step that needs it reports the consequence. */
+  private void createPrerequisites() throws SQLException {
+    missingPrerequisites = prerequisites.create();
+    for (String query : plan.accessQueries()) {
+      session.attempt(() -> session.run(session.sql().value(query)));
     }
   }
 
-  private boolean run(Phase phase, PostgresRecoverySession loader) throws SQLException {
-    return outcomes.run(
-        plan.steps(phase),
-        statement ->
-            loader.attempt(() -> {
-              // A function may have changed how the session reads the next statement.
-              loader.run("SET role = none; " + PostgresRecoverySession.FORMATS);
-              loader.run(statement);
-            }));
+  /** A function or a type may need a table's row type or sequence. */
+  private void retryPrerequisites() throws SQLException {
+    if (!missingPrerequisites.isEmpty()) {
+      createPrerequisites();
+    }
+  }
+
+  /** A column may need another table's row type, so it repeats while that helps. */
+  private void createTables(TableLoaders loaders) throws SQLException {
+    List<Step> pending = steps(Phase.TABLE);
+    while (!pending.isEmpty()) {
+      var failures = new LinkedHashMap<Step, SQLException>();
+      for (Step step : pending) {
+        loaders.attempt(step).ifPresent(failure -> failures.put(step, failure));
+      }
+      if (failures.size() == pending.size()) {
+        failures.forEach((step, failure) -> outcomes.omit(step, PostgresFailure.message(failure)));
+        return;
+      }
+      retryPrerequisites();
+      pending = List.copyOf(failures.keySet());
+    }
+  }
+
+  private void createPolicies(TableLoaders loaders) throws SQLException {
+    Set<String> unrestrictedTrees =
+        outcomes.run(steps(Phase.RESTRICTIVE_POLICIES), loaders::attempt).stream()
+            .map(Step::tree)
+            .collect(Collectors.toSet());
+    for (Step step : steps(Phase.PERMISSIVE_POLICIES)) {
+      if (unrestrictedTrees.contains(step.tree())) {
+        outcomes.omit(step, "it would allow too much without the restrictive policies");
+      } else {
+        outcomes.run(List.of(step), loaders::attempt);
+      }
+    }
+  }
+
+  /** Each role connects once for a phase. */
+  private List<Step> steps(Phase phase) {
+    return plan.steps(phase).stream().sorted(Comparator.comparingInt(Step::loader)).toList();
   }
 }

@@ -13,26 +13,29 @@ import java.util.Set;
 /** Runs a plan's steps, and collects notes about those that the server rejects. */
 final class StepOutcomes {
   private final Set<String> missingObjects = new HashSet<>();
-  private final List<String> notes = new ArrayList<>();
+  private final List<RecoveryNote> notes = new ArrayList<>();
 
-  interface StatementRunner {
-    Optional<SQLException> attempt(String statement) throws SQLException;
+  interface StepRunner {
+    Optional<SQLException> attempt(Step step) throws SQLException;
   }
 
   /**
-   * Returns whether all steps have succeeded. It skips the further steps of an object that could
-   * not be created.
+   * Returns the steps that have failed. It skips the further steps of an object that could not be
+   * created.
    */
-  boolean run(List<Step> steps, StatementRunner runner) throws SQLException {
-    int before = notes.size();
+  List<Step> run(List<Step> steps, StepRunner runner) throws SQLException {
+    var failed = new ArrayList<Step>();
     for (Step step : steps) {
       if (!missingObjects.contains(step.object())) {
         runner
-            .attempt(step.statement())
-            .ifPresent(failure -> omit(step, PostgresFailure.message(failure)));
+            .attempt(step)
+            .ifPresent(failure -> {
+              failed.add(step);
+              omit(step, PostgresFailure.message(failure));
+            });
       }
     }
-    return notes.size() == before;
+    return failed;
   }
 
   void omit(Step step, String reason) {
@@ -41,7 +44,7 @@ final class StepOutcomes {
           throw PluginException.user(
               "The %s can't be restored: %s.".formatted(step.description(), reason));
       case NOTE -> {
-        notes.add(notRestored(step.description(), reason));
+        notes.add(RecoveryNote.notRestored(step.description(), reason));
         if (step.aspect().isEmpty()) {
           missingObjects.add(step.object());
         }
@@ -50,11 +53,7 @@ final class StepOutcomes {
     }
   }
 
-  List<String> notes() {
+  List<RecoveryNote> notes() {
     return List.copyOf(notes);
-  }
-
-  static String notRestored(String object, String reason) {
-    return "The %s was not restored: %s.".formatted(object, reason);
   }
 }

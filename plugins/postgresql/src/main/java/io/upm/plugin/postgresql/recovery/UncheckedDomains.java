@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.recovery;
 
+import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.NamedPart;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -9,11 +10,10 @@ import java.util.Optional;
  * columns are loaded as text. One transaction then suspends the checks, converts the rows, and
  * resumes the checks, so no other session ever sees a domain without them.
  *
- * @param table its name in the staging schema
  * @param checks their OIDs, separated by commas
  * @param insertion the part of the INSERT statement between its two tables
  */
-record UncheckedDomains(RecoveryStaging staging, String table, String checks, String insertion) {
+record UncheckedDomains(RecoveryStaging staging, NamedPart table, String checks, String insertion) {
   /** A domain may be inside an array, a composite type, a range or another domain. */
   private static final String FIND =
       """
@@ -37,18 +37,25 @@ record UncheckedDomains(RecoveryStaging staging, String table, String checks, St
   private static final String SET_TYPE =
       "UPDATE pg_constraint SET contype = '%s' WHERE oid IN (%s)";
 
+  static boolean exist(PostgresRecoverySession session) throws SQLException {
+    return session.hasRow(
+        "SELECT 1 FROM pg_constraint WHERE contypid <> 0 AND NOT convalidated LIMIT 1");
+  }
+
   /** Puts a table with text columns in the place of one that has such domains. */
   static Optional<UncheckedDomains> divertRows(
-      String table, RecoveryStaging staging, PostgresRecoverySession loader) throws SQLException {
+      NamedPart table, RecoveryStaging staging, TableLoaders loaders) throws SQLException {
     Map<String, String> found =
-        staging.session().sql().rows(FIND, staging.tableSchema() + "." + table).getFirst();
+        staging.session().sql().rows(FIND, staging.tableSchema() + "." + table.staged()).getFirst();
     String checks = found.getOrDefault("checks", "");
     if (checks.isEmpty()) {
       return Optional.empty();
     }
-    loader.run(
-        "ALTER TABLE %1$s.%2$s RENAME TO %2$s_typed; CREATE UNLOGGED TABLE %1$s.%2$s AS SELECT %3$s FROM %1$s.%2$s_typed WITH NO DATA; ALTER TABLE %1$s.%2$s ENABLE ROW LEVEL SECURITY"
-            .formatted(staging.tableSchema(), table, found.get("columns")));
+    loaders
+        .session(table.loader())
+        .run(
+            "ALTER TABLE %1$s.%2$s RENAME TO %2$s_typed; CREATE UNLOGGED TABLE %1$s.%2$s AS SELECT %3$s FROM %1$s.%2$s_typed WITH NO DATA; ALTER TABLE %1$s.%2$s ENABLE ROW LEVEL SECURITY"
+                .formatted(staging.tableSchema(), table.staged(), found.get("columns")));
     return Optional.of(
         new UncheckedDomains(staging, table, checks, found.getOrDefault("insertion", "")));
   }
@@ -58,14 +65,14 @@ record UncheckedDomains(RecoveryStaging staging, String table, String checks, St
     session.commit(() -> {
       session.run(SET_TYPE.formatted("t", checks));
       staging.runAs(
-          staging.loader().name(),
+          staging.loader(table.loader()).name(),
           session.usersSearchPath(),
           "INSERT INTO %1$s.%2$s_typed %3$s FROM %1$s.%2$s"
-              .formatted(staging.tableSchema(), table, insertion));
+              .formatted(staging.tableSchema(), table.staged(), insertion));
       session.run(SET_TYPE.formatted("c", checks));
       session.run(
           "DROP TABLE %1$s.%2$s; ALTER TABLE %1$s.%2$s_typed RENAME TO %2$s"
-              .formatted(staging.tableSchema(), table));
+              .formatted(staging.tableSchema(), table.staged()));
     });
   }
 }

@@ -1,4 +1,4 @@
-/** Exports one table or database from a temporary server, and loads it into a running primary. */
+/** Exports tables, schemas or a database from a temporary server, and loads them into a primary. */
 @NullMarked
 package io.upm.plugin.postgresql.recovery;
 

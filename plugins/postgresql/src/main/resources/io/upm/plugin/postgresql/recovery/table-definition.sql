@@ -1,32 +1,25 @@
 -- Prints the steps that build the tables in the staging schema, in their order.
 -- Each table starts without a parent, so that any partition or child can be recovered alone.
+
+-- From here on, the server prints all definitions with the staging names. The caller rolls this back.
+DO $$
+DECLARE one record;
+BEGIN
+  SET LOCAL allow_system_table_mods = on;
+  EXECUTE format('CREATE SCHEMA %I', current_setting('upm.staging'));
+  FOR one IN TABLE plan_name LOOP
+    EXECUTE format('ALTER %s %I.%I RENAME TO %I', one.kind, one.schema, one.name, one.staged);
+  END LOOP;
+  FOR one IN SELECT * FROM plan_name WHERE kind IN ('TABLE', 'STATISTICS') LOOP
+    EXECUTE format('ALTER %s %I.%I SET SCHEMA %I', one.kind, one.schema, one.staged, current_setting('upm.staging'));
+  END LOOP;
+END $$;
+
 CREATE TEMP TABLE step (position serial, phase text, on_failure text, class oid, id oid, statement text, aspect text);
 CREATE TEMP VIEW next_step AS SELECT phase, on_failure, class, id, statement, aspect FROM step;
 CREATE TEMP VIEW tables AS SELECT c.tableoid AS class, id, id::regclass AS name, depth, c.* FROM member JOIN pg_class c ON oid = id;
 CREATE TEMP VIEW indexes AS SELECT c.tableoid AS class, c.oid AS id, name, c.reloptions, c.relname, c.relkind, i.*
   FROM tables JOIN pg_index i ON indrelid = id JOIN pg_class c ON c.oid = indexrelid WHERE indisvalid;
-
--- From version 18, NOT NULL is a constraint with a name.
-CREATE FUNCTION pg_temp.columns(relation oid) RETURNS text LANGUAGE sql AS $$
-  SELECT string_agg(concat_ws(' ', quote_ident(attname), format_type(atttypid, atttypmod), 'COLLATE ' || nullif(attcollation, typcollation)::regcollation,
-    'GENERATED ALWAYS AS (' || pg_get_expr(adbin, adrelid) || CASE attgenerated WHEN 's' THEN ') STORED' WHEN 'v' THEN ') VIRTUAL' END,
-    CASE WHEN attnotnull AND current_setting('server_version_num')::int < 180000 THEN 'NOT NULL' END), ', ' ORDER BY attnum)
-  FROM pg_attribute JOIN pg_type t ON t.oid = atttypid LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum) WHERE attrelid = relation AND attnum > 0 $$;
-
-CREATE FUNCTION pg_temp.sequence_options(sequence oid) RETURNS text LANGUAGE sql AS $$
-  SELECT format('INCREMENT %s MINVALUE %s MAXVALUE %s START %s CACHE %s %s CYCLE', seqincrement, seqmin, seqmax, seqstart, seqcache, CASE WHEN NOT seqcycle THEN 'NO' END)
-  FROM pg_sequence WHERE seqrelid = sequence $$;
-
-CREATE FUNCTION pg_temp.create_sequence(sequence regclass) RETURNS text LANGUAGE sql AS $$
-  SELECT format('CREATE %s SEQUENCE %s AS %s %s', CASE relpersistence WHEN 'u' THEN 'UNLOGGED' END, sequence, seqtypid::regtype, pg_temp.sequence_options(oid))
-  FROM pg_sequence JOIN pg_class ON oid = seqrelid WHERE oid = sequence $$;
-
-CREATE FUNCTION pg_temp.set_value(sequence regclass) RETURNS text LANGUAGE plpgsql AS $$
-DECLARE state record;
-BEGIN
-  EXECUTE format('SELECT last_value, is_called FROM %s', sequence) INTO state;
-  RETURN format('SELECT pg_catalog.setval(%L, %L, %L)', sequence, state.last_value, state.is_called);
-END $$;
 
 CREATE FUNCTION pg_temp.firing(mode "char") RETURNS text LANGUAGE sql AS $$
   SELECT CASE mode WHEN 'D' THEN 'DISABLE' WHEN 'R' THEN 'ENABLE REPLICA' WHEN 'A' THEN 'ENABLE ALWAYS' END $$;
@@ -34,7 +27,7 @@ CREATE FUNCTION pg_temp.firing(mode "char") RETURNS text LANGUAGE sql AS $$
 CREATE FUNCTION pg_temp.grantee(role oid) RETURNS text LANGUAGE sql AS $$ SELECT CASE role WHEN 0 THEN 'PUBLIC' ELSE role::regrole::text END $$;
 
 -- Tables and columns.
-INSERT INTO next_step SELECT 'BEFORE_ROWS', 'FAIL', class, id, concat_ws(' ', 'CREATE', CASE relpersistence WHEN 'u' THEN 'UNLOGGED' END,
+INSERT INTO next_step SELECT 'TABLE', 'FAIL', class, id, concat_ws(' ', 'CREATE', CASE relpersistence WHEN 'u' THEN 'UNLOGGED' END,
   format('TABLE %s (%s)', name, pg_temp.columns(id)), 'PARTITION BY ' || pg_get_partkeydef(id), (SELECT format('USING %I', amname) FROM pg_am WHERE oid = relam),
   'WITH (' || nullif(concat_ws(', ', pg_temp.options(reloptions), (SELECT pg_temp.options(reloptions, 'toast.') FROM pg_class WHERE oid = t.reltoastrelid)), '') || ')')
 FROM tables t ORDER BY depth, id;
@@ -54,7 +47,7 @@ INSERT INTO next_step SELECT CASE WHEN contype = 'n' AND convalidated THEN 'BEFO
 FROM tables JOIN pg_constraint k ON conrelid = id WHERE contype IN ('c', 'n') OR contype IN ('p', 'u', 'x') AND conindid IN (SELECT id FROM indexes) ORDER BY k.oid;
 
 -- Sequences and defaults.
-INSERT INTO next_step SELECT 'AFTER_ROWS', 'FAIL', classid, objid, concat(CASE deptype
+INSERT INTO next_step SELECT 'SEQUENCE', 'FAIL', classid, objid, concat(CASE deptype
   WHEN 'a' THEN format('%s OWNED BY %s.%I', pg_temp.create_sequence(objid), name, attname)
   ELSE format('ALTER TABLE %s ALTER %I ADD GENERATED %s AS IDENTITY (SEQUENCE NAME %s %s)',
     name, attname, CASE attidentity WHEN 'a' THEN 'ALWAYS' ELSE 'BY DEFAULT' END, objid::regclass, pg_temp.sequence_options(objid)) END, '; ', pg_temp.set_value(objid))

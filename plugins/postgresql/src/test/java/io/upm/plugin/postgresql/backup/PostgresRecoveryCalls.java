@@ -9,6 +9,7 @@ import io.upm.records.recovery.ExportedDump;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.RecoveryActions;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ final class PostgresRecoveryCalls {
   private final PostgresUnit primary;
   private final String database;
   private final @Nullable String table;
+  private List<String> tables = List.of();
+  private List<String> schemas = List.of();
   private ExportedDump dump = new ExportedDump("", "", 0);
 
   PostgresRecoveryCalls(
@@ -30,6 +33,16 @@ final class PostgresRecoveryCalls {
     this.primary = primary;
     this.database = database;
     this.table = table;
+  }
+
+  PostgresRecoveryCalls withTables(List<String> names) {
+    tables = names;
+    return this;
+  }
+
+  PostgresRecoveryCalls withSchemas(List<String> names) {
+    schemas = names;
+    return this;
   }
 
   String stagingName() {
@@ -86,8 +99,8 @@ final class PostgresRecoveryCalls {
             id,
             database,
             table,
-            null,
-            null,
+            tables,
+            schemas,
             null,
             dump.location(),
             dump.digest(),

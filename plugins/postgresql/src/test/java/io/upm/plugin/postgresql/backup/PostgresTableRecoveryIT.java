@@ -3,7 +3,6 @@ package io.upm.plugin.postgresql.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
@@ -11,37 +10,16 @@ import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.TableName;
 import io.upm.spi.PluginException;
-import io.upm.spi.instance.ProcessRunner;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Recovers tables and databases. An export changes nothing, so one server is the temporary one
- * before each accident, and the primary after it.
- */
+/** Recovers one table or database at a time. */
 @Tag("side-by-side")
-@ParameterizedClass
-@MethodSource("images")
-@SuppressWarnings("NullAway.Init")
-class PostgresTableRecoveryIT {
+class PostgresTableRecoveryIT extends PostgresRecoveryFixture {
   /** A load of this table waits while another session has the advisory lock 1. */
   private static final String GATED =
       """
@@ -49,39 +27,6 @@ class PostgresTableRecoveryIT {
       CREATE TABLE items (id int PRIMARY KEY); CREATE INDEX ON items (gate(id)); INSERT INTO items VALUES (1), (2);
       CREATE TABLE orders (item int REFERENCES items)
       """;
-
-  @TempDir private static Path directory;
-  private static ObjectStoreFixture bench;
-  private static PostgresUnit unit;
-  @Parameter String image;
-  private String database;
-
-  static List<String> images() {
-    return Stream.of(PostgresUnit.IMAGES.oldestUnlessLong(), PostgresUnit.IMAGES.newestUnlessLong())
-        .flatMap(List::stream)
-        .distinct()
-        .toList();
-  }
-
-  @BeforeParameterizedClassInvocation
-  static void start(String image) throws IOException {
-    bench = new ObjectStoreFixture(image, Files.createTempDirectory(directory, "store"));
-    unit = bench.unit();
-    unit.parameters().put("wal_level", "logical");
-    unit.become(unit.instance().version(), PostgresRecoveryCalls.TEMPORARY, List.of()).start();
-    unit.sql("CREATE ROLE shopkeeper; CREATE ROLE clerk; CREATE ROLE trainee");
-  }
-
-  @AfterParameterizedClassInvocation
-  static void stop() {
-    bench.close();
-  }
-
-  @BeforeEach
-  void createDatabase() {
-    database = "Shop " + UUID.randomUUID();
-    unit.sql("CREATE DATABASE \"%s\" OWNER shopkeeper".formatted(database));
-  }
 
   @Test
   void awkwardTablesAndTheirDatabaseReturnWithoutOwnersCodeAsSuperuser() throws Exception {
@@ -186,7 +131,7 @@ class PostgresTableRecoveryIT {
     asOwner(GATED);
     asSuperuser("CREATE MATERIALIZED VIEW kept AS TABLE items; CREATE INDEX ON kept (gate(id))");
     assertThat(recover("items", "DROP TABLE items CASCADE").notes())
-        .contains("The materialized view public.kept depended on the table, and was not restored.");
+        .contains("The materialized view public.kept is missing, and was not restored.");
   }
 
   @Test
@@ -303,7 +248,7 @@ class PostgresTableRecoveryIT {
             "view public.titles", "rental_film_fkey", "can change them or other tables: stamp.");
 
     String key =
-        notes.stream().filter(note -> note.contains("ALTER TABLE")).findFirst().orElseThrow();
+        notes.stream().filter(note -> note.contains("film_fkey")).findFirst().orElseThrow();
     asSuperuser(
         "INSERT INTO film SELECT id FROM film_recovered; "
             + key.substring(key.indexOf("ALTER TABLE")));
@@ -523,62 +468,5 @@ class PostgresTableRecoveryIT {
     PostgresRecoveryCalls recovery = export(table);
     asSuperuser(accident);
     return recovery.loadAndDiscard();
-  }
-
-  private PostgresRecoveryCalls export(@Nullable String table) {
-    return new PostgresRecoveryCalls(bench, unit, database, table).exportFrom(unit);
-  }
-
-  /** pg_dump has no part in a table's recovery, so it is an independent judge. */
-  private String dump(String... options) {
-    ProcessRunner.Result result =
-        unit.box()
-            .run(
-                PostgresClient.superuser(unit.context())
-                    .spec("pg_dump", database, List.of(options)),
-                new byte[0],
-                PostgresUnit.PATIENCE);
-    assertThat(result.succeeded()).as(result.output()).isTrue();
-    return result.output().replaceAll("(?m)^\\\\(un)?restrict .*", "");
-  }
-
-  private void assertDump(String expected, List<String> notes) {
-    assertThat(new ByteArrayInputStream(dump().getBytes(StandardCharsets.UTF_8)))
-        .as("%s", notes)
-        .hasContent(expected);
-  }
-
-  private static RecoveredData.Table table(String name, long rows) {
-    return new RecoveredData.Table(new TableName("public", name), rows);
-  }
-
-  private void createRentals() throws IOException {
-    String script =
-        "SET ROLE shopkeeper; SET search_path = public;\n"
-            + Files.readString(Path.of("src/test/resources/recovery/rentals.sql"));
-    ProcessRunner.Result result =
-        unit.box()
-            .run(
-                PostgresClient.superuser(unit.context()).withTriggers().psql(database),
-                script.getBytes(StandardCharsets.UTF_8),
-                PostgresUnit.PATIENCE);
-    assertThat(result.succeeded()).as(result.output()).isTrue();
-  }
-
-  private void asOwner(String statements) throws SQLException {
-    asSuperuser("SET ROLE shopkeeper; " + statements);
-  }
-
-  private void asSuperuser(String statements) throws SQLException {
-    try (PostgresSession session = unit.session(database)) {
-      session.rowsOfEach(
-          "SET awkward.is_test = on; SET search_path = public, \"Odd schema\"", statements);
-    }
-  }
-
-  private String value(String query) throws SQLException {
-    try (PostgresSession session = unit.session(database)) {
-      return session.value(query);
-    }
   }
 }
