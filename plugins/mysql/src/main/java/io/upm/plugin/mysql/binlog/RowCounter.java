@@ -17,10 +17,27 @@ public final class RowCounter {
   /** A table gets a new id whenever the server reloads its definition. */
   private static final int MAX_CACHED_TABLES = 500;
 
+  /**
+   * The server starts another event at 8 KiB, so all but the last of a statement have this size.
+   */
+  private static final int LARGE_EVENT_BYTES = 4 << 10;
+
+  private final LargeUpdates largeUpdates;
   private final Map<Long, MappedTable> tables = new HashMap<>();
   private final List<ChangedTable> changed = new ArrayList<>();
   private final Map<LoggedTable, ChangedTable> byName = new HashMap<>();
   private @Nullable CompressedTransactions compressed;
+
+  /** How to treat the large events of updates, whose rows cost the most to count. */
+  public enum LargeUpdates {
+    COUNTED,
+    /** They count as the maximum number of rows that fit into them. */
+    SKIPPED
+  }
+
+  public RowCounter(LargeUpdates largeUpdates) {
+    this.largeUpdates = largeUpdates;
+  }
 
   /** A table's exact name. */
   public record LoggedTable(String database, String name) {}
@@ -31,6 +48,7 @@ public final class RowCounter {
     private long inserted;
     private long updated;
     private long deleted;
+    private boolean hasSkippedUpdates;
 
     private ChangedTable(LoggedTable table) {
       this.table = table;
@@ -48,6 +66,11 @@ public final class RowCounter {
       return updated;
     }
 
+    /** Whether {@link #updated} is only an upper bound. */
+    public boolean hasSkippedUpdates() {
+      return hasSkippedUpdates;
+    }
+
     public long deleted() {
       return deleted;
     }
@@ -61,6 +84,7 @@ public final class RowCounter {
       rows.inserted = 0;
       rows.updated = 0;
       rows.deleted = 0;
+      rows.hasSkippedUpdates = false;
     }
     changed.clear();
     if (tables.size() > MAX_CACHED_TABLES) {
@@ -127,8 +151,16 @@ public final class RowCounter {
     if (table == null) {
       throw new IOException("it has rows of an unknown table");
     }
-    int count = table.layout.countRows(type, in, end);
     ChangedTable rows = table.rows;
+    long count;
+    if (largeUpdates == LargeUpdates.SKIPPED
+        && type == LogEvent.UPDATE_ROWS
+        && end - in.position() >= LARGE_EVENT_BYTES) {
+      count = table.layout.maxUpdatedRows(in, end);
+      rows.hasSkippedUpdates = true;
+    } else {
+      count = table.layout.countRows(type, in, end);
+    }
     if (count > 0 && rows.inserted + rows.updated + rows.deleted == 0) {
       changed.add(rows);
     }

@@ -49,6 +49,9 @@ final class RowLayout {
   /** The bytes of each column's value, or the negated bytes of the length that precedes it. */
   private final int[] sizes;
 
+  /** The minimum bytes of each column's value, which are 0 if it can be NULL. */
+  private final int[] minSizes;
+
   private final byte[] bitmap;
   private int jsonColumns;
 
@@ -70,7 +73,11 @@ final class RowLayout {
       jsonColumns += type == JSON ? 1 : 0;
     }
     in.skipTo(metadataEnd);
-    bitmap = new byte[bitmapBytes(types.length)];
+    bitmap = in.readBytes(bitmapBytes(types.length));
+    minSizes = new int[types.length];
+    for (int column = 0; column < types.length; column++) {
+      minSizes[column] = isSet(column) ? 0 : Math.abs(sizes[column]);
+    }
   }
 
   String database() {
@@ -141,16 +148,11 @@ final class RowLayout {
    * @param end the position of the event's checksum
    */
   int countRows(int eventType, LogInput in, long end) throws IOException {
-    in.skip(FLAGS_BYTES);
-    // The length of the extra data includes itself.
-    in.skipTo(in.position() + in.readNumber(2));
-    if (in.readPacked() != sizes.length) {
-      throw new IOException("it has rows that don't match their table's columns");
-    }
+    skipRowsHeader(in);
     boolean isPartial = eventType == LogEvent.PARTIAL_UPDATE_ROWS;
     boolean isUpdate = isPartial || eventType == LogEvent.UPDATE_ROWS;
-    int[] first = readLoggedColumns(in);
-    int[] second = isUpdate ? readLoggedColumns(in) : first;
+    int[] first = readLoggedColumns(sizes, in);
+    int[] second = isUpdate ? readLoggedColumns(sizes, in) : first;
     if (first.length == 0) {
       // A minimal image of an insert has no column if all have their defaults.
       return 1;
@@ -170,14 +172,39 @@ final class RowLayout {
     return rows;
   }
 
+  /** Like {@link #countRows} for an update, but it reads no row, and returns an upper bound. */
+  long maxUpdatedRows(LogInput in, long end) throws IOException {
+    skipRowsHeader(in);
+    int minBytes = readMinImageBytes(in) + readMinImageBytes(in);
+    return (end - in.position()) / Math.max(minBytes, 1);
+  }
+
+  private int readMinImageBytes(LogInput in) throws IOException {
+    int[] columns = readLoggedColumns(minSizes, in);
+    int bytes = bitmapBytes(columns.length);
+    for (int size : columns) {
+      bytes += size;
+    }
+    return bytes;
+  }
+
+  private void skipRowsHeader(LogInput in) throws IOException {
+    in.skip(FLAGS_BYTES);
+    // The length of the extra data includes itself.
+    in.skipTo(in.position() + in.readNumber(2));
+    if (in.readPacked() != sizes.length) {
+      throw new IOException("it has rows that don't match their table's columns");
+    }
+  }
+
   /** Returns the sizes of the columns that an image has, as binlog_row_image has selected them. */
-  private int[] readLoggedColumns(LogInput in) throws IOException {
+  private int[] readLoggedColumns(int[] all, LogInput in) throws IOException {
     in.readFully(bitmap, 0, bitmap.length);
     int[] logged = new int[sizes.length];
     int count = 0;
     for (int column = 0; column < sizes.length; column++) {
       if (isSet(column)) {
-        logged[count++] = sizes[column];
+        logged[count++] = all[column];
       }
     }
     return count == logged.length ? logged : Arrays.copyOf(logged, count);

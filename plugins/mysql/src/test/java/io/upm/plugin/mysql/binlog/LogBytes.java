@@ -78,10 +78,10 @@ public final class LogBytes {
     return rowsOfIntegers(LogEvent.DELETE_ROWS, table, count);
   }
 
-  /** The table is in the database d, and has one INT column. */
+  /** The table is in the database d, and has one INT column that allows NULL. */
   private static byte[] rowsOfIntegers(int type, char table, int count) {
     byte[] id = {(byte) table, 0, 0, 0, 0, 0, 0, 0};
-    byte[] map = {1, 'd', 0, 1, (byte) table, 0, 1, 3, 0, 0};
+    byte[] map = {1, 'd', 0, 1, (byte) table, 0, 1, 3, 0, 1};
     boolean isUpdate = type == LogEvent.UPDATE_ROWS;
     byte[] header = isUpdate ? new byte[] {2, 0, 1, 1, 1} : new byte[] {2, 0, 1, 1};
     return join(

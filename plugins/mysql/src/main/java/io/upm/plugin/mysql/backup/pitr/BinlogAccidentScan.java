@@ -11,7 +11,6 @@ import io.upm.plugin.mysql.binlog.RestorePointStatement;
 import io.upm.plugin.mysql.binlog.RowCounter;
 import io.upm.plugin.mysql.binlog.RowCounter.LoggedTable;
 import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
@@ -56,7 +55,7 @@ public final class BinlogAccidentScan {
    */
   public Optional<String> read(Path file, long bytes, Consumer<Accident> found) throws IOException {
     try (FileChannel channel = FileChannel.open(file)) {
-      var scan = new FileScan(channel, found);
+      var scan = new FileScan(file, channel, found);
       scan.readUpTo(bytes);
       return scan.damage.map(
           cause -> "In binary log %s, transaction %s.".formatted(file.getFileName(), cause));
@@ -67,10 +66,11 @@ public final class BinlogAccidentScan {
     }
   }
 
-  private final class FileScan implements MassChanges.Entries {
+  private final class FileScan {
+    private final Path file;
     private final FileChannel channel;
     private final Consumer<Accident> found;
-    private final RowCounter rows = new RowCounter();
+    private final RowCounter rows = new RowCounter(RowCounter.LargeUpdates.SKIPPED);
     private LogInput in;
     private int checksumBytes;
     private Optional<String> damage = Optional.empty();
@@ -78,7 +78,8 @@ public final class BinlogAccidentScan {
     /** The body of the current transaction's GTID event. */
     private byte[] gtid = {};
 
-    FileScan(FileChannel channel, Consumer<Accident> found) throws IOException {
+    FileScan(Path file, FileChannel channel, Consumer<Accident> found) throws IOException {
+      this.file = file;
       this.channel = channel;
       this.found = found;
       this.in = new LogInput(Channels.newInputStream(channel), 0);
@@ -123,20 +124,21 @@ public final class BinlogAccidentScan {
     }
 
     private void readTransaction(long end) throws IOException {
+      var transaction = new ScannedTransaction(file, gtid, in.position(), end, checksumBytes);
       rows.startTransaction();
       try {
-        readEvents(end);
+        readEvents(transaction, end);
       } catch (IOException | RuntimeException e) {
         skipDamaged(Objects.requireNonNullElse(e.getMessage(), e.toString()), end);
       }
       for (RowCounter.ChangedTable changed : rows.changedTables()) {
         if (!DestructiveStatement.isSystemDatabase(changed.table().database())) {
-          changes.add(changed, this, found);
+          changes.add(changed, transaction, found);
         }
       }
     }
 
-    private void readEvents(long end) throws IOException {
+    private void readEvents(ScannedTransaction transaction, long end) throws IOException {
       while (in.position() < end) {
         LogEvent event = in.readEvent();
         if (event.type() == LogEvent.GTID) {
@@ -146,7 +148,7 @@ public final class BinlogAccidentScan {
         if (event.type() != LogEvent.QUERY) {
           rows.read(event, in, checksumBytes);
         } else if ((gtid[0] & MAY_HAVE_STATEMENTS) != 0) {
-          report(LoggedStatement.parseText(readBody(event, checksumBytes)));
+          report(LoggedStatement.parseText(readBody(event, checksumBytes)), transaction);
         }
         in.skipTo(event.end());
       }
@@ -170,51 +172,12 @@ public final class BinlogAccidentScan {
       return in.readBytes(Math.clamp(event.size() - (long) omittedBytes, 0, MAX_BODY_BYTES));
     }
 
-    private void report(LoggedStatement statement) {
+    private void report(LoggedStatement statement, ScannedTransaction transaction) {
       for (DestructiveStatement one : DestructiveStatement.parse(statement)) {
-        found.accept(
-            entry(
-                one.kind(),
-                new LoggedTable(one.database(), one.table()),
-                one.detail(),
-                /* count= */ 0));
+        var table = new LoggedTable(one.database(), one.table());
+        found.accept(transaction.entry(one.kind(), table, one.detail(), /* rows= */ 0));
       }
-      RestorePointStatement.parseName(statement)
-          .ifPresent(name -> {
-            CommittedTransaction commit = commit();
-            found.accept(
-                Accident.restorePoint(
-                    commit.time(),
-                    name,
-                    commit.gtid(),
-                    BinlogRecoveryTarget.BEFORE + commit.gtid()));
-          });
-    }
-
-    @Override
-    public Accident of(Accident.Kind kind, LoggedTable table, long count) {
-      return entry(kind, table, /* detail= */ "", count);
-    }
-
-    private Accident entry(Accident.Kind kind, LoggedTable table, String detail, long count) {
-      CommittedTransaction commit = commit();
-      return new Accident(
-          commit.time(),
-          kind,
-          table.database(),
-          new TableName(/* schema= */ "", table.name()),
-          commit.gtid(),
-          BinlogRecoveryTarget.BEFORE + commit.gtid(),
-          detail,
-          count);
-    }
-
-    private CommittedTransaction commit() {
-      try {
-        return LogScan.transaction(gtid);
-      } catch (IOException e) {
-        throw new IllegalStateException("The transaction's size was read from behind its time.", e);
-      }
+      RestorePointStatement.parseName(statement).map(transaction::restorePoint).ifPresent(found);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
@@ -17,6 +18,8 @@ import java.util.function.ToLongFunction;
  * <p>The statistics have a table's size of today. Its size before a transaction is that, minus what
  * the logs have added since. So a transaction is judged at the end of its file, and files are read
  * with the newest first. Each doubt makes the table smaller, and so lists the transaction.
+ *
+ * <p>The rows of a large update are counted only if its bytes could be half of the table.
  */
 final class MassChanges {
   /** InnoDB's estimates come from a sample. */
@@ -37,18 +40,39 @@ final class MassChanges {
   }
 
   /**
+   * @param isExact false if the rows are an upper bound
    * @param growthBefore the table's growth from the start of the file to this change
    */
-  private record Candidate(Accident accident, Size size, long growthBefore) {
+  private record Candidate(
+      ScannedTransaction transaction,
+      Accident.Kind kind,
+      LoggedTable table,
+      long rows,
+      boolean isExact,
+      Size size,
+      long growthBefore) {
     double shareOfTable() {
-      long growthSince = size.growthInLaterFiles + size.growthInFile - growthBefore;
-      return accident.rows() / Math.max(TRUSTED_SHARE * size.estimate - growthSince, 1);
+      return rows / tableRows();
     }
-  }
 
-  /** Creates an entry for the current transaction. */
-  interface Entries {
-    Accident of(Accident.Kind kind, LoggedTable table, long rows);
+    private double tableRows() {
+      long growthSince = size.growthInLaterFiles + size.growthInFile - growthBefore;
+      return Math.max(TRUSTED_SHARE * size.estimate - growthSince, 1);
+    }
+
+    private boolean isMass(long changed) {
+      return changed >= Accident.MIN_CHANGED_ROWS && changed >= tableRows() / 2;
+    }
+
+    /** An update whose rows can't be counted is listed without their number. */
+    void reportIfMass(Consumer<Accident> found) {
+      if (isMass(rows)) {
+        OptionalLong exact = isExact ? OptionalLong.of(rows) : transaction.countUpdatedRows(table);
+        if (isMass(exact.orElse(rows))) {
+          found.accept(transaction.entry(kind, table, /* detail= */ "", exact.orElse(0)));
+        }
+      }
+    }
   }
 
   /**
@@ -59,7 +83,7 @@ final class MassChanges {
   }
 
   /** Adds what the file's next transaction has done to a table. */
-  void add(ChangedTable rows, Entries entries, Consumer<Accident> found) {
+  void add(ChangedTable rows, ScannedTransaction transaction, Consumer<Accident> found) {
     if (rows.inserted() == rows.deleted()
         && Math.max(rows.updated(), rows.deleted()) < Accident.MIN_CHANGED_ROWS) {
       return;
@@ -67,8 +91,8 @@ final class MassChanges {
     Size size = sizeOf(rows.table());
     // The statistics may still count the rows that it has deleted, so those aren't added back.
     size.growthInFile -= rows.deleted();
-    addCandidate(Accident.Kind.UPDATE, rows.table(), rows.updated(), size, entries);
-    addCandidate(Accident.Kind.DELETE, rows.table(), rows.deleted(), size, entries);
+    addCandidate(Accident.Kind.UPDATE, rows, size, transaction);
+    addCandidate(Accident.Kind.DELETE, rows, size, transaction);
     size.growthInFile += rows.inserted();
     if (candidates.size() > MAX_CANDIDATES) {
       // The largest shares are those that the rest of the file can most easily change.
@@ -89,12 +113,22 @@ final class MassChanges {
   }
 
   private void addCandidate(
-      Accident.Kind kind, LoggedTable table, long rows, Size size, Entries entries) {
+      Accident.Kind kind, ChangedTable changed, Size size, ScannedTransaction transaction) {
+    boolean isDelete = kind == Accident.Kind.DELETE;
+    long rows = isDelete ? changed.deleted() : changed.updated();
     if (rows >= Accident.MIN_CHANGED_ROWS) {
       if (size.estimate < 0) {
-        size.estimate = statistics.applyAsLong(table);
+        size.estimate = statistics.applyAsLong(changed.table());
       }
-      candidates.add(new Candidate(entries.of(kind, table, rows), size, size.growthInFile));
+      candidates.add(
+          new Candidate(
+              transaction,
+              kind,
+              changed.table(),
+              rows,
+              isDelete || !changed.hasSkippedUpdates(),
+              size,
+              size.growthInFile));
     }
   }
 
@@ -108,7 +142,7 @@ final class MassChanges {
   }
 
   private static void judge(List<Candidate> due, Consumer<Accident> found) {
-    due.stream().filter(one -> one.shareOfTable() >= 0.5).map(Candidate::accident).forEach(found);
+    due.forEach(one -> one.reportIfMass(found));
     due.clear();
   }
 }

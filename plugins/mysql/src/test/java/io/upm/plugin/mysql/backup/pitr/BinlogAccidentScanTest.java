@@ -64,6 +64,26 @@ class BinlogAccidentScanTest {
   }
 
   @Test
+  void largeUpdatesAreJudgedByTheirExactRows() throws IOException {
+    rowsToday = 3000;
+    read(
+        commit(updates('t', 1000)),
+        commit(updates('t', 1500), updates('u', 2000), updates('t', 1)));
+
+    assertThat(found).containsExactly("2 UPDATE t 1501", "2 UPDATE u 2000");
+  }
+
+  @Test
+  void aLargeUpdateWithDamagedRowsIsListedWithoutACount() throws IOException {
+    byte[] damaged = commit(updates('t', 1000));
+    // The first value becomes NULL, so the last row ends after the event.
+    damaged[damaged.length - 10_000] = 1;
+    read(damaged);
+
+    assertThat(found).containsExactly("1 UPDATE t 0");
+  }
+
+  @Test
   void laterInsertsHideNoAccident() throws IOException {
     rowsToday = 3000;
     read(commit(inserts('t', 1000)));
