@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.spi.action.RecoveryActions;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.api.Backup;
 import io.upm.api.BackupSpec;
@@ -85,6 +86,7 @@ public final class RecoveryPlanner {
   private final Supplier<StoredSet> bucket;
   private final Instant now;
   private final StoredSet inCluster;
+  private final boolean canInspect;
 
   /**
    * @param bucket reads the set's backups from its store; it is called only if no Backup object
@@ -112,6 +114,10 @@ public final class RecoveryPlanner {
     this.name = set.getMetadata().getName();
     this.bucket = bucket;
     this.now = now;
+    this.canInspect =
+        engine.stream()
+            .allMatch(spec ->
+                spec.actions().stream().anyMatch(one -> one.name().equals(RecoveryActions.REPLAY)));
     if (engine.filter(one -> !AccidentSearch.isSupportedBy(one)).isPresent()) {
       throw refusal(
           "The plugin for %s can't recover a table or a database. To restore all data into a new set, run: upm restore %2$s-then --from %2$s -n %3$s"
@@ -261,6 +267,11 @@ public final class RecoveryPlanner {
   }
 
   private Planned plan(RecoverySpec spec, RestoreChoice choice, String moment) {
+    if (spec.holdsLoad() && !canInspect) {
+      throw refusal(
+          "The set's version of the plugin for %s can't wait for an inspection. Upgrade the plugin, or omit --inspect."
+              .formatted(set.getSpec().type()));
+    }
     var recovery = new Recovery();
     recovery.setMetadata(
         new ObjectMetaBuilder()
@@ -281,8 +292,8 @@ public final class RecoveryPlanner {
         plan,
         List.of(
             "UPM recovers %s as it was %s.".formatted(spec.subject(), moment),
-            "It restores backup %s into a temporary set, which needs the memory and disk space of one unit."
-                .formatted(choice.base().id()),
+            "It restores backup %s into a temporary set, which needs the memory and %sdisk space of one unit."
+                .formatted(choice.base().id(), spec.holdsLoad() ? "twice the " : ""),
             (spec.holdsLoad()
                     ? "It then waits, so that you can query that set and move it forward. On your command, it copies the data into %s."
                     : "It copies the data from there into %s, whose clients keep working.")
@@ -299,7 +310,7 @@ public final class RecoveryPlanner {
               .formatted(
                   otherName, spec.subject(), spec.unitSet(), other.getMetadata().getNamespace()));
     }
-    plan.warnIf(!other.ended(), "It starts when Recovery %s has ended.".formatted(otherName));
+    plan.warnIf(!other.ended() && !other.getSpec().holdsLoad() && !spec.holdsLoad(), "It starts when Recovery %s has ended.".formatted(otherName));
     plan.warnIf(
         isSame && other.getStatus().recovered() != null,
         "Recovery %s has recovered the same data before.".formatted(otherName));
