@@ -34,10 +34,6 @@ public interface RecoveryEngine extends ServerNames {
     public boolean isDatabase() {
       return schemas.isEmpty() && tables.isEmpty();
     }
-
-    public Optional<TableName> table() {
-      return tables.stream().findFirst();
-    }
   }
 
   /**
@@ -86,7 +82,5 @@ public interface RecoveryEngine extends ServerNames {
    *
    * @param name matches {@link io.upm.spi.action.RecoveryActions#RESTORE_POINT_NAME}
    */
-  default void createRestorePoint(String name, ActionContext context) throws SQLException {
-    throw io.upm.spi.PluginException.user("This engine has no restore points.");
-  }
+  void createRestorePoint(String name, ActionContext context) throws SQLException;
 }
