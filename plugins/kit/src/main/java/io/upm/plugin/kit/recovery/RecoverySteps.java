@@ -101,7 +101,7 @@ public final class RecoverySteps {
 
   private ActionResult check(RecoveryParameters parameters, ActionContext context) {
     try {
-      if (!engine.hasSchemas() && parameters.schemas() != null) {
+      if (!engine.hasSchemas() && parameters.schemas() != null && !parameters.schemas().isEmpty()) {
         throw PluginException.user(
             "In %s, a schema is a database. Name it with --database, and omit --schema."
                 .formatted(descriptor.displayName()));
