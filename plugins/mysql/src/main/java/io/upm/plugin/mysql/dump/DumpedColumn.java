@@ -67,8 +67,9 @@ record DumpedColumn(String name, String type, String charset) {
           default ->
               charset.startsWith("utf8") ? quoted : "CONCAT('X', QUOTE(HEX(%s)))".formatted(column);
         };
-    // IS NULL would be true for a zero date in some columns.
-    return "CAST(IF(%s <=> NULL, 'NULL', %s) AS BINARY)".formatted(column, value);
+    // IS NULL would be true for a zero date in some columns, and a vector can't be compared.
+    String isNull = (type.equals("vector") ? "LENGTH(%s)".formatted(column) : column) + " <=> NULL";
+    return "CAST(IF(%s, 'NULL', %s) AS BINARY)".formatted(isNull, value);
   }
 
   /** Returns an expression for roughly the length of {@link #literal}. */

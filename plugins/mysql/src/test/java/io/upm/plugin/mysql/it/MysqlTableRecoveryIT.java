@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -357,6 +358,20 @@ class MysqlTableRecoveryIT {
     assertThat(unit.value("SELECT GROUP_CONCAT(id) FROM rentals.texts")).isEqualTo("1,2");
     assertThat(unit.rows("TABLE rentals.`Ã¼`")).isEqualTo(view);
     assertThat(unit.rows("SHOW CREATE TABLE rentals.address")).isEqualTo(original);
+  }
+
+  @Test
+  void vectorsReturn() {
+    assumeTrue(unit.instance().version().at(0) >= 9, "VECTOR needs MySQL 9");
+    rentals.run(
+        "CREATE TABLE rentals.embedding (id INT PRIMARY KEY, v VECTOR(2))",
+        "INSERT INTO rentals.embedding VALUES (1, STRING_TO_VECTOR('[0.1, -2]')), (2, NULL)");
+    String all = "SELECT id, HEX(v) FROM rentals.embedding ORDER BY id";
+    var original = unit.rows(all);
+
+    dropAndRecover("rentals", "embedding");
+
+    assertThat(unit.rows(all)).isEqualTo(original);
   }
 
   @Test
