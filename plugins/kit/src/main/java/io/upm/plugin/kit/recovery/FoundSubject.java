@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.recovery;
 
+import java.util.HashMap;
 import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
 record FoundSubject(Subject subject, List<String> notes) {
   private static final String DATABASE = "recovery.database";
   private static final String SCHEMAS = "recovery.schemas";
-  private static final String TABLES = "recovery.tables";
+  private static final String FIRST_SCHEMA = "recovery.schema";
+  private static final String FIRST_TABLE = "recovery.table";
+  private static final String OTHER_TABLES = "recovery.otherTables";
   private static final String NOTE = "recovery.note";
   private static final int MAX_LISTED_NAMES = 20;
 
@@ -136,22 +139,28 @@ record FoundSubject(Subject subject, List<String> notes) {
             id,
             position.getOrDefault(DATABASE, ""),
             RecoveryCodec.decodeNames(position, SCHEMAS).stream().map(TableName::schema).toList(),
-            RecoveryCodec.decodeNames(position, TABLES)),
+            Stream.concat(
+ Stream.ofNullable(position.get(FIRST_TABLE)).map(name -> new TableName(position.getOrDefault(FIRST_SCHEMA, ""), name)),
+ RecoveryCodec.decodeNames(position, OTHER_TABLES).stream()).toList()),
         Stream.of(position.getOrDefault(NOTE, "")).filter(note -> !note.isEmpty()).toList());
   }
 
   /** Returns what the dump's manifest keeps for the load. */
   Map<String, String> asPosition() {
-    return Map.of(
+    var position = new HashMap<>(Map.of(
         DATABASE,
         subject.database(),
         SCHEMAS,
         RecoveryCodec.encodeNames(
             subject.schemas().stream().map(name -> new TableName(name, /* name= */ "")).toList()),
-        TABLES,
-        RecoveryCodec.encodeNames(subject.tables()),
+        OTHER_TABLES,
+        RecoveryCodec.encodeNames(subject.tables().stream().skip(1).toList()),
         NOTE,
-        String.join(" ", notes));
+        String.join(" ", notes)));
+    subject.tables().stream()
+        .findFirst()
+        .ifPresent(first -> position.putAll(Map.of(FIRST_SCHEMA, first.schema(), FIRST_TABLE, first.name())));
+    return position;
   }
 
   RecoveredData withNotes(RecoveredData data) {
