@@ -120,7 +120,7 @@ public final class RecoverCommand extends BaseCommand {
       paramLabel = "TRANSACTION",
       description =
           "Recovers everything that the accident with this listed transaction has hit. With the name of a"
-              + " restore point: everything that was hit since.")
+              + " restore point: everything that is listed since.")
   private @Nullable String accident;
 
   @Option(
@@ -153,7 +153,7 @@ public final class RecoverCommand extends BaseCommand {
       names = "--restore-point",
       paramLabel = "NAME",
       description =
-          "Recovers the state at this restore point. Without --database: of everything that was hit since.")
+          "Recovers the state at this restore point. Without --database: of each table and schema that is listed since.")
   private @Nullable String restorePoint;
 
   @Option(

@@ -38,6 +38,8 @@ public record Accident(
     DROP_SCHEMA,
     DROP_COLUMN,
     DROP_PARTITION,
+    /** A change of a column's type, which may have rounded or cut its values. */
+    ALTER_COLUMN,
     /** Of at least half of a table's rows. */
     UPDATE,
     /** Of at least half of a table's rows. */

@@ -78,17 +78,17 @@ record MeantAccident(List<AccidentGroup> accidents) {
 
   private List<List<Accident>> hitting(Predicate<Accident> isHit, boolean withRoutine) {
     return accidents.stream()
-        .filter(group -> withRoutine || !group.isRoutine() || !changesOnlyRows(group.statements()))
+        .filter(group -> withRoutine || !group.isRoutine() || !isOftenIntended(group.statements()))
         .map(group -> group.statements().stream().filter(isHit).toList())
         .filter(statements -> !statements.isEmpty())
         .toList();
   }
 
-  /** Earlier updates and deletions don't compete with a drop, because they are usually intended. */
+  /** Earlier updates, deletions and changes of types don't compete with a drop. */
   private static Optional<Accident> only(List<List<Accident>> hits) {
     var candidates = new ArrayList<>(hits);
-    if (!hits.isEmpty() && !changesOnlyRows(hits.getFirst())) {
-      candidates.removeIf(MeantAccident::changesOnlyRows);
+    if (!hits.isEmpty() && !isOftenIntended(hits.getFirst())) {
+      candidates.removeIf(MeantAccident::isOftenIntended);
     }
     if (candidates.size() > 1) {
       throw refusal(candidates);
@@ -96,8 +96,9 @@ record MeantAccident(List<AccidentGroup> accidents) {
     return candidates.stream().findFirst().map(List::getFirst);
   }
 
-  private static boolean changesOnlyRows(List<Accident> statements) {
-    return statements.stream().allMatch(one -> one.kind().changesRows());
+  private static boolean isOftenIntended(List<Accident> statements) {
+    return statements.stream()
+        .allMatch(one -> one.kind().changesRows() || one.kind() == Kind.ALTER_COLUMN);
   }
 
   private static Predicate<Accident> is(Kind kind) {

@@ -1,6 +1,5 @@
 package io.upm.view.planner;
 
-import io.upm.spi.action.RecoveryActions;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.api.Backup;
 import io.upm.api.BackupSpec;
@@ -15,6 +14,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.records.recovery.Accident;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.view.ViewException;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.RecoveryChoice;
@@ -183,6 +183,12 @@ public final class RecoveryPlanner {
             (accident.kind() == Accident.Kind.RESTORE_POINT ? "at " : "just before ")
                 + AccidentSearch.describe(accident));
     checkWindow(planned.plan(), backups, choice, accident.time());
+    planned
+        .plan()
+        .warnIf(
+            chosen.skipsMissing(),
+            "Only the tables with a listed statement are recovered. The list lacks changes of fewer than %d rows, or of less than half of a table. To get those too, recover the whole database as a copy."
+                .formatted(Accident.MIN_CHANGED_ROWS));
     chosen.warnings().forEach(planned.plan()::warn);
     return planned;
   }
@@ -310,7 +316,9 @@ public final class RecoveryPlanner {
               .formatted(
                   otherName, spec.subject(), spec.unitSet(), other.getMetadata().getNamespace()));
     }
-    plan.warnIf(!other.ended() && !other.getSpec().holdsLoad() && !spec.holdsLoad(), "It starts when Recovery %s has ended.".formatted(otherName));
+    plan.warnIf(
+        !other.ended() && !other.getSpec().holdsLoad() && !spec.holdsLoad(),
+        "It starts when Recovery %s has ended.".formatted(otherName));
     plan.warnIf(
         isSame && other.getStatus().recovered() != null,
         "Recovery %s has recovered the same data before.".formatted(otherName));

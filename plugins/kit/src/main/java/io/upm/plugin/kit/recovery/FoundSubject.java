@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.recovery;
 
-import java.util.HashMap;
 import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
 import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
@@ -9,6 +8,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,26 +140,33 @@ record FoundSubject(Subject subject, List<String> notes) {
             position.getOrDefault(DATABASE, ""),
             RecoveryCodec.decodeNames(position, SCHEMAS).stream().map(TableName::schema).toList(),
             Stream.concat(
- Stream.ofNullable(position.get(FIRST_TABLE)).map(name -> new TableName(position.getOrDefault(FIRST_SCHEMA, ""), name)),
- RecoveryCodec.decodeNames(position, OTHER_TABLES).stream()).toList()),
+                    Stream.ofNullable(position.get(FIRST_TABLE))
+                        .map(name -> new TableName(position.getOrDefault(FIRST_SCHEMA, ""), name)),
+                    RecoveryCodec.decodeNames(position, OTHER_TABLES).stream())
+                .toList()),
         Stream.of(position.getOrDefault(NOTE, "")).filter(note -> !note.isEmpty()).toList());
   }
 
   /** Returns what the dump's manifest keeps for the load. */
   Map<String, String> asPosition() {
-    var position = new HashMap<>(Map.of(
-        DATABASE,
-        subject.database(),
-        SCHEMAS,
-        RecoveryCodec.encodeNames(
-            subject.schemas().stream().map(name -> new TableName(name, /* name= */ "")).toList()),
-        OTHER_TABLES,
-        RecoveryCodec.encodeNames(subject.tables().stream().skip(1).toList()),
-        NOTE,
-        String.join(" ", notes)));
+    var position =
+        new HashMap<>(
+            Map.of(
+                DATABASE,
+                subject.database(),
+                SCHEMAS,
+                RecoveryCodec.encodeNames(
+                    subject.schemas().stream()
+                        .map(name -> new TableName(name, /* name= */ ""))
+                        .toList()),
+                OTHER_TABLES,
+                RecoveryCodec.encodeNames(subject.tables().stream().skip(1).toList()),
+                NOTE,
+                String.join(" ", notes)));
     subject.tables().stream()
         .findFirst()
-        .ifPresent(first -> position.putAll(Map.of(FIRST_SCHEMA, first.schema(), FIRST_TABLE, first.name())));
+        .ifPresent(first ->
+            position.putAll(Map.of(FIRST_SCHEMA, first.schema(), FIRST_TABLE, first.name())));
     return position;
   }
 

@@ -31,6 +31,7 @@ final class CatalogRow {
   private static final int NAME = 4;
   private static final int NAME_END = 68;
   private static final int NAMESPACE = 68;
+  private static final int COLUMN_TYPE = 68;
   private static final int FILE_NUMBER = 88;
   private static final int TABLESPACE = 92;
   private static final int PAGES = 96;
@@ -193,6 +194,13 @@ final class CatalogRow {
   /** Returns a table's pages at that time. */
   long estimatedPages() {
     return Integer.toUnsignedLong(WalRecords.intAt(columns, PAGES));
+  }
+
+  /** Returns a column's type with its modifier, which follows fields that later versions lack. */
+  long columnType(int majorVersion) {
+    int modifier = majorVersion >= 18 ? 76 : majorVersion >= 16 ? 80 : 88;
+    return (long) WalRecords.intAt(columns, COLUMN_TYPE) << Integer.SIZE
+        | Integer.toUnsignedLong(WalRecords.intAt(columns, modifier));
   }
 
   /** The server renames a column that it drops (heap.c). */

@@ -86,7 +86,7 @@ final class CommitAccidents {
     if (!droppedFiles.isEmpty() && (work.isIncomplete || !work.hasChangedCatalog)) {
       addTable(commit, Kind.DROP_TABLE, Optional.empty());
     }
-    addColumns(commit, work);
+    addColumns(commit, work, droppedFiles);
   }
 
   private void addDatabases(Commit commit, List<CatalogReplay.Change> deletions) {
@@ -139,15 +139,20 @@ final class CommitAccidents {
     unnamed.add(() -> name(commit, loss));
   }
 
-  /** A partition loses a column only together with its parent, which has the entry. */
-  private void addColumns(Commit commit, OpenCatalogChanges.Work work) {
+  /**
+   * A partition's column changes only together with that of its parent, which has the entry. A new
+   * type changes no value unless a table is rewritten, which deletes its file.
+   */
+  private void addColumns(Commit commit, OpenCatalogChanges.Work work, Set<Integer> droppedFiles) {
     var droppedTables = new HashSet<Integer>();
     work.deletions(CatalogFiles.Kind.CLASS)
         .forEach(change -> change.before().ifPresent(row -> droppedTables.add(row.oid())));
     for (CatalogReplay.Change change : work.changesOf(CatalogFiles.Kind.ATTRIBUTE)) {
       int oid = change.after().orElseThrow().oid();
       String column = change.before().map(CatalogRow::name).orElse("");
-      if (droppedTables.contains(oid)) {
+      Kind kind =
+          change.after().orElseThrow().isDroppedColumn() ? Kind.DROP_COLUMN : Kind.ALTER_COLUMN;
+      if (droppedTables.contains(oid) || (kind == Kind.ALTER_COLUMN && droppedFiles.isEmpty())) {
         continue;
       }
       unnamed.add(() -> {
@@ -163,7 +168,7 @@ final class CommitAccidents {
             : name(
                 commit,
                 new Loss(
-                    Kind.DROP_COLUMN,
+                    kind,
                     commit.database(),
                     table,
                     column,

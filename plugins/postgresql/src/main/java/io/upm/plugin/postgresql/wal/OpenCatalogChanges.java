@@ -22,7 +22,7 @@ final class OpenCatalogChanges {
 
   /** What a transaction has done. */
   static final class Work {
-    /** Its updates and deletions. Of those in pg_attribute, it has the drops of columns. */
+    /** Its updates and deletions. Of those in pg_attribute, it has drops and changes of types. */
     private final List<CatalogReplay.Change> changes = new ArrayList<>();
 
     final Set<Integer> locked = new HashSet<>();

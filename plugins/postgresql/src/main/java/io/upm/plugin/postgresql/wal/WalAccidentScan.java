@@ -142,15 +142,25 @@ public final class WalAccidentScan {
     }
     CatalogFiles.Kind catalog = files.kindOf(file).orElseThrow();
     (catalog == CatalogFiles.Kind.ATTRIBUTE
-            ? columns.apply(entry, catalog).filter(WalAccidentScan::dropsColumn)
+            ? columns.apply(entry, catalog).filter(this::dropsOrRetypesColumn)
             : catalogs.apply(entry, catalog))
         .ifPresent(change -> open.add(entry.xid(), change));
   }
 
-  private static boolean dropsColumn(CatalogReplay.Change change) {
-    return change.operation() == CatalogReplay.Operation.UPDATED
-        && change.after().filter(CatalogRow::isDroppedColumn).isPresent()
-        && change.before().filter(CatalogRow::isDroppedColumn).isEmpty();
+  private boolean dropsOrRetypesColumn(CatalogReplay.Change change) {
+    if (change.operation() != CatalogReplay.Operation.UPDATED
+        || change.before().filter(CatalogRow::isDroppedColumn).isPresent()) {
+      return false;
+    }
+    return change
+        .after()
+        .filter(after ->
+            after.isDroppedColumn()
+                || change
+                    .before()
+                    .filter(old -> old.columnType(majorVersion) != after.columnType(majorVersion))
+                    .isPresent())
+        .isPresent();
   }
 
   private void endTransaction(WalRecords.Entry entry) {

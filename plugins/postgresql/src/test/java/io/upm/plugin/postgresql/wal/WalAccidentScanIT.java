@@ -73,7 +73,7 @@ class WalAccidentScanIT {
     expect(
         "CREATE INDEX i ON s.old (t); REINDEX TABLE CONCURRENTLY s.old; CLUSTER s.old USING i; DROP INDEX s.i");
     expect(
-        "VACUUM FULL s.old; ALTER TABLE s.old ALTER n TYPE bigint; ALTER TABLE s.old SET UNLOGGED; ALTER TABLE s.old SET LOGGED");
+        "VACUUM FULL s.old; ALTER TABLE s.old ALTER t TYPE varchar; ALTER TABLE s.old SET UNLOGGED; ALTER TABLE s.old SET LOGGED");
     expect(
         "CREATE MATERIALIZED VIEW v AS SELECT 1; REFRESH MATERIALIZED VIEW v; DROP MATERIALIZED VIEW v; ALTER SEQUENCE s.old_n_seq RESTART");
     expect(
@@ -113,6 +113,10 @@ class WalAccidentScanIT {
   }
 
   private void findsColumns() throws IOException {
+    expect(
+        "CREATE TABLE money (a numeric(8, 2), b numeric(8, 2), c varchar(5)); ALTER TABLE money ALTER c TYPE varchar(9); ALTER TABLE money ALTER a TYPE int; ALTER TABLE money ALTER b TYPE numeric(8, 0)",
+        "ALTER_COLUMN postgres public.money (a)",
+        "ALTER_COLUMN postgres public.money (b)");
     expect(
         "CREATE TABLE c (a int, b text, größe int, d int, e int); ALTER TABLE c DROP b, DROP COLUMN größe",
         "DROP_COLUMN postgres public.c (b)",
