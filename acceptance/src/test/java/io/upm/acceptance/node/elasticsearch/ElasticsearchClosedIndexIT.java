@@ -26,7 +26,7 @@ class ElasticsearchClosedIndexIT {
       set.awaitSettled(1);
       set.send("POST /archive/_doc?refresh=true {'n': 1}");
       set.send("POST /archive/_close");
-      String source = backUp(cluster, store);
+      String source = set.backUp("old", store);
       set.send("DELETE /archive");
 
       restore(cluster, store, source, "archive");
@@ -53,20 +53,5 @@ class ElasticsearchClosedIndexIT {
 
   private static int count(ElasticsearchSet set, String index) {
     return set.send("GET /%s/_count".formatted(index)).path("count").asInt(-1);
-  }
-
-  /** Returns the backup's location. */
-  private static String backUp(Cluster cluster, HostStore store) {
-    cluster.apply(
-        """
-        apiVersion: upm.syntropycloud.io/v1alpha1
-        kind: Backup
-        metadata: {name: old}
-        spec: {unitSet: search, type: elasticsearch, action: snapshot, secretRef: {name: store}, parameters: {destination: 's3://backups/', endpoint: '%s'}}
-        """
-            .formatted(store.endpoint()));
-    cluster.await("the backup", () -> cluster.is("Backup", "old", "Complete"));
-    return String.valueOf(
-        Cluster.at(cluster.find("Backup", "old").orElseThrow(), "status", "location"));
   }
 }

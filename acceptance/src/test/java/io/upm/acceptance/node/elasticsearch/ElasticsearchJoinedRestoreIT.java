@@ -30,7 +30,7 @@ class ElasticsearchJoinedRestoreIT {
   void restoresRejoinsAndGuardsTheJoinedSet(@TempDir Path folder) throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-joined");
         HostStore store = HostStore.start(cluster.client.getMasterUrl().getHost(), folder)) {
-      List<String> original = backUp(cluster, store);
+      List<String> original = prepareOriginal(cluster, store);
       // Without its repository the restore can't start before the master changes.
       Path snapshots = store.file("s3://backups/" + cluster.namespace, "search.snapshots");
       Path hidden = Files.move(snapshots, snapshots.resolveSibling("hidden"));
@@ -71,7 +71,7 @@ class ElasticsearchJoinedRestoreIT {
   }
 
   /** Returns the fingerprint of the awkward data. */
-  private static List<String> backUp(Cluster cluster, HostStore store) {
+  private static List<String> prepareOriginal(Cluster cluster, HostStore store) {
     cluster.apply(store.secret("store", ""));
     var set = new ElasticsearchSet(cluster, "search").apply(VERSION, "cluster", 1);
     set.awaitSettled(1);
@@ -82,17 +82,7 @@ class ElasticsearchJoinedRestoreIT {
     set.send("PUT /wide {'settings': {'number_of_replicas': 2000}}");
     set.send("PUT /_index_template/events {'index_patterns': ['events*'], 'data_stream': {}}");
     set.send("POST /events/_doc {'@timestamp': 1}");
-    cluster.apply(
-        """
-        apiVersion: upm.syntropycloud.io/v1alpha1
-        kind: Backup
-        metadata: {name: good}
-        spec: {unitSet: search, type: elasticsearch, action: snapshot, secretRef: {name: store}, parameters: {destination: 's3://backups/', endpoint: '%s'}}
-        """
-            .formatted(store.endpoint()));
-    cluster.await("the backup", () -> cluster.is("Backup", "good", "Complete"));
-    Object location =
-        Cluster.at(cluster.find("Backup", "good").orElseThrow(), "status", "location");
+    String location = set.backUp("good", store);
     set.send("DELETE /wide");
     set.send("POST /events/_rollover");
     var calls = new Calls(cluster, ElasticsearchSet.ENGINE);

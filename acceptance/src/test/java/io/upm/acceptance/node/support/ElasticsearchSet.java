@@ -141,6 +141,20 @@ public record ElasticsearchSet(Cluster cluster, String name) {
     }
   }
 
+  /** Takes a Backup with the keys in the Secret {@code store}, and returns its location. */
+  public String backUp(String backup, HostStore store) {
+    cluster.apply(
+        """
+        apiVersion: upm.syntropycloud.io/v1alpha1
+        kind: Backup
+        metadata: {name: %s}
+        spec: {unitSet: %s, type: elasticsearch, action: snapshot, secretRef: {name: store}, parameters: {destination: 's3://backups/', endpoint: '%s'}}
+        """
+            .formatted(backup, name, store.endpoint()));
+    cluster.await("the backup", () -> cluster.is("Backup", backup, "Complete"));
+    return String.valueOf(Cluster.at(cluster.find("Backup", backup).orElseThrow(), "status", "location"));
+  }
+
   public String settings() {
     return send("GET /_cluster/settings?flat_settings=true").toString();
   }

@@ -17,7 +17,28 @@ import java.util.stream.Stream;
  * Recognizes the indices and data streams that a server creates for itself, even in a new cluster.
  */
 final class InternalIndices {
+  /** It has the key with which OpenSearch's ML plugin encrypts the credentials of connectors. */
+  static final String ML_CONFIG = ".plugins-ml-config";
+
+  private static final String SECURITY = ".opendistro_security";
+
   private InternalIndices() {}
+
+  /**
+   * Deletes the indices that the plugins of a new OpenSearch cluster have created, if the snapshot
+   * has the original's. The cluster must not have served clients.
+   *
+   * @return their names
+   */
+  static Set<String> deleteReplaced(RestApi api, String snapshotPath) {
+    var replaced =
+        new TreeSet<>(api.get(snapshotPath).items("snapshots").getFirst().texts("indices"));
+    replaced.removeIf(
+        name -> !name.startsWith(".") || name.startsWith(".ds-") || name.equals(SECURITY));
+    replaced.retainAll(new TreeSet<>(CheckIndices.listIndices(api)));
+    replaced.forEach(name -> api.deleteIfExists("/" + RestApi.encodeSegment(name)));
+    return replaced;
+  }
 
   static boolean isInternal(String name) {
     return name.replaceFirst("^\\.ds-", "")
@@ -27,9 +48,12 @@ final class InternalIndices {
   /**
    * Returns the restore request with exclusions for the internal indices that this cluster already
    * has. The restore would fail if a wildcard matched one of them.
+   *
+   * @param replaced never excluded. If a plugin has recreated one, the restore is refused and tried
+   *     again
    */
   static Map<String, String> excludeFrom(
-      Map<String, String> request, RestApi api, String snapshotPath) {
+      Map<String, String> request, RestApi api, String snapshotPath, Set<String> replaced) {
     if (!request.getOrDefault("indices", "").matches("-.*|.*\\*.*")) {
       return request;
     }
@@ -37,7 +61,8 @@ final class InternalIndices {
         api.get(
             "/_resolve/index/*?expand_wildcards=open,hidden&filter_path=indices.name,data_streams.name,data_streams.backing_indices");
     var changed = new TreeMap<>(request);
-    exclusions(request, live, api.get(snapshotPath).items("snapshots").getFirst())
+    exclusions(request, live, api.get(snapshotPath).items("snapshots").getFirst()).stream()
+        .filter(name -> !replaced.contains(name))
         .forEach(name -> changed.merge("indices", ",-" + name, String::concat));
     return changed;
   }
@@ -50,8 +75,7 @@ final class InternalIndices {
         live.items("indices").stream().map(index -> index.text("name")).collect(Collectors.toSet());
     var excluded = new TreeSet<String>();
     snapshot.texts("indices").stream()
-        .filter(name ->
-            (open.contains(name) && conflicts.test(name)) || name.equals(".opendistro_security"))
+        .filter(name -> (open.contains(name) && conflicts.test(name)) || name.equals(SECURITY))
         .forEach(excluded::add);
     for (JsonValue stream : live.items("data_streams")) {
       String name = stream.text("name");

@@ -16,6 +16,7 @@ import io.upm.plugin.kit.FileWork;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,8 @@ public record PendingRestore(NodeFiles files) {
   private static final String STARTED = "restore-started";
   private static final String REPEATING = "restore-repeating";
   private static final String SHARD_LIMIT = "cluster.max_shards_per_node";
+  private static final String ML_JOB_INTERVAL =
+      "plugins.ml_commons.sync_up_job_interval_in_seconds";
   private static final int MAX_ATTEMPTS = 3;
   private static final int LIFTED_SHARD_LIMIT = 100_000;
   private static final String RECREATE_ADVICE =
@@ -39,7 +42,13 @@ public record PendingRestore(NodeFiles files) {
   void save(StoredSnapshot snapshot, RestoreSelection selection) {
     S3Repository repository = snapshot.repository().readOnly();
     Map<String, String> request = selection.request();
-    request.put("include_global_state", String.valueOf(selection.isFullRestore()));
+    request.put(
+        "include_global_state",
+        String.valueOf(
+            selection.includesGlobalState().orElse(RestoreSelection.isFullRestore(request))));
+    if (!RestoreSelection.isFullRestore(request)) {
+      new RestoreAdvice(files).recordPartialRestore();
+    }
     if (isStandalone()) {
       request.merge(
           "ignore_index_settings", "index.routing.allocation.*", (given, own) -> given + "," + own);
@@ -84,6 +93,12 @@ public record PendingRestore(NodeFiles files) {
     var server = new LocalServer(files);
     RestApi api = server.connect();
     Optional<RestoreProgress> running = RestoreProgress.read(api);
+    boolean replacesOwnIndices = replacesOwnIndices(pending.at("request").flatten());
+    if (replacesOwnIndices) {
+      // This job creates and caches a master key. A server without the ML plugin refuses the
+      // setting.
+      api.send("PUT", "/_cluster/settings", Map.of("transient", Map.of(ML_JOB_INTERVAL, 0)));
+    }
     if (attempts() == 0 && (running.isPresent() || hasRestoredShards(api))) {
       // A previous master has started the restore.
       countAttempt();
@@ -95,6 +110,12 @@ public record PendingRestore(NodeFiles files) {
     }
     Set<String> incomplete = CheckIndices.indicesWithInactivePrimary(api);
     if (attempts() > 0 && incomplete.isEmpty() && Files.notExists(files.state(REPEATING))) {
+      if (replacesOwnIndices) {
+        api.send(
+            "PUT",
+            "/_cluster/settings",
+            Map.of("transient", Map.of(ML_JOB_INTERVAL, JsonNull.INSTANCE)));
+      }
       return finishRestore(api, repository, pending.text("request", "indices"));
     }
     return startBlocker(api)
@@ -104,6 +125,11 @@ public record PendingRestore(NodeFiles files) {
                 api,
                 repository.path() + "/" + pending.text("snapshot"),
                 pending.at("request").flatten()));
+  }
+
+  /** Elasticsearch replaces its own indices by itself, as feature states. */
+  private boolean replacesOwnIndices(Map<String, String> request) {
+    return Distribution.isOpenSearch(files.instance()) && RestoreSelection.isFullRestore(request);
   }
 
   private Optional<String> startBlocker(RestApi api) {
@@ -141,6 +167,7 @@ public record PendingRestore(NodeFiles files) {
       // allocation rules back.
       overrides.put("include_global_state", false);
       if ("true".equals(request.get("include_global_state"))
+          && RestoreSelection.isFullRestore(request)
           && !snapshot.items("feature_states").isEmpty()) {
         overrides.put(
             "feature_states",
@@ -149,10 +176,22 @@ public record PendingRestore(NodeFiles files) {
                 .toList());
       }
     }
+    if (!RestoreSelection.isFullRestore(request)
+        && "true".equals(request.get("include_global_state"))
+        && !Distribution.isOpenSearch(files.instance())) {
+      // The global state would bring the users and all other system indices along.
+      overrides.put("feature_states", List.of("none"));
+    }
     TestRestoreJobs.stopBeforeRestore(files.instance().identity().set(), api);
     // The parameters, which may raise this limit, are applied after the restore.
     api.put("/_cluster/settings", Map.of("transient", Map.of(SHARD_LIMIT, LIFTED_SHARD_LIMIT)));
-    var body = new HashMap<String, Object>(InternalIndices.excludeFrom(request, api, path));
+    Set<String> replaced =
+        replacesOwnIndices(request) ? InternalIndices.deleteReplaced(api, path) : Set.of();
+    if (attempts() == 0 && replaced.contains(InternalIndices.ML_CONFIG)) {
+      new RestoreAdvice(files).recordReplacedMasterKey();
+    }
+    var body =
+        new HashMap<String, Object>(InternalIndices.excludeFrom(request, api, path, replaced));
     body.putAll(overrides);
     RestResponse response =
         api.withTimeout(Duration.ofMinutes(5)).send("POST", path + "/_restore", body);

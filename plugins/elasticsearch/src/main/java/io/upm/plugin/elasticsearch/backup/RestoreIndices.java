@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,12 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
 
   @Override
   public ActionResult run(RestoreSelection selection, ActionContext context) {
+    if (selection.includesGlobalState().orElse(false)) {
+      throw Place.wrong(
+          "includeGlobalState",
+          "true",
+          "false, because it would replace the running cluster's templates, pipelines and settings. Use it in spec.restoreFrom of a new set, and copy them from there");
+    }
     LocalServer server = LocalServer.of(context.instance());
     StoredSnapshot snapshot = selection.findSnapshot(context);
     (snapshot.isFromClusterOf(context.instance())
@@ -54,7 +61,8 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
         .register(server, context);
     RestApi api = server.connect();
     Map<String, String> request =
-        InternalIndices.excludeFrom(selection.request(), api, snapshot.path());
+        InternalIndices.excludeFrom(
+            selection.request(), api, snapshot.path(), /* replaced= */ Set.of());
     requireNoLiveStream(
         request,
         api.get("/_resolve/index/*?expand_wildcards=all&filter_path=data_streams"),
@@ -96,9 +104,16 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
           "indices", selection.indices(), "a name or pattern of an index that the backup has");
     }
     retention.leaveWriteIndicesToTheirRollover(restored.texts("indices"));
+    var missing = MissingDependencies.find(api, restored.texts("indices"));
+    var values = new TreeMap<>(missing.resultValues());
+    values.put("indexCount", String.valueOf(count));
     return new ActionResult(
-        "The restore of %s is complete.".formatted(request.get("indices")),
-        Map.of("indexCount", String.valueOf(count)));
+        missing
+            .describe()
+            .map(text ->
+                "The documents of %s are restored. %s".formatted(request.get("indices"), text))
+            .orElse("The restore of %s is complete.".formatted(request.get("indices"))),
+        values);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,12 @@ public record RestoreSelection(
     @JsonPropertyDescription(
             "Index settings that are not restored, such as index.routing.allocation.require.*, with commas between them.")
         @FormField(advanced = true)
-        @Nullable String ignoreIndexSettings) {
+        @Nullable String ignoreIndexSettings,
+    @JsonPropertyDescription(
+            "Whether templates, ingest pipelines, lifecycle policies and persistent settings are restored. Only restoreFrom can do that. The default is true, unless indices are selected or renamed.")
+        @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+        @FormField(advanced = true)
+        @Nullable String includeGlobalState) {
   static final String REGION = "The region of the bucket. The default is us-east-1.";
 
   StoredSnapshot findSnapshot(ActionContext context) {
@@ -97,8 +103,16 @@ public record RestoreSelection(
     return selected;
   }
 
-  boolean isFullRestore() {
-    return !renames() && WantedEncoding.said(indices, "*").equals("*");
+  /** Whether the request restores all indices under their names. */
+  static boolean isFullRestore(Map<String, String> request) {
+    return !request.containsKey("rename_pattern") && "*".equals(request.get("indices"));
+  }
+
+  /** Returns the user's choice, if there is one. */
+  Optional<Boolean> includesGlobalState() {
+    return Optional.of(WantedEncoding.said(includeGlobalState, ""))
+        .filter(text -> !text.isEmpty())
+        .map(Boolean::parseBoolean);
   }
 
   private void checkRenaming() {

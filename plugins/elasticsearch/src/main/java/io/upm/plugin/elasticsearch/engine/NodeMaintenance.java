@@ -4,6 +4,7 @@ import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.account.FileRealm;
 import io.upm.plugin.elasticsearch.account.SecurityIndices;
+import io.upm.plugin.elasticsearch.backup.RestoreAdvice;
 import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
@@ -70,6 +71,7 @@ final class NodeMaintenance implements AutoCloseable {
   void prepareStart(NodeFiles files) {
     FileWork.run(
         "The last run's files can't be removed", () -> Files.deleteIfExists(files.run(SERVING)));
+    new RestoreAdvice(files).prepareStart();
     syncedStateVersion = -1;
     notReadyReason = "The node is starting";
     installFiles(files);
@@ -153,6 +155,9 @@ final class NodeMaintenance implements AutoCloseable {
       new ClusterSettings(api).update(missing);
     }
     Optional<String> setupWaitReason = setup.advance(state, settings);
+    if (setupWaitReason.isEmpty()) {
+      runAndRecordAdvice("restore", () -> new RestoreAdvice(files).check(api));
+    }
     syncedStateVersion = state.version();
     if (!serving) {
       setupWaitReason

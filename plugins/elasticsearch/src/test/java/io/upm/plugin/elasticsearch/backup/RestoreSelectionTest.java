@@ -9,7 +9,7 @@ class RestoreSelectionTest {
   void aRenamedIndexLosesItsLifecyclePolicy() {
     var selection =
         new RestoreSelection(
-            "s3://backups/b/", null, null, "logs", null, "old-$1", null, "index.priority");
+            "s3://backups/b/", null, null, "logs", null, "old-$1", null, "index.priority", null);
 
     assertThat(selection.request())
         .containsEntry("ignore_index_settings", "index.priority,index.lifecycle.name");
