@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +115,29 @@ class UnblockedWritersIT {
   }
 
   @Test
+  void aDumpFailsIfATableIsDroppedBeforeItIsDumped() {
+    endQueries();
+    List.of(
+            "CREATE DATABASE aa",
+            "CREATE TABLE aa.slow (id INT PRIMARY KEY, body LONGBLOB)",
+            "INSERT INTO aa.slow WITH RECURSIVE n AS (SELECT 1 AS i UNION ALL SELECT i + 1 FROM n WHERE i < 60) SELECT i, REPEAT('x', 1000000) FROM n",
+            "CREATE TABLE shop.late (id INT PRIMARY KEY)")
+        .forEach(unit::run);
+    FutureTask<?> dump = startDump(/* database= */ null);
+    await()
+        .atMost(MysqlUnit.PATIENCE)
+        .pollInterval(Duration.ofMillis(5))
+        .until(() ->
+            dump.isDone() || unit.rows("SHOW PROCESSLIST").toString().contains("FROM `slow`"));
+
+    unit.run("DROP TABLE shop.late");
+
+    assertThatThrownBy(dump::get)
+        .hasMessageContaining("Table 'shop.late' doesn't exist");
+    unit.run("DROP DATABASE aa");
+  }
+
+  @Test
   void aCloneAndACheckEndBeforeTheReport() throws Exception {
     FutureTask<?> work =
         start(() -> {
@@ -142,11 +166,15 @@ class UnblockedWritersIT {
   }
 
   private FutureTask<?> startDump() {
+    return startDump("shop");
+  }
+
+  private FutureTask<?> startDump(@Nullable String database) {
     return start(() ->
         new LogicalBackup(InstantSource.system())
             .run(
                 new LogicalBackup.Parameters(
-                    "s3://backups/", null, null, "none", null, null, "shop", null),
+                    "s3://backups/", null, null, "none", null, null, database, null),
                 context));
   }
 
