@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { UnitSetList } from '../src/api';
+import type { BackupList, UnitSetList } from '../src/api';
 import { api, button, checkPage, field, openAs, reviewAndApply, row, see, uniqueName } from './browser';
 
 test('a project is deleted, and a backup store is created once although an answer is lost', async () => {
@@ -66,4 +66,25 @@ test('the backups of a deleted database are restored into a new one', async () =
   await page.goto('/projects/local/analytics');
   await see(page.getByText('This project does not exist, or you have no role in it.'));
   await api('olivia', 'DELETE', `${path}?confirm=${name}`);
+});
+
+test('an earlier database is marked, and is restored although its name is in use', async () => {
+  // Other tests need orders, so its backups only look like those of an earlier database.
+  const list = await api<BackupList>('olivia', 'GET', '/clusters/local/projects/shop/unitsets/orders/backups');
+  const mark = { earlierDatabase: true, databaseSince: '2026-12-01T00:00:00Z' };
+  const json = { ...list, pointInTime: false, items: list.items.map((item) => ({ ...item, ...mark })) };
+  const page = await openAs('olivia', '/databases/local/shop/orders/backups', {
+    before: (page) => page.route(/\/api\/v1\/.*\/backups(\?|$)/, (route) => route.fulfill({ json })),
+  });
+  await see(row(page, 'orders-before-migration').getByText('Earlier database with this name'));
+  await checkPage(page, 'database-backups-earlier');
+
+  await page.goto('/projects/local/shop');
+  await see(row(page, 'Earlier database with this name'));
+  await checkPage(page, 'project-earlier');
+  await button(row(page, 'Earlier database with this name'), 'Restore').click();
+  const preview = page.waitForRequest(/\/restores/);
+  await button(page.getByRole('dialog'), 'Review').click();
+  const newest = list.items.find(({ restorable }) => restorable);
+  expect((await preview).postDataJSON()).toMatchObject({ backup: newest?.name, until: 'latest' });
 });

@@ -17,7 +17,7 @@ import { QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
 import { Time } from '../shared/Time';
 import type { ProjectSectionProps } from './BackupStores';
-import { findDeletedDatabases, readAllPages, type DeletedDatabase } from './orphans';
+import { findDeletedDatabases, keyOf, readAllPages, type DeletedDatabase } from './orphans';
 
 // Neither can be the name of a Backup.
 const LATEST = '';
@@ -43,17 +43,20 @@ function RestoreDialog({
     continueBackups: true,
   });
   const toTime = values.backup === POINT_IN_TIME;
+  // The name alone could mean another database.
+  const last = database.since ? database.backups.find(({ restorable }) => restorable)?.name : undefined;
+  const toLatestOfNamesake = values.backup === LATEST && last !== undefined;
   const body = {
     name: values.name.trim(),
     from: database.name,
-    backup: toTime ? undefined : optional(values.backup),
-    until: toTime ? values.until.trim() : undefined,
+    backup: toTime ? undefined : (optional(values.backup) ?? last),
+    until: toTime ? values.until.trim() : toLatestOfNamesake ? 'latest' : undefined,
     storageSize: optional(values.storageSize),
     continueBackups: values.continueBackups,
   };
   const points = [
     { value: LATEST, label: t('deleted.latest') },
-    ...(range?.pointInTime ? [{ value: POINT_IN_TIME, label: t('deleted.pointInTime') }] : []),
+    ...(range?.pointInTime && !database.isEarlier ? [{ value: POINT_IN_TIME, label: t('deleted.pointInTime') }] : []),
     ...database.backups
       .filter(({ restorable }) => restorable)
       .map(({ name, created, ended }) => ({ value: name, label: `${format.time(ended ?? created)} · ${name}` })),
@@ -85,6 +88,21 @@ function RestoreDialog({
       <TextField {...bind('storageSize')} label={t('create.storageSize')} help={t('deleted.storageHelp')} />
       <CheckField {...bind('continueBackups')} label={t('deleted.continueBackups')} />
     </ChangeDialog>
+  );
+}
+
+function DatabaseName({ name, since, isEarlier }: DeletedDatabase) {
+  const { t } = useTranslation();
+  const format = useFormat();
+  return (
+    <div>
+      {name}
+      {since && (
+        <div className="upm-subtle upm-small">
+          {t(isEarlier ? 'deleted.earlierSince' : 'deleted.lastSince', { time: format.time(since) })}
+        </div>
+      )}
+    </div>
   );
 }
 
@@ -125,9 +143,9 @@ export function DeletedDatabases({ path, cannotOwn }: ProjectSectionProps) {
           <DataTable
             label={t('deleted.title')}
             rows={items}
-            rowKey={({ name }) => name}
+            rowKey={keyOf}
             columns={[
-              { title: t('common.name'), cell: ({ name }) => name },
+              { title: t('common.name'), cell: (database) => <DatabaseName {...database} /> },
               { title: t('common.engine'), cell: ({ engine }) => <EngineName cluster={path.cluster} type={engine} /> },
               {
                 title: t('databases.lastBackup'),

@@ -18,8 +18,18 @@ const backup = (unitSet: string, day: number, phase: Backup['phase'] = 'Succeede
 test('a deleted database has its successful backups, newest first', () => {
   const backups = [backup('old', 1), backup('live', 2), backup('old', 3), backup('old', 4, 'Failed')];
   expect(findDeletedDatabases(backups, ['live'])).toEqual([
-    { name: 'old', engine: 'demo', backups: [backup('old', 3), backup('old', 1)] },
+    { name: 'old', engine: 'demo', isEarlier: false, backups: [backup('old', 3), backup('old', 1)] },
   ]);
+});
+
+test('each earlier database is listed, although its name is in use', () => {
+  const [first, second, running] = [1, 2, 3].map((day) => ({
+    ...backup('live', day),
+    earlierDatabase: day < 3,
+    databaseSince: `2030-01-0${day}T00:00:00Z`,
+  }));
+  const found = findDeletedDatabases([first!, second!, running!], ['live']);
+  expect(found.map(({ backups }) => backups)).toEqual([[second], [first]]);
 });
 
 test('all pages are read', async () => {

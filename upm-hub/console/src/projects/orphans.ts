@@ -3,21 +3,31 @@ import type { Backup } from '../api';
 export interface DeletedDatabase {
   name: string;
   engine: string;
+  /** Since when it existed, if several databases have had its name. */
+  since?: string;
+  /** Whether a later database has had its name. */
+  isEarlier: boolean;
   /** Newest first. */
   backups: Backup[];
 }
 
-/** Groups the successful backups whose UnitSet no longer exists. */
+/** Groups the successful backups whose UnitSet no longer exists, or is another database by now. */
 export function findDeletedDatabases(backups: Backup[], existing: string[]): DeletedDatabase[] {
-  const byName = new Map<string, DeletedDatabase>();
-  const orphans = backups.filter(({ unitSet, phase }) => phase === 'Succeeded' && !existing.includes(unitSet));
+  const found = new Map<string, DeletedDatabase>();
+  const orphans = backups.filter(
+    ({ unitSet, phase, earlierDatabase }) => phase === 'Succeeded' && (earlierDatabase || !existing.includes(unitSet)),
+  );
   for (const backup of orphans.toSorted((a, b) => Date.parse(b.created) - Date.parse(a.created))) {
-    const database = byName.get(backup.unitSet) ?? { name: backup.unitSet, engine: backup.engine, backups: [] };
+    const { unitSet: name, engine, databaseSince: since, earlierDatabase: isEarlier = false } = backup;
+    const key = keyOf({ name, since });
+    const database = found.get(key) ?? { name, engine, since, isEarlier, backups: [] };
     database.backups.push(backup);
-    byName.set(backup.unitSet, database);
+    found.set(key, database);
   }
-  return [...byName.values()];
+  return [...found.values()];
 }
+
+export const keyOf = ({ name, since = '' }: Pick<DeletedDatabase, 'name' | 'since'>) => `${name}/${since}`;
 
 export async function readAllPages<T>(
   readPage: (cursor?: string) => Promise<{ data: { items: T[]; nextCursor?: string } }>,

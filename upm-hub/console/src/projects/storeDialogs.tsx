@@ -48,7 +48,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     (signal) => listStoredSets({ path: { ...path, id: store }, signal }),
     { staleTime: Infinity, gcTime: 0 },
   );
-  const { values, bind } = useForm({ from: '', name: '', until: '', continueBackups: true });
+  const { values, bind } = useForm({ from: '', database: '', name: '', until: '', continueBackups: true });
   const sets = content.data?.items ?? [];
   const source =
     sets.find((set) => set.path === values.from) ??
@@ -56,11 +56,16 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     sets[0];
   const warnings = [...(content.data?.warnings ?? []), ...(source?.warnings ?? [])];
   const originalName = source?.path.split('/')[1] ?? '';
+  const namesakes = source?.databases ?? [];
+  const backup = namesakes.find((one) => one.backup === values.database)?.backup;
+  const until = source?.pointInTime ? optional(values.until) : undefined;
   const body = {
     store,
     from: source?.path ?? '',
     name: optional(values.name) ?? originalName,
-    until: source?.pointInTime ? optional(values.until) : undefined,
+    // A time selects the database that had the name then.
+    backup: until ? undefined : backup,
+    until: until ?? (backup && 'latest'),
     continueBackups: values.continueBackups,
   };
   return (
@@ -87,6 +92,23 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
                 label: [set.path, set.engine, format.time(set.newest)].join(' · '),
               }))}
             />
+            {namesakes.length > 0 && !until && (
+              <SelectField
+                {...bind('database')}
+                value={backup ?? ''}
+                label={t('deleted.namesake')}
+                options={[
+                  { value: '', label: t('deleted.chooseNamesake') },
+                  ...namesakes.map((one) => ({
+                    value: one.backup,
+                    label: t('deleted.namesakeOption', {
+                      time: format.time(one.newest),
+                      size: format.bytes(one.bytes),
+                    }),
+                  })),
+                ]}
+              />
+            )}
             <TextField {...bind('name')} label={t('deleted.newName')} placeholder={originalName} />
             {source?.pointInTime && (
               <TextField {...bind('until')} label={t('deleted.until')} help={t('store.untilHelp')} />

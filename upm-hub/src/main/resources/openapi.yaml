@@ -2469,7 +2469,21 @@ components:
         newest: {type: string, format: date-time}
         pointInTime: {type: boolean}
         recoveryWindow: {$ref: '#/components/schemas/RecoveryWindow'}
+        databases:
+          type: array
+          description: If several databases have had this name, each of them, oldest first.
+          items: {$ref: '#/components/schemas/StoredDatabase'}
         warnings: {type: array, items: {type: string}, description: One message for each manifest that can't be used.}
+    StoredDatabase:
+      type: object
+      description: One of the databases that have had a name.
+      required: [backup, newest, bytes]
+      properties:
+        created: {type: string, format: date-time}
+        backup: {type: string, description: 'Its last backup, for the field backup of a restore.'}
+        newest: {type: string, format: date-time, description: The time of that backup.}
+        bytes: {type: integer, description: The size of that backup before compression.}
+        recoveryWindow: {$ref: '#/components/schemas/RecoveryWindow'}
     RecoveryWindow:
       type: object
       description: The times that a set can be restored to, if it archives logs.
@@ -3683,7 +3697,11 @@ components:
         restorable: {type: boolean, description: Whether a new UnitSet can start from it.}
         earlierDatabase:
           type: boolean
-          description: In the list of one UnitSet, whether it belongs to an earlier database with that name.
+          description: Whether it belongs to an earlier database than the one that had its set's name last.
+        databaseSince:
+          type: string
+          format: date-time
+          description: If several databases have had its set's name, since when its own is known to have existed.
     BackupList:
       type: object
       description: A list.

@@ -218,6 +218,38 @@ abstract class DataApiCases extends OnRecordedHub {
     }
   }
 
+  @Test
+  void deletesTheVolumesOnlyAfterTheNewestLogsAreArchived() {
+    String deletion = ORDERS + "?deleteVolumes=true&confirm=orders";
+    assertThat(owner.delete(deletion + "&dryRun=true").ok().toString())
+        .contains("first archives its newest logs");
+    assertThat(flushes("shop", "orders-1")).isEmpty();
+
+    var refused = CompletableFuture.supplyAsync(() -> owner.delete(deletion));
+    String failed =
+        endFlushOfOrders(
+            "{'status':{'phase':'Failed','result':'Failed','message':'the bucket is full'}}");
+    assertProblem(
+        refused.join(),
+        Reason.CONFLICT,
+        "Nothing was deleted, because orders couldn't archive its newest logs: the bucket is full");
+    server.delete(pathOf(failed)).orThrow();
+
+    var accepted = CompletableFuture.supplyAsync(() -> owner.delete(deletion));
+    endFlushOfOrders("{'status':{'phase':'Succeeded','result':'Success'}}");
+    accepted.join().ok();
+    assertThat(exists("shop/unitsets/orders")).isFalse();
+  }
+
+  /** Returns the call's path. */
+  private String endFlushOfOrders(String status) {
+    eventually(() -> assertThat(flushes("shop", "orders-1")).hasSize(1));
+    assertThat(exists("shop/unitsets/orders")).isTrue();
+    String call = "shop/grpccalls/" + flushes("shop", "orders-1").getFirst();
+    patch(call + "/status", status);
+    return call;
+  }
+
   private List<String> flushes(String project, String unit) {
     return stored(project + "/grpccalls")
         .path("items")
@@ -268,6 +300,14 @@ abstract class DataApiCases extends OnRecordedHub {
       assertHas(named(list, "orders-before-migration"), "{'earlierDatabase':true}");
       assertHas(list.ok(), "{'pointInTime':false,'lastVerified':null}");
 
+      assertHas(
+          named(viewer.get(SHOP + "/backups"), "orders-before-migration"),
+          "{'earlierDatabase':true}");
+      eventually(
+          () -> assertThat(named(viewer.get("/unitsets"), "orders").has("lastBackup")).isFalse());
+      assertThat(each(viewer.get(ORDERS + "/events").ok().path("items"), "kind"))
+          .doesNotContain("backup", "failover");
+
       String restores = SHOP + "/restores?dryRun=true";
       assertThat(owner.post(restores, Map.of("name", "copy", "from", "orders")).toString())
           .contains("2 databases have had the name shop/orders", "has no backup yet");
@@ -279,11 +319,39 @@ abstract class DataApiCases extends OnRecordedHub {
                   .ok()
                   .toString())
           .contains("belongs to an earlier database");
+      assertThat(
+              owner
+                  .post(
+                      restores,
+                      Map.of(
+                          "name",
+                          "copy",
+                          "from",
+                          "orders",
+                          "backup",
+                          "orders-backup-202612290215",
+                          "until",
+                          "latest"))
+                  .ok()
+                  .toString())
+          .contains("and all archived logs");
     } finally {
       server
           .patch(pathOf(status), "{\"status\":{\"persistentVolumeClaim\":%s}}".formatted(claims))
           .orThrow();
     }
+  }
+
+  @Test
+  void theChangesOfARecreatedSetBeginWithItsCreation() {
+    var request = Map.of("name", "twice", "engine", "redis");
+    owner.post(SHOP + "/unitsets", request).ok();
+    owner.delete(SHOP + "/unitsets/twice?confirm=twice").ok();
+    eventually(() -> assertThat(exists("shop/unitsets/twice")).isFalse());
+    owner.post(SHOP + "/unitsets", request).ok();
+
+    assertThat(each(viewer.get(SHOP + "/unitsets/twice/events").ok().path("items"), "title"))
+        .containsExactly("unitset.create");
   }
 
   @Test

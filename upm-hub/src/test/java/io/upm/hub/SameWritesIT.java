@@ -166,9 +166,14 @@ class SameWritesIT extends OnRecordedHub {
   @Test
   void delete() {
     assertSameWrites(
-        () -> {},
+        this::skipTheFlushOfOrders,
         () -> owner.delete(ApiProbe.ORDERS + "?deleteVolumes=true&confirm=orders"),
         "--yes");
+  }
+
+  /** No agent would answer it. */
+  private void skipTheFlushOfOrders() {
+    patch("shop/unitsets/orders", "{'metadata':{'annotations':{'upm.io/allow-data-loss':'true'}}}");
   }
 
   @Test
@@ -293,6 +298,7 @@ class SameWritesIT extends OnRecordedHub {
   @Test
   void retryOfAFailedReplacementReplaysTheArchivedLogs() {
     cluster.reset();
+    skipTheFlushOfOrders();
     owner.delete(ApiProbe.ORDERS + "?deleteVolumes=true&confirm=orders").ok();
     eventually(
         () -> assertThat(server.get(pathOf("shop/unitsets/orders")).status()).isEqualTo(404));

@@ -1,5 +1,7 @@
 package io.upm.cli.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
@@ -10,6 +12,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.BackupText;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -37,6 +40,15 @@ public final class BackupsCommand extends BaseCommand {
     TEXT,
     JSON,
     YAML
+  }
+
+  /** A set's folder, with its databases if several have had the name. */
+  record Listed(
+      @JsonUnwrapped StoredSet set,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Namesakes.Summary> databases) {
+    static List<Listed> of(List<StoredSet> sets) {
+      return sets.stream().map(set -> new Listed(set, Namesakes.of(set).summaries())).toList();
+    }
   }
 
   @Mixin private final Connection connection = new Connection();
@@ -71,8 +83,8 @@ public final class BackupsCommand extends BaseCommand {
       }
       PrintWriter out = spec.commandLine().getOut();
       switch (output) {
-        case JSON -> out.print(StatusCommand.json(sets));
-        case YAML -> out.print(Serialization.asYaml(sets));
+        case JSON -> out.print(StatusCommand.json(Listed.of(sets)));
+        case YAML -> out.print(Serialization.asYaml(Listed.of(sets)));
         case TEXT ->
             (sets.isEmpty()
                     ? List.of("%s has no backups.".formatted(describe(store)))

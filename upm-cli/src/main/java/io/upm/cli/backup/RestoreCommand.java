@@ -26,8 +26,8 @@ import io.upm.view.backup.AccidentChooser;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.ObjectWrite;
@@ -256,7 +256,11 @@ public final class RestoreCommand implements Callable<Integer> {
         && store.getSpec().asOf() == null
         && source.namespace().equals(namespace)
         && RestoreChoice.needsNewestLogs(source, base, until, Instant.now())
-        && new LogFlush(client, original.get(), err, warning -> err.println("Warning: " + warning))
+        && new LogFlush(
+                client,
+                original.get(),
+                err,
+                failure -> err.println("Warning: " + LogFlush.RESTORE_WARNING + failure))
             .flushTo(store.getMetadata().getName(), source, flushed::putAll)) {
       source = source(stores.read(client, store, selector, err), store, selector);
     }
@@ -288,7 +292,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
     err.printf("restoring %s from %s%n", source.path(), choice.description());
     source.switchoverNote().ifPresent(err::println);
-    RecoveryWindow.of(source)
+    Namesakes.of(source)
+        .windowOf(choice.base())
         .filter(window ->
             choice.until().equals(RestoreChoice.LATEST) && !window.failing() && !window.unknown())
         .ifPresent(window -> err.println(window.describe()));

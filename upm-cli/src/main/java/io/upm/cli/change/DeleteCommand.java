@@ -11,7 +11,9 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
+import io.upm.view.Snapshot;
 import io.upm.view.advice.WaitingRollout;
+import io.upm.view.backup.LogFlush;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
@@ -20,6 +22,7 @@ import io.upm.view.planner.OperationPlan;
 import io.upm.view.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +37,7 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
-      "1:not confirmed, or not finished within --timeout",
+      "1:not confirmed, the newest logs can't be archived, or not finished within --timeout",
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
@@ -55,7 +58,8 @@ public final class DeleteCommand extends BaseCommand {
 
   @Option(
       names = "--delete-volumes",
-      description = "Also deletes the PVCs with all data, and the generated passwords.")
+      description =
+          "Also deletes the PVCs with all data, and the generated passwords. A set that archives its logs first archives the newest ones.")
   private boolean deleteVolumes;
 
   @Override
@@ -66,16 +70,24 @@ public final class DeleteCommand extends BaseCommand {
       UnitSet set = change.read(name);
       String setName = set.getMetadata().getName();
       PlanRunner runner = change.runner();
+      Snapshot snapshot = new ClusterReader(client).read(namespace, setName);
+      var flushesLogs = new AtomicBoolean();
       OperationPlan plan =
           change
               .planner(set)
               .delete(
-                  new ClusterReader(client).read(namespace, setName),
+                  snapshot,
                   deleteVolumes,
                   secret -> findSecret(client, secret),
-                  inventory -> print(change, inventory));
+                  inventory -> {
+                    print(change, inventory);
+                    flushesLogs.set(inventory.flushesLogs());
+                  });
       runner.present(plan);
       confirmation.require(setName);
+      if (flushesLogs.get()) {
+        LogFlush.beforeDeletion(client, snapshot, spec.commandLine().getErr());
+      }
       // The units need their passwords to shut down.
       Predicate<ObjectWrite> isSecret = write -> write.kind().equals("Secret");
       plan.writes().stream().filter(isSecret.negate()).forEach(runner::send);

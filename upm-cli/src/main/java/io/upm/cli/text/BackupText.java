@@ -2,14 +2,15 @@ package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
 import io.upm.view.SizeText;
-import io.upm.view.backup.Namesakes;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Formats the backups in a bucket. */
 public final class BackupText {
@@ -40,13 +41,15 @@ public final class BackupText {
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
     for (StoredSet set : sets) {
-      lines.add(
-          set.path()
-              + ": "
-              + RecoveryWindow.of(set)
-                  .map(window -> "it has logs for point-in-time recovery. " + window.describe())
-                  .orElse("no logs are archived, so only these backups can be restored."));
-      lines.addAll(Namesakes.of(set).describe());
+      List<String> namesakes = Namesakes.of(set).describeWithWindows();
+      Optional<RecoveryWindow> window = RecoveryWindow.of(set);
+      if (window.isEmpty()) {
+        lines.add(set.path() + ": no logs are archived, so only these backups can be restored.");
+      } else if (namesakes.isEmpty()) {
+        lines.add(
+            set.path() + ": it has logs for point-in-time recovery. " + window.get().describe());
+      }
+      lines.addAll(namesakes);
       set.switchoverNote().ifPresent(lines::add);
       set.fencedWarning().ifPresent(lines::add);
     }

@@ -4,6 +4,7 @@ import io.upm.link.FeedItem;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ final class FleetRows {
 
   /** By set, and then by kind and key. Objects that add nothing to a row are absent. */
   private final Map<String, Map<String, FeedItem.Related>> related = new HashMap<>();
+
+  /** By set, and then by the key of a Unit: since when it has had its volumes. */
+  private final Map<String, Map<String, String>> volumesCreated = new HashMap<>();
 
   private final List<FeedStream> feeds = new ArrayList<>();
   private @Nullable FeedItem state;
@@ -99,6 +103,33 @@ final class FleetRows {
     }
   }
 
+  /**
+   * Records since when a Unit has had its volumes.
+   *
+   * @param time empty if that is unknown, or the Unit is gone
+   */
+  synchronized void putVolumes(String setKey, String key, String time) {
+    FeedItem before = row(setKey);
+    Map<String, String> ofSet = volumesCreated.computeIfAbsent(setKey, _ -> new HashMap<>());
+    ofSet.put(key, time);
+    ofSet.values().removeIf(String::isEmpty);
+    if (ofSet.isEmpty()) {
+      volumesCreated.remove(setKey);
+    }
+    FeedItem after = row(setKey);
+    if (!after.equals(before)) {
+      publish(after);
+    }
+  }
+
+  synchronized void retainVolumes(Set<String> keys) {
+    Map.copyOf(volumesCreated)
+        .forEach((setKey, ofSet) ->
+            List.copyOf(ofSet.keySet()).stream()
+                .filter(key -> !keys.contains(key))
+                .forEach(key -> putVolumes(setKey, key, /* time= */ "")));
+  }
+
   synchronized void setState(@Nullable String outage) {
     FeedItem next = FeedItem.ofState(outage);
     if (!next.equals(state)) {
@@ -121,7 +152,17 @@ final class FleetRows {
     if (set == null) {
       return FeedItem.ofSet(key, null);
     }
-    FeedItem.Related others = merge(related.getOrDefault(key, Map.of()).values());
+    // A backup from before the set and all of its volumes is that of a deleted namesake.
+    String since =
+        volumesCreated.getOrDefault(key, Map.of()).values().stream()
+            .min(Comparator.naturalOrder())
+            .map(volumes -> Collections.min(List.of(volumes, set.created())))
+            .orElse("");
+    FeedItem.Related others =
+        merge(
+            related.getOrDefault(key, Map.of()).values().stream()
+                .filter(one -> one.lastBackup().isEmpty() || one.lastBackup().compareTo(since) >= 0)
+                .toList());
     // The set's own warning is old and lasts, so it must not hide a new problem.
     return FeedItem.ofSet(
         key, set.with(others.warning().isEmpty() ? merge(List.of(others, set.related())) : others));

@@ -24,6 +24,7 @@ final class FleetWatch implements AutoCloseable {
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(8);
   private static final String ALPHA1 = Names.GROUP + "/v1alpha1";
+  private static final String UNITS = "units";
 
   private final ApiServerClient server;
   private final FleetRows rows = new FleetRows();
@@ -74,7 +75,14 @@ final class FleetWatch implements AutoCloseable {
                 "engines",
                 this::onEngine,
                 keys -> rows.retain(FeedItem.Type.ENGINE, keys))));
-    keepRelated(Names.API_VERSION, "units", ObjectFacts::related);
+    keep(
+        Names.API_VERSION,
+        UNITS,
+        this::onUnit,
+        keys -> {
+          rows.retainVolumes(keys);
+          rows.retainRelated(UNITS, keys);
+        });
     Stream.of("backupschedules", "databases", "databaseusers")
         .forEach(plural -> keepRelated(ALPHA1, plural, ObjectFacts::related));
     keepRelated(
@@ -88,6 +96,13 @@ final class FleetWatch implements AutoCloseable {
     notice(ALPHA1, "backupstores", FeedItem.Type.PROJECT_CHANGED, ObjectFacts::namespace);
     notice(ALPHA1, "plugins", FeedItem.Type.PLUGIN_CHANGED, ObjectFacts::key);
     publishState();
+  }
+
+  private void onUnit(JsonNode unit, boolean exists) {
+    String set = ObjectFacts.setKey(unit);
+    String key = ObjectFacts.key(unit);
+    rows.putVolumes(set, key, exists ? ObjectFacts.volumesCreated(unit) : "");
+    rows.putRelated(set, UNITS, key, exists ? ObjectFacts.related(unit) : FeedItem.Related.NONE);
   }
 
   /** The topology kinds come with the plugins. */

@@ -126,6 +126,18 @@ public final class ObjectFacts {
         problem.path("lastTransitionTime").asText());
   }
 
+  /** Returns since when a Unit has had all of its volumes; empty if that is unknown. */
+  static String volumesCreated(JsonNode unit) {
+    JsonNode claims = unit.at("/status/persistentVolumeClaim");
+    return claims.isEmpty() && unit.at("/spec/volumeClaimTemplates").isEmpty()
+        ? text(unit, "/metadata/creationTimestamp")
+        : claims
+            .valueStream()
+            .map(claim -> claim.path("creationTime").asText())
+            .max(Comparator.naturalOrder())
+            .orElse("");
+  }
+
   /** Returns when a Backup succeeded; empty if it didn't, or has only logs. */
   static String backupTime(JsonNode backup) {
     boolean onlyLogs =

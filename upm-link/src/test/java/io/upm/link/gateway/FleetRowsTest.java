@@ -50,6 +50,22 @@ class FleetRowsTest {
   }
 
   @Test
+  void theLastBackupOfADeletedNamesakeCountsOnlyOnItsVolumes() throws IOException {
+    var backup = new FeedItem.Related("2026-10-20T02:00:00Z", false, "", "");
+    rows.putSet(ORDERS, set(3));
+    rows.putRelated(ORDERS, "backups", "shop/old", backup);
+    rows.putVolumes(ORDERS, "shop/orders-0", "2026-11-01T00:00:02Z");
+    assertThat(read(rows.subscribe(), 1)).containsExactly(FeedItem.ofSet(ORDERS, set(3)));
+
+    rows.putVolumes(ORDERS, "shop/orders-1", "2026-10-01T00:00:00Z");
+    assertThat(read(rows.subscribe(), 1))
+        .containsExactly(FeedItem.ofSet(ORDERS, set(3).with(backup)));
+
+    rows.retainVolumes(Set.of("shop/orders-0"));
+    assertThat(read(rows.subscribe(), 1)).containsExactly(FeedItem.ofSet(ORDERS, set(3)));
+  }
+
+  @Test
   void aNewListRemovesWhatWasDeletedUnnoticed() throws IOException {
     rows.putSet(ORDERS, set(3));
     rows.putSet("shop/gone", set(1));

@@ -2,6 +2,7 @@ package io.upm.runtime.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Backup;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -34,6 +35,11 @@ public interface SetLookup {
   /** Whether PVCs with the set's name exist. */
   default boolean hasVolumes(SetRef set) {
     return false;
+  }
+
+  /** Returns the Backups of a namespace; none if they can't be read. */
+  default List<Backup> backups(String namespace) {
+    return List.of();
   }
 
   /** Returns the keys of a Secret; none if it doesn't exist or can't be read. */
@@ -80,6 +86,16 @@ public interface SetLookup {
             .list()
             .getItems()
             .isEmpty();
+      }
+
+      @Override
+      public List<Backup> backups(String namespace) {
+        try {
+          return client.resources(Backup.class).inNamespace(namespace).list().getItems();
+        } catch (KubernetesClientException e) {
+          LOG.warn("the Backups of {} can't be read: {}", namespace, e.getMessage());
+          return List.of();
+        }
       }
 
       @Override

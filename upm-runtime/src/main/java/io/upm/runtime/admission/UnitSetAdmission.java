@@ -147,12 +147,27 @@ final class UnitSetAdmission {
     if (!units.isEmpty()) {
       return units;
     }
+    Optional<Problem> restore = reviewRestore(request, set).flatMap(RestoreFromReview::problem);
+    if (restore.isPresent()) {
+      return List.of(restore.get());
+    }
     return old.isObject()
         ? JoiningSet.changeOfCluster(effective(request, old), set, plan.engine()).stream().toList()
         : Stream.concat(
                 SetValidation.problemsOfNewSet(plan).stream(),
                 joining(set).flatMap(this::joinProblem).stream())
             .toList();
+  }
+
+  /** Only a request that sets or changes {@code restoreFrom} reads the Backups. */
+  private Optional<RestoreFromReview> reviewRestore(JsonNode request, UnitSet set) {
+    var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
+    return Optional.ofNullable(set.getSpec().restoreFrom())
+        .filter(_ ->
+            !request
+                .at("/object/spec/restoreFrom")
+                .equals(request.at("/oldObject/spec/restoreFrom")))
+        .map(from -> new RestoreFromReview(ref, from, sets.backups(ref.namespace())));
   }
 
   List<Problem> checkScale(JsonNode request, JsonNode object, JsonNode old) {
@@ -187,6 +202,8 @@ final class UnitSetAdmission {
             new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()))) {
       warnings.add(
           "spec.restoreFrom restores only empty volumes, and this set has PVCs already, whose data stay: to restore, use another name");
+    } else if (!request.path("oldObject").isObject()) {
+      reviewRestore(request, set).flatMap(RestoreFromReview::warning).ifPresent(warnings::add);
     }
     if (!LegacyOperator.manages(set, List.of())
         && validateSet(request, set, request.path("oldObject"))

@@ -8,6 +8,7 @@ import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupSpec;
 import io.upm.api.BackupStatus;
+import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -17,12 +18,15 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.spi.action.BackupProfile;
+import io.upm.view.Snapshot;
+import io.upm.view.ViewException;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.StoredSet;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,9 +35,14 @@ import java.util.function.Supplier;
  * Makes a running set archive its newest logs before a restore reads them. Most restores follow a
  * mistake of the last minutes, which the archive doesn't have yet. A failure is only reported,
  * because the set may be broken, and that may be the reason for the restore.
+ *
+ * @param failures gets a message with the set's name and the cause
  */
 public record LogFlush(
-    KubernetesClient client, UnitSet set, PrintWriter progress, Consumer<String> warnings) {
+    KubernetesClient client, UnitSet set, PrintWriter progress, Consumer<String> failures) {
+  /** What precedes a failure in the warning of a restore. */
+  public static final String RESTORE_WARNING = "the restore may lack the last changes, because ";
+
   private static final int DEADLINE_SECONDS = 90;
   private static final int KEEP_CALL_SECONDS = 3600;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -83,19 +92,73 @@ public record LogFlush(
     }
   }
 
+  /**
+   * Flushes the logs of a set whose volumes are about to be deleted.
+   *
+   * @throws ViewException if that fails, because the deletion would lose commits
+   */
+  public static void beforeDeletion(
+      KubernetesClient client, Snapshot snapshot, PrintWriter progress)
+      throws InterruptedException {
+    UnitSet set = snapshot.set().orElseThrow();
+    String name = set.getMetadata().getName();
+    String namespace = set.getMetadata().getNamespace();
+    StoredSet stored =
+        CatalogCodec.fromObjects(namespace, name, snapshot.related().backups(), snapshot.units());
+    boolean hasGeneration = stored.bases().stream().anyMatch(base -> !base.generation().isEmpty());
+    Consumer<String> refuse =
+        failure -> {
+          throw new ViewException(
+              ViewException.Kind.REFUSED,
+              "Nothing was deleted, because %s. Fix that and try again. To delete the set without its last commits, first run: kubectl annotate unitset %s -n %s %s=true"
+                  .formatted(
+                      Conditions.withoutPeriod(failure),
+                      name,
+                      namespace,
+                      Names.ANNOTATION_ALLOW_DATA_LOSS));
+        };
+    new LogFlush(client, set, progress, refuse)
+        .flushTo(
+            Objects.requireNonNull(set.getSpec().backup()).store(),
+            hasGeneration ? stored.withLogArchive() : stored,
+            _ -> {});
+  }
+
+  /** Returns why the newest logs are not archived before a deletion, and what the user can do. */
+  public static Optional<String> obstacleBeforeDeletion(UnitSet set) {
+    if ("true".equals(set.getMetadata().getAnnotations().get(Names.ANNOTATION_ALLOW_DATA_LOSS))) {
+      return Optional.of(
+          "the set has the annotation %s. To keep them, remove it."
+              .formatted(Names.ANNOTATION_ALLOW_DATA_LOSS));
+    }
+    SetBackupSpec backup = set.getSpec().backup();
+    if (backup == null || !backup.archivesLogs()) {
+      return Optional.of("the set archives no logs. To keep them, take a backup first.");
+    }
+    return obstacle(set, backup.store())
+        .map(reason ->
+            followsSource(set)
+                ? reason + "."
+                : reason + ". To keep them, start or repair the set first, or keep its volumes.");
+  }
+
   /** Returns why a set can't archive its logs in a store now. */
   public static Optional<String> obstacle(UnitSet set, String store) {
     SetBackupSpec backup = set.getSpec().backup();
     if (backup == null || !backup.archivesLogs() || !backup.store().equals(store)) {
       return Optional.of("its spec.backup doesn't archive logs in the store " + store);
     }
-    StandbyOfSpec standbyOf = set.getSpec().standbyOf();
-    if (standbyOf != null && !Boolean.TRUE.equals(standbyOf.detach())) {
+    if (followsSource(set)) {
       return Optional.of("it is a standby, and its source archives them within about a minute");
     }
     return set.getStatus() == null || set.getStatus().readyUnits() == 0
         ? Optional.of("none of its units is ready")
         : Optional.empty();
+  }
+
+  private static boolean followsSource(UnitSet set) {
+    StandbyOfSpec standbyOf = set.getSpec().standbyOf();
+    return standbyOf != null && !Boolean.TRUE.equals(standbyOf.detach());
   }
 
   public static String primaryOf(UnitSet set) {
@@ -203,9 +266,7 @@ public record LogFlush(
   }
 
   private void warn(String cause) {
-    warnings.accept(
-        "the restore may lack the last changes, because %s couldn't archive its newest logs: %s"
-            .formatted(name(), cause));
+    failures.accept("%s couldn't archive its newest logs: %s".formatted(name(), cause));
   }
 
   private String name() {

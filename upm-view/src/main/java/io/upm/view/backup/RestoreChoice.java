@@ -7,6 +7,7 @@ import io.upm.view.ViewException;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -83,7 +84,10 @@ public record RestoreChoice(StoredBackup base, String until) {
     // A backup's time may be rounded down, so one of the same second is the last resort.
     return newestFor(accident.time().minusSeconds(1), set, bases)
         .or(() -> newestFor(accident.time(), set, bases))
-        .map(base -> new RestoreChoice(base, accident.target()))
+        .map(base -> {
+          Namesakes.of(set).requireUnambiguous(base, Optional.of(accident.time()));
+          return new RestoreChoice(base, accident.target());
+        })
         .orElseThrow(() ->
             new ViewException(
                 ViewException.Kind.REFUSED,
@@ -193,6 +197,7 @@ public record RestoreChoice(StoredBackup base, String until) {
                     time,
                     "backup %s is the earliest, and ended at %s."
                         .formatted(bases.getFirst().id(), bases.getFirst().time())));
+    Namesakes.of(set).requireUnambiguous(base, Optional.of(time));
     if (set.logArchive()
         || skippedHead(set).isPresent()
         || set.logsUntil().filter(end -> !end.isBefore(time)).isPresent()) {

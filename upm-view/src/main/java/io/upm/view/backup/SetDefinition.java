@@ -119,9 +119,13 @@ public record SetDefinition(JsonNode tree) {
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
     tree.put(CatalogCodec.SET_CREATED, set.getMetadata().getCreationTimestamp());
-    if (DataOrigin.of(set, /* units= */ List.of()).restored()) {
+    DataOrigin origin = DataOrigin.of(set, /* units= */ List.of());
+    if (origin.restored()) {
       tree.put(CatalogCodec.RESTORED, true);
     }
+    origin
+        .restoredFrom()
+        .ifPresent(from -> tree.set(CatalogCodec.RESTORED_FROM, JSON.valueToTree(from)));
     SpecFields.lostByReplacement(written).forEach(tree.putArray(NOT_KEPT)::add);
     set.recordedDefaults().stream()
         .flatMap(defaults -> defaults.safety().stream())

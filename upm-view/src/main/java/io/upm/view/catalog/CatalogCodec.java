@@ -45,6 +45,9 @@ public final class CatalogCodec {
   /** The field with {@link DataOrigin#restored}. */
   public static final String RESTORED = "restored";
 
+  /** The field with {@link DataOrigin#restoredFrom}. */
+  public static final String RESTORED_FROM = "restoredFrom";
+
   /** Jackson would otherwise keep the field names of all manifests, which the bucket chooses. */
   private static final JsonMapper JSON =
       new JsonMapper(
@@ -208,7 +211,9 @@ public final class CatalogCodec {
             backup
                 .position()
                 .getOrDefault(VOLUMES_CREATED, definition.path(VOLUMES_CREATED).asText())),
-        definition.path(RESTORED).asBoolean());
+        definition.path(RESTORED).asBoolean(),
+        Optional.ofNullable(definition.get(RESTORED_FROM))
+            .map(from -> new DataOrigin.RestoredFrom(word(from, "backup"), word(from, "until"))));
   }
 
   /** Returns the gaps that a set's log backups and the head of its logs record. */

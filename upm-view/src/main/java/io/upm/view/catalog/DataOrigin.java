@@ -1,11 +1,15 @@
 package io.upm.view.catalog;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.RestoreFromSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
+import io.upm.spi.action.BackupDescriptor;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,15 +19,49 @@ import java.util.stream.Stream;
  * @param setCreated UPM 0.3.0 didn't record it
  * @param volumesCreated since when one of its units has had its volumes
  * @param restored whether it began with a restore, or as a standby
+ * @param restoredFrom what its {@code spec.restoreFrom} named
  */
 public record DataOrigin(
-    Optional<Instant> setCreated, Optional<Instant> volumesCreated, boolean restored) {
+    Optional<Instant> setCreated,
+    Optional<Instant> volumesCreated,
+    boolean restored,
+    Optional<RestoredFrom> restoredFrom) {
+
+  /**
+   * The start and the target of a restore.
+   *
+   * @param backup the name of a Backup, or a location
+   * @param until empty for the backup alone
+   */
+  public record RestoredFrom(String backup, String until) {
+    public static RestoredFrom of(RestoreFromSpec from) {
+      JsonNode parameters = from.parameterTree();
+      return new RestoredFrom(
+          Objects.requireNonNullElse(
+              from.backup(), parameters.path(BackupDescriptor.SOURCE).asText().strip()),
+          parameters.path("until").asText().strip());
+    }
+
+    public boolean names(StoredBackup stored) {
+      return backup.equals(stored.id())
+          || backup.equals(stored.location())
+          || (backup + "/").equals(stored.location());
+    }
+  }
 
   public static DataOrigin of(UnitSet set, List<Unit> units) {
     return new DataOrigin(
         Optional.ofNullable(set.getMetadata().getCreationTimestamp()).map(Instant::parse),
         volumesCreated(units),
-        set.getSpec().restoreFrom() != null || set.getSpec().standbyOf() != null);
+        set.getSpec().restoreFrom() != null || set.getSpec().standbyOf() != null,
+        Optional.ofNullable(set.getSpec().restoreFrom())
+            .filter(_ -> set.getSpec().standbyOf() == null)
+            .map(RestoredFrom::of));
+  }
+
+  /** Returns since when the set or its retained volumes have existed, if their age is known. */
+  public Optional<Instant> since() {
+    return volumesCreated.map(volumes -> setCreated.filter(volumes::isAfter).orElse(volumes));
   }
 
   /**

@@ -142,6 +142,31 @@ public record RecoveryWindow(
         : gaps.stream().filter(gap -> gap.until().isAfter(backup)).toList();
   }
 
+  /** Returns the part from a backup on. */
+  public RecoveryWindow startingAt(Instant backup) {
+    Instant start = later(from, backup);
+    return new RecoveryWindow(start, until, failing, gapsSince(start), unknown, observed);
+  }
+
+  /**
+   * Returns the part of a database that another one has replaced at a time. Its logs end where the
+   * gap around that time begins. Without such a gap, their end is unknown.
+   */
+  public RecoveryWindow endingBefore(Instant replaced) {
+    Optional<Instant> end =
+        gaps.stream()
+            .filter(gap -> !gap.until().isBefore(replaced) && gap.from().isBefore(replaced))
+            .map(gap -> later(from, gap.from()))
+            .findFirst();
+    return new RecoveryWindow(
+        from,
+        end.orElse(null),
+        /* failing= */ false,
+        gaps.stream().filter(gap -> gap.until().isBefore(replaced)).toList(),
+        /* unknown= */ end.isEmpty(),
+        /* observed= */ null);
+  }
+
   /** Whether nothing at all was reported about the logs. */
   public boolean lacksReport() {
     return unknown && !failing && observed == null;

@@ -12,6 +12,7 @@ import io.upm.api.UnitSetSpec;
 import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
+import io.upm.view.catalog.RecoveryWindow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +25,15 @@ import java.util.stream.Stream;
  * @param pvcs those that the client deletes after the set; Kubernetes keeps each until its Pod has
  *     stopped
  * @param passwords the Secret that the client deletes last
+ * @param flushesLogs whether the client first makes the set archive its newest logs
  */
 public record SetDeletion(
     List<String> deleted,
     List<String> kept,
     List<String> pvcs,
     Optional<String> passwords,
-    boolean losesData) {
+    boolean losesData,
+    boolean flushesLogs) {
   public SetDeletion {
     deleted = List.copyOf(deleted);
     kept = List.copyOf(kept);
@@ -39,12 +42,15 @@ public record SetDeletion(
   /**
    * @param claims the names of the set's PVCs, including those of units that were scaled in
    * @param deleteVolumes whether the user asked to delete them
+   * @param obstacleToFlush why the set won't archive its newest logs first, and what the user can
+   *     do
    * @param secrets finds a Secret of the set's namespace, if the user may read it
    */
   public static SetDeletion of(
       Snapshot snapshot,
       List<String> claims,
       boolean deleteVolumes,
+      Optional<String> obstacleToFlush,
       Function<String, Optional<Secret>> secrets) {
     UnitSet set = snapshot.set().orElseThrow();
     String name = set.getMetadata().getName();
@@ -90,20 +96,23 @@ public record SetDeletion(
           "The data, in the PVCs %s. A new UnitSet named %s uses them again."
               .formatted(String.join(", ", claims), name));
     }
-    if (losesVolumes || claims.isEmpty()) {
-      snapshot
-          .recoveryWindow()
-          .ifPresent(window -> {
-            kept.add("What is in the bucket. " + window.describe());
-            deleted.add(
-                "The commits that are not in the bucket yet, usually those of the last minute. To keep them, first run: upm run %s flush-log-archive -n %s"
-                    .formatted(name, set.getMetadata().getNamespace()));
-          });
+    boolean losesData = losesVolumes || claims.isEmpty();
+    boolean flushesLogs = false;
+    Optional<RecoveryWindow> window = snapshot.recoveryWindow().filter(_ -> losesData);
+    if (window.isPresent()) {
+      kept.add("What is in the bucket. " + window.get().describe());
+      flushesLogs = obstacleToFlush.isEmpty();
+      obstacleToFlush.ifPresentOrElse(
+          reason -> deleted.add("The commits that are not in the bucket yet, because " + reason),
+          () ->
+              kept.add(
+                  "The commits up to now, because %s first archives its newest logs. Stop its clients before, or their later commits may be lost."
+                      .formatted(name)));
     }
     SecretSpec secret = spec.secret();
     if (secret != null) {
       boolean generated = set.getSpec().secret() == null;
-      (generated && (losesVolumes || claims.isEmpty()) ? deleted : kept)
+      (generated && losesData ? deleted : kept)
           .add("The passwords, in Secret %s.".formatted(secret.name()));
     }
     if (spec.takesFinalBackup()) {
@@ -123,7 +132,8 @@ public record SetDeletion(
         kept,
         deleteVolumes ? claims : List.of(),
         deleteVolumes ? generatedPasswords(set, secrets) : Optional.empty(),
-        losesVolumes || claims.isEmpty());
+        losesData,
+        flushesLogs);
   }
 
   /** A user may have created a Secret of the default name, with other keys. */

@@ -12,7 +12,6 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.view.ViewException;
-import io.upm.view.backup.Namesakes;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SetDefinition;
@@ -20,6 +19,7 @@ import io.upm.view.backup.SpecFields;
 import io.upm.view.catalog.DataOrigin;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import io.upm.view.plan.Risk;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,9 +113,10 @@ public final class RestorePlanner {
     namesakes = Namesakes.of(source.set(), withName.map(set -> originOf(set, cluster)));
     if (request.target() == Target.LATEST) {
       namesakes.requireUnambiguous(source.choice().base(), /* target= */ Optional.empty());
-    } else if (request.target() == Target.TIME) {
-      namesakes.requireUnambiguous(
-          source.choice().base(), RestoreChoice.parseTime(source.choice().until()));
+    } else {
+      RestoreChoice.parseTime(source.choice().until())
+          .ifPresent(
+              time -> namesakes.requireUnambiguous(source.choice().base(), Optional.of(time)));
     }
     // A later set of that name says nothing about who may reach these data.
     Optional<UnitSet> live =
@@ -427,7 +428,6 @@ public final class RestorePlanner {
     StoredSet set = source.set();
     StoredBackup base = source.choice().base();
     source.choice().warnings(set).forEach(plan::warn);
-    // A recreated manifest may have restored an old backup, although the lost set had later data.
     plan.warnIf(
         request.target() == Target.LATEST && !namesakes.describe().isEmpty(),
         "It restores the last of these. " + String.join("\n", namesakes.describe()));

@@ -10,6 +10,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.view.Snapshot;
+import io.upm.view.backup.LogFlush;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
@@ -135,7 +136,13 @@ public record SetPlanner(
     var plan = new OperationPlan().write(ObjectWrite.delete(set));
     new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
-    SetDeletion deletion = SetDeletion.of(snapshot, cluster.pvcsOf(name()), deleteVolumes, secrets);
+    SetDeletion deletion =
+        SetDeletion.of(
+            snapshot,
+            cluster.pvcsOf(name()),
+            deleteVolumes,
+            LogFlush.obstacleBeforeDeletion(set),
+            secrets);
     inventory.accept(deletion);
     for (String pvc : deletion.pvcs()) {
       plan.write(ObjectWrite.delete(PersistentVolumeClaim.class, cluster.namespace(), pvc));

@@ -20,6 +20,7 @@ import io.upm.view.Fields;
 import io.upm.view.InstalledKinds;
 import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
+import io.upm.view.identity.Namesakes;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class ClusterReader {
         client.services().inNamespace(namespace).list().getItems(),
         client.discovery().v1().endpointSlices().inNamespace(namespace).list().getItems(),
         podWarnings(namespace, pods),
-        relatedObjects(kinds, namespace, name, units));
+        relatedObjects(kinds, namespace, name, set, units));
   }
 
   /**
@@ -107,17 +108,23 @@ public final class ClusterReader {
   }
 
   private RelatedObjects relatedObjects(
-      InstalledKinds kinds, String namespace, String name, List<Unit> units) {
+      InstalledKinds kinds,
+      String namespace,
+      String name,
+      Optional<UnitSet> set,
+      List<Unit> units) {
     Set<String> installed = kinds.all().keySet();
     Map<Boolean, List<BackupSchedule>> schedules =
         listIfInstalled(installed, BackupSchedule.class, namespace).stream()
             .collect(
                 Collectors.partitioningBy(
                     schedule -> targetsSet(schedule.getSpec().backup(), name, units)));
-    return new RelatedObjects(
+    List<Backup> backups =
         listBackups(installed, namespace, schedules.getOrDefault(false, List.of())).stream()
             .filter(backup -> targetsSet(backup.getSpec(), name, units))
-            .toList(),
+            .toList();
+    return new RelatedObjects(
+        set.map(one -> Namesakes.of(one, units, backups).withoutEarlier(backups)).orElse(backups),
         schedules.getOrDefault(true, List.of()),
         listIfInstalled(installed, Database.class, namespace).stream()
             .filter(database -> database.getSpec().unitSet().equals(name))

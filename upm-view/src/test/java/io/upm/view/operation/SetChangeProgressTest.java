@@ -79,7 +79,11 @@ class SetChangeProgressTest {
 
     SetDeletion keeping =
         SetDeletion.of(
-            Snapshots.attached(), claims, /* deleteVolumes= */ false, _ -> Optional.empty());
+            Snapshots.attached(),
+            claims,
+            /* deleteVolumes= */ false,
+            /* obstacleToFlush= */ Optional.empty(),
+            _ -> Optional.empty());
     assertThat(keeping.kept())
         .anyMatch(line -> line.contains("orders-0-data"))
         .anyMatch(line -> line.contains("DatabaseUser"));
@@ -87,7 +91,11 @@ class SetChangeProgressTest {
 
     SetDeletion losing =
         SetDeletion.of(
-            Snapshots.attached(), claims, /* deleteVolumes= */ true, _ -> Optional.empty());
+            Snapshots.attached(),
+            claims,
+            /* deleteVolumes= */ true,
+            /* obstacleToFlush= */ Optional.empty(),
+            _ -> Optional.empty());
     assertThat(losing.deleted()).contains("ALL DATA, in the PVCs orders-0-data.");
   }
 

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("opensearch-3")
 class ElasticsearchPartialRestoreIT {
   private static final String VERSION = "3.4.0";
-  private static final String CREATE_PIPELINE = "PUT /_ingest/pipeline/add-region {'processors': []}";
+  private static final String CREATE_PIPELINE =
+      "PUT /_ingest/pipeline/add-region {'processors': []}";
   private static final String WRITE = "POST /shop/_doc {'n': 1}";
 
   @Test
@@ -29,9 +30,11 @@ class ElasticsearchPartialRestoreIT {
       var original = new ElasticsearchSet(cluster, "search").apply(VERSION, "cluster", 1);
       original.awaitSettled(1);
       original.send(CREATE_PIPELINE);
-      original.send("PUT /shop {'settings': {'default_pipeline': 'add-region', 'number_of_replicas': 0}}");
+      original.send(
+          "PUT /shop {'settings': {'default_pipeline': 'add-region', 'number_of_replicas': 0}}");
       original.send(WRITE);
-      original.send("PUT /_index_template/events {'index_patterns': ['events', 'clicks'], 'data_stream': {}, 'template': {'settings': {'number_of_replicas': 0}}}");
+      original.send(
+          "PUT /_index_template/events {'index_patterns': ['events', 'clicks'], 'data_stream': {}, 'template': {'settings': {'number_of_replicas': 0}}}");
       original.send("POST /events/_doc {'@timestamp': 1}");
       original.send("POST /clicks/_doc {'@timestamp': 1}");
       String source = original.backUp("all", store);
@@ -42,13 +45,25 @@ class ElasticsearchPartialRestoreIT {
 
       var call =
           new Calls(cluster, ElasticsearchSet.ENGINE)
-              .run("again", "search-0", "restore-indices", "store", "source: '%s', endpoint: '%s', indices: 'shop,events,.ds-clicks-000001'".formatted(source, store.endpoint()));
-      assertThat(Cluster.at(call, "status", "values")).as("%s", Cluster.at(call, "status")).asString()
-          .contains("missingPipelines=add-region", "streamsWithoutTemplate=events", "detachedIndices=.ds-clicks-000001");
+              .run(
+                  "again",
+                  "search-0",
+                  "restore-indices",
+                  "store",
+                  "source: '%s', endpoint: '%s', indices: 'shop,events,.ds-clicks-000001'"
+                      .formatted(source, store.endpoint()));
+      assertThat(Cluster.at(call, "status", "values"))
+          .as("%s", Cluster.at(call, "status"))
+          .asString()
+          .contains(
+              "missingPipelines=add-region",
+              "streamsWithoutTemplate=events",
+              "detachedIndices=.ds-clicks-000001");
       cluster.delete("UnitSet", "search");
 
       ElasticsearchSet alone = restore(cluster, "alone", "indices: shop");
-      ElasticsearchSet withState = restore(cluster, "with-state", "indices: shop, includeGlobalState: 'true'");
+      ElasticsearchSet withState =
+          restore(cluster, "with-state", "indices: shop, includeGlobalState: 'true'");
       alone.awaitStatus("these ingest pipelines are missing: add-region");
       alone.awaitPassing("the pipeline is created", () -> alone.send(CREATE_PIPELINE));
       alone.awaitSettled(1);
@@ -58,6 +73,11 @@ class ElasticsearchPartialRestoreIT {
   }
 
   private static ElasticsearchSet restore(Cluster cluster, String name, String parameters) {
-    return new ElasticsearchSet(cluster, name).apply(VERSION, "cluster", 1, "restoreFrom: {backup: all, parameters: {%s}}".formatted(parameters));
+    return new ElasticsearchSet(cluster, name)
+        .apply(
+            VERSION,
+            "cluster",
+            1,
+            "restoreFrom: {backup: all, parameters: {%s}}".formatted(parameters));
   }
 }

@@ -44,9 +44,13 @@ class PostgresForeignServersIT {
       query(upm, "copy", "ALTER SERVER ledger OPTIONS (DROP updatable, DROP truncatable)");
       assertThat(query(upm, "copy", WRITABLE)).isEqualTo("YES");
 
+      query(upm, "shop", "CREATE TABLE last_commit AS SELECT 1 AS n");
       upm.run("delete", "shop", "--delete-volumes", "--yes").expect(0);
       upm.run("restore", "shop").expect(0);
       assertThat(query(upm, "shop", WRITABLE)).isEqualTo("YES");
+      assertThat(query(upm, "shop", "SELECT n FROM last_commit"))
+          .as("the deletion has archived the newest logs")
+          .isEqualTo("1");
     }
   }
 

@@ -208,10 +208,10 @@ public abstract class DisasterRecovery {
         .contains("an earlier database", "declared users are those of the backup");
 
     assertThat(upm("delete", "orders", "--delete-volumes", "--yes").expect(0).out())
-        .contains("flush-log-archive");
+        .contains("first archives its newest logs");
     List<ObjectMeta> ofEmptyDatabase = backupObjects();
     String listing = follow("upm backups");
-    assertThat(listing).contains("except between", "2 databases have had the name");
+    assertThat(listing).contains("2 databases have had the name").doesNotContain("except between");
     String hint = listing.replaceFirst("(?s).*?(--backup \\S+).*", "$1");
     assertThat(upm("restore", "orders", "--yes").expect(1).err()).contains(hint);
     follow("upm restore orders --from");

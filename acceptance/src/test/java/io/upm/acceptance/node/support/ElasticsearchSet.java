@@ -152,7 +152,8 @@ public record ElasticsearchSet(Cluster cluster, String name) {
         """
             .formatted(backup, name, store.endpoint()));
     cluster.await("the backup", () -> cluster.is("Backup", backup, "Complete"));
-    return String.valueOf(Cluster.at(cluster.find("Backup", backup).orElseThrow(), "status", "location"));
+    return String.valueOf(
+        Cluster.at(cluster.find("Backup", backup).orElseThrow(), "status", "location"));
   }
 
   public String settings() {

@@ -33,6 +33,7 @@ import io.upm.records.catalog.ArchiveReport;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
+import io.upm.view.identity.Namesakes;
 import io.upm.view.operation.Patches;
 import io.upm.view.planner.BackupPlanner;
 import io.upm.view.planner.KnownEngine;
@@ -70,7 +71,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Boolean verified,
       boolean scheduled,
       boolean restorable,
-      boolean earlierDatabase) {}
+      boolean earlierDatabase,
+      @Nullable Instant databaseSince) {}
 
   private record BackupList(
       List<BackupItem> items,
@@ -116,7 +118,7 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     if (withName.live().isEmpty() && withName.objects().isEmpty()) {
       throw ApiProblem.notFound("UnitSet", withName.name());
     }
-    List<BackupItem> all = items(withName.objects(), withName.ofEarlierDatabases());
+    List<BackupItem> all = items(List.of(withName));
     SetBackups backups = withName.ofLastDatabase();
     ListPage<BackupItem> page = ListPage.of(all, call);
     Optional<RecoveryWindow> window = backups.recoveryWindow();
@@ -150,9 +152,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
   }
 
   private ApiReply listOfProject(ApiCall call) {
-    List<Backup> objects = sets.fleet().of(call).list(Backup.class, call.path("project"));
     ListPage<BackupItem> page =
-        ListPage.of(items(objects, /* ofEarlierDatabases= */ List.of()), call);
+        ListPage.of(items(SetBackups.readAll(sets.fleet().of(call), call.path("project"))), call);
     return ApiReply.ok(
         new BackupList(
             page.items(),
@@ -182,20 +183,20 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         .toList();
   }
 
-  private static List<BackupItem> items(List<Backup> backups, List<Backup> ofEarlierDatabases) {
-    Set<String> earlier =
-        ofEarlierDatabases.stream()
-            .map(one -> one.getMetadata().getName())
-            .collect(Collectors.toSet());
-    return backups.stream()
-        .filter(backup -> CatalogCodec.contentOf(backup) != StoredBackup.Content.LOGS)
-        .map(backup -> item(backup, earlier))
+  private static List<BackupItem> items(List<SetBackups> sets) {
+    return sets.stream()
+        .flatMap(set -> {
+          Namesakes namesakes = set.namesakes();
+          return set.objects().stream()
+              .filter(backup -> CatalogCodec.contentOf(backup) != StoredBackup.Content.LOGS)
+              .map(backup -> item(backup, namesakes));
+        })
         .sorted(
             Comparator.comparing(BackupItem::created).thenComparing(BackupItem::name).reversed())
         .toList();
   }
 
-  private static BackupItem item(Backup backup, Set<String> ofEarlierDatabases) {
+  private static BackupItem item(Backup backup, Namesakes namesakes) {
     Optional<BackupStatus> status = Optional.ofNullable(backup.getStatus());
     return new BackupItem(
         backup.getMetadata().getName(),
@@ -217,7 +218,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         status.map(BackupStatus::trial).map(TrialStatus::passed).orElse(null),
         backup.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SCHEDULED),
         CatalogCodec.fromObject(backup).filter(StoredBackup::startsSet).isPresent(),
-        ofEarlierDatabases.contains(backup.getMetadata().getName()));
+        namesakes.isOfEarlierDatabase(backup),
+        namesakes.ownerOf(backup).map(Namesakes.Namesake::since).orElse(null));
   }
 
   private PlannedChange create(ApiCall call) {

@@ -25,6 +25,7 @@ import io.upm.view.backup.EncryptionKeyIds;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
       Instant newest,
       boolean pointInTime,
       @Nullable RecoveryWindow recoveryWindow,
+      List<Namesakes.Summary> databases,
       List<String> warnings) {}
 
   public void addTo(ClusterRoutes routes) {
@@ -237,6 +239,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
                 bases.getLast().time(),
                 window.isPresent(),
                 window.orElse(null),
+                Namesakes.of(set).summaries(),
                 warnings));
       }
     }

@@ -9,14 +9,17 @@ import io.upm.api.UnitSet;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.backup.LogFlush;
-import io.upm.view.backup.Namesakes;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.DataOrigin;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,37 +40,34 @@ public record SetBackups(
     return hasLogArchive(stored) ? stored.withLogArchive() : stored;
   }
 
-  /** Returns the Backups that belong to an earlier database with this name. */
-  public List<Backup> ofEarlierDatabases() {
-    Namesakes namesakes = namesakes();
+  /** Whether the Backup with a name belongs to an earlier database. */
+  public boolean isOfEarlierDatabase(String backup) {
     return objects.stream()
-        .filter(
-            one -> CatalogCodec.fromObject(one).filter(namesakes::isOfEarlierDatabase).isPresent())
-        .toList();
+        .filter(one -> one.getMetadata().getName().equals(backup))
+        .anyMatch(one -> namesakes().isOfEarlierDatabase(one));
+  }
+
+  /** The running set's spec doesn't say whether the earlier databases have archived their logs. */
+  public StoredSet storedSetOfEarlierDatabases() {
+    List<Backup> earlier = objects.stream().filter(namesakes()::isOfEarlierDatabase).toList();
+    StoredSet own =
+        new SetBackups(
+                project,
+                name,
+                earlier,
+                /* units= */ List.of(),
+                /* live= */ Optional.empty(),
+                engine)
+            .storedSet();
+    return new StoredSet(project, name, storedSet().backups(), own.logArchive());
   }
 
   /** Leaves the earlier databases out, unless the last one was restored, and so continues one. */
   SetBackups ofLastDatabase() {
-    Namesakes namesakes = namesakes();
-    if (!namesakes.isAmbiguous()) {
-      return this;
-    }
-    Instant since = namesakes.databases().getLast().since();
-    return new SetBackups(
-        project,
-        name,
-        objects.stream()
-            .filter(one ->
-                CatalogCodec.fromObject(one)
-                    .filter(stored -> stored.time().isBefore(since))
-                    .isEmpty())
-            .toList(),
-        units,
-        live,
-        engine);
+    return new SetBackups(project, name, namesakes().withoutEarlier(objects), units, live, engine);
   }
 
-  private Namesakes namesakes() {
+  public Namesakes namesakes() {
     return Namesakes.of(storedSet(), live.map(set -> DataOrigin.of(set, units)));
   }
 
@@ -131,5 +131,30 @@ public record SetBackups(
             .toList();
     return new SetBackups(
         project, name, objects, units, live, type.flatMap(one -> engines.find(cluster, one, "")));
+  }
+
+  /** Returns the Backups of a project by the name of their set, without the engines. */
+  static List<SetBackups> readAll(UserCluster cluster, String project) {
+    Map<String, UnitSet> sets =
+        cluster.list(UnitSet.class, project).stream()
+            .collect(Collectors.toMap(set -> set.getMetadata().getName(), set -> set));
+    Map<String, List<Unit>> units =
+        cluster.list(Unit.class, project).stream()
+            .collect(
+                Collectors.groupingBy(
+                    unit -> unit.getMetadata().getLabels().getOrDefault(Names.LABEL_SET, "")));
+    var all = new ArrayList<SetBackups>();
+    cluster.list(Backup.class, project).stream()
+        .collect(Collectors.groupingBy(CatalogCodec::setOf))
+        .forEach((name, objects) ->
+            all.add(
+                new SetBackups(
+                    project,
+                    name,
+                    objects,
+                    units.getOrDefault(name, List.of()),
+                    Optional.ofNullable(sets.get(name)),
+                    /* engine= */ Optional.empty())));
+    return all;
   }
 }

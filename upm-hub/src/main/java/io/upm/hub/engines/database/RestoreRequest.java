@@ -113,6 +113,10 @@ public final class RestoreRequest {
     }
     SetBackups backups = SetBackups.read(cluster, engines, project, from);
     StoredSet stored = backups.storedSet();
+    if (backups.isOfEarlierDatabase(backup)) {
+      // The running set's logs don't continue an earlier database.
+      return plan(backups, backups.storedSetOfEarlierDatabases());
+    }
     Optional<String> ownStore =
         backups.live().map(set -> set.getSpec().backup()).map(SetBackupSpec::store);
     if (ownStore.isPresent() && RestoreChoice.needsInheritedBackup(stored, backup, until)) {
@@ -127,10 +131,6 @@ public final class RestoreRequest {
     Optional<String> store =
         backups
             .flushableStore()
-            // The running set's logs don't continue an earlier database.
-            .filter(_ ->
-                backups.ofEarlierDatabases().stream()
-                    .noneMatch(one -> one.getMetadata().getName().equals(backup)))
             .filter(_ -> RestoreChoice.needsNewestLogs(stored, backup, until, Instant.now()));
     if (store.isEmpty()) {
       return plan(backups, stored);
@@ -167,7 +167,7 @@ public final class RestoreRequest {
               cluster.client(),
               before.live().orElseThrow(),
               new PrintWriter(Writer.nullWriter()),
-              warnings::add)
+              failure -> warnings.add(LogFlush.RESTORE_WARNING + failure))
           .flushTo(store, stored, this::onFlushResult);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -229,6 +229,8 @@ public final class RestoreRequest {
 
   private PlannedChange plan(SetBackups backups, StoredSet stored) {
     RestoreChoice choice = choose(stored);
+    accident.ifPresent(
+        one -> backups.namesakes().requireUnambiguous(choice.base(), Optional.of(one.time())));
     String store =
         backups.objects().stream()
             .filter(one -> one.getMetadata().getName().equals(choice.base().id()))

@@ -22,10 +22,14 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
+import io.upm.view.ViewException;
+import io.upm.view.backup.LogFlush;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.SetRollout;
 import io.upm.view.plan.GitOpsTools;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -166,11 +170,12 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                 ShellCommand.upm("delete", set.name())
                     .flag("--delete-volumes", deleteVolumes)
                     .in(set.project()));
+    Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), set.name());
     // The request of anyone but an owner must get as far as its audited refusal.
     return change.following(
         set.planner()
             .delete(
-                statuses.snapshot(set.cluster(), set.project(), set.name()),
+                snapshot,
                 deleteVolumes,
                 secret ->
                     set.may(HubPermission.OWN)
@@ -179,6 +184,24 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                 inventory -> {
                   inventory.deleted().forEach(line -> change.warn("Deleted: " + line));
                   inventory.kept().forEach(line -> change.warn("Kept: " + line));
+                  if (inventory.flushesLogs()) {
+                    change.preparedBy(() -> {
+                      flushLogs(set, snapshot);
+                      return change;
+                    });
+                  }
                 }));
+  }
+
+  private static void flushLogs(RequestedSet set, Snapshot snapshot) {
+    try {
+      LogFlush.beforeDeletion(
+          set.cluster().client(), snapshot, new PrintWriter(Writer.nullWriter()));
+    } catch (ViewException e) {
+      throw ApiProblem.conflict(String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiProblem.conflict("The hub is shutting down, so nothing was deleted.");
+    }
   }
 }

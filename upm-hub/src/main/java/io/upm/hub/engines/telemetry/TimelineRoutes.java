@@ -9,10 +9,10 @@ import io.upm.api.FailoverRecordSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
-import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
+import io.upm.hub.engines.backup.RecoveryRoutes;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
@@ -21,7 +21,9 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.DataOrigin;
 import io.upm.view.catalog.StoredBackup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,6 +44,14 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
 
   /** Log backups would crowd out everything else. */
   private static final int MAX_PER_SOURCE = 100;
+
+  private static final String CHANGE = "change";
+
+  private static final Set<String> CREATING_ACTIONS =
+      Set.of("unitset.create", RecoveryRoutes.RESTORE_ACTION, "move.create");
+
+  /** A restore is audited before it waits for the original's newest logs. */
+  private static final Duration MAX_CREATION_TIME = Duration.ofMinutes(2);
 
   private record Entry(
       Instant time,
@@ -86,6 +96,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
         snapshot.topologies().stream()
             .map(topology -> topology.getMetadata().getName())
             .collect(Collectors.toSet());
+    Optional<Instant> since = DataOrigin.of(set.set(), snapshot.units()).since();
     Comparator<Entry> newestFirst = Comparator.comparing(Entry::time).reversed();
     return ApiReply.items(
         Stream.of(
@@ -99,14 +110,11 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                     .filter(one -> !one.getMetadata().getLabels().containsKey(Names.LABEL_BACKUP))
                     .map(one -> action(set, one)),
                 snapshot.related().backups().stream().flatMap(TimelineRoutes::backup),
-                audit
-                    .changesOf(set.cluster().name(), set.project(), set.name(), MAX_PER_SOURCE)
-                    .stream()
-                    .filter(change -> !isOfEarlierNamesake(change.time(), set.set()))
+                changes(set, since)
                     .map(change ->
                         new Entry(
                             change.time(),
-                            "change",
+                            CHANGE,
                             "info",
                             "UnitSet " + set.name(),
                             change.action(),
@@ -115,7 +123,13 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                             change.user(),
                             null,
                             null)))
-            .flatMap(entries -> entries.sorted(newestFirst).limit(MAX_PER_SOURCE))
+            .flatMap(entries ->
+                entries
+                    .filter(entry ->
+                        entry.kind().equals(CHANGE)
+                            || since.filter(entry.time()::isBefore).isEmpty())
+                    .sorted(newestFirst)
+                    .limit(MAX_PER_SOURCE))
             .sorted(newestFirst)
             .limit(MAX_ENTRIES)
             .toList());
@@ -220,9 +234,26 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
                 status.message()));
   }
 
-  /** The request that has created a set is a little older than the set. */
-  private static boolean isOfEarlierNamesake(Instant change, UnitSet set) {
-    return change.isBefore(
-        Instant.parse(set.getMetadata().getCreationTimestamp()).minusSeconds(30));
+  /**
+   * Returns the changes of this database, without those of an earlier one with its name. The
+   * request that has created it is a little older than the database.
+   */
+  private Stream<AuditTrail.PastChange> changes(RequestedSet set, Optional<Instant> known) {
+    Instant since = known.orElse(Instant.parse(set.set().getMetadata().getCreationTimestamp()));
+    List<AuditTrail.PastChange> all =
+        audit.changesOf(set.cluster().name(), set.project(), set.name(), MAX_PER_SOURCE).stream()
+            // The time of a creation is rounded down to the second.
+            .takeWhile(change ->
+                !change.action().equals("unitset.delete")
+                    || change.time().isAfter(since.plusSeconds(1)))
+            .toList();
+    return Stream.concat(
+        all.stream().filter(change -> !change.time().isBefore(since)),
+        all.stream()
+            .filter(change -> change.time().isBefore(since))
+            .limit(1)
+            .filter(change ->
+                CREATING_ACTIONS.contains(change.action())
+                    && change.time().isAfter(since.minus(MAX_CREATION_TIME))));
   }
 }

@@ -51,7 +51,8 @@ record MissingDependencies(
   private static boolean lacksTemplate(RestApi api, String stream) {
     RestResponse response = api.send("GET", "/_data_stream/" + RestApi.encodeSegment(stream));
     return !response.isRefused()
-        && response.requireSuccess().items("data_streams").stream().anyMatch(one -> one.text("template").isEmpty());
+        && response.requireSuccess().items("data_streams").stream()
+            .anyMatch(one -> one.text("template").isEmpty());
   }
 
   /** Includes the pipelines that existing ones call. */

@@ -27,16 +27,22 @@ class RestoredDependenciesIT {
       api.put("/_snapshot/folder", Map.of("type", "fs", "settings", Map.of("location", "all")));
       api.put(KEY, Map.of("key", "original"));
       api.put("/_ingest/pipeline/stamp", pipeline);
-      api.put("/shop", Map.of("settings", Map.of("default_pipeline", "stamp", "final_pipeline", "_none")));
-      api.put(SNAPSHOT + "?wait_for_completion=true", TakeSnapshot.REQUEST);
+      api.put(
+          "/shop",
+          Map.of("settings", Map.of("default_pipeline", "stamp", "final_pipeline", "_none")));
+      // As in OpenSearch, the snapshot has no feature states.
+      api.put(SNAPSHOT + "?wait_for_completion=true", Map.of("indices", "shop," + InternalIndices.ML_CONFIG, "include_global_state", false));
       List.of("/shop", "/_ingest/pipeline/stamp").forEach(api::deleteIfExists);
       api.put(KEY, Map.of("key", "of the new cluster"));
 
       Set<String> replaced = InternalIndices.deleteReplaced(api, SNAPSHOT);
-      List<String> restored = restore(api, InternalIndices.excludeFrom(Map.of("indices", "*"), api, SNAPSHOT, replaced));
+      List<String> restored =
+          restore(
+              api, InternalIndices.excludeFrom(Map.of("indices", "*"), api, SNAPSHOT, replaced));
 
       assertThat(api.get(KEY).text("_source", "key")).isEqualTo("original");
-      assertThat(MissingDependencies.find(api, restored).resultValues()).isEqualTo(Map.of("missingPipelines", "stamp"));
+      assertThat(MissingDependencies.find(api, restored).resultValues())
+          .isEqualTo(Map.of("missingPipelines", "stamp"));
       api.put("/_ingest/pipeline/stamp", pipeline);
       assertThat(MissingDependencies.find(api, restored).describe()).isEmpty();
     }

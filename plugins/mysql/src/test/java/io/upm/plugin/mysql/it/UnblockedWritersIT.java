@@ -132,8 +132,7 @@ class UnblockedWritersIT {
 
     unit.run("DROP TABLE shop.late");
 
-    assertThatThrownBy(dump::get)
-        .hasMessageContaining("Table 'shop.late' doesn't exist");
+    assertThatThrownBy(dump::get).hasMessageContaining("Table 'shop.late' doesn't exist");
     unit.run("DROP DATABASE aa");
   }
 

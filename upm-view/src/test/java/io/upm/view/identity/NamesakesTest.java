@@ -1,4 +1,4 @@
-package io.upm.view.backup;
+package io.upm.view.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Unit;
+import io.upm.records.catalog.ArchiveReport;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.DataOrigin;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
@@ -78,15 +80,17 @@ class NamesakesTest {
     assertThatCode(() -> namesakes.requireUnambiguous(LOST, Optional.of(at(3))))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> namesakes.requireUnambiguous(LOST, Optional.of(at(5))))
-        .hasMessageContaining("has no backup from before that time");
+        .hasMessageContaining("Backup at-2 is not of the database that had the name");
     assertThat(Stream.of(LOST, EMPTY).map(namesakes::isOfEarlierDatabase))
         .containsExactly(true, false);
   }
 
   @Test
   void aRunningSetWithoutBackupsCountsUnlessItHasTheVolumes() {
-    var onNewVolumes = new DataOrigin(Optional.of(at(4)), Optional.of(at(4)), false);
-    var onRetainedVolumes = new DataOrigin(Optional.of(at(4)), Optional.of(at(1)), false);
+    var onNewVolumes =
+        new DataOrigin(Optional.of(at(4)), Optional.of(at(4)), false, Optional.empty());
+    var onRetainedVolumes =
+        new DataOrigin(Optional.of(at(4)), Optional.of(at(1)), false, Optional.empty());
 
     assertThatThrownBy(() ->
             Namesakes.of(set(LOST), Optional.of(onNewVolumes))
@@ -94,6 +98,68 @@ class NamesakesTest {
         .hasMessageContaining(
             "The running one, created at 2027-01-05T04:00:00Z, has no backup yet");
     assertThat(Namesakes.of(set(LOST), Optional.of(onRetainedVolumes)).databases()).hasSize(1);
+  }
+
+  @Test
+  void aManifestThatRepeatsItsRestoreIsNoChoice() {
+    StoredBackup seeded = backup(2, "1.0", "a", "created: 1, from seed");
+    var repeated = Namesakes.of(set(seeded, backup(6, "1.0", "b", "created: 4, from seed")));
+    var replaced = Namesakes.of(set(seeded, backup(6, "1.0", "b", "created: 4, from at-2")));
+
+    assertThatThrownBy(
+            () -> repeated.requireUnambiguous(repeated.set().bases().getLast(), Optional.empty()))
+        .hasMessageContaining("Restored again from the same backup at 2027-01-05T04:00:00Z");
+    assertThat(replaced.isAmbiguous()).isFalse();
+  }
+
+  @Test
+  void aSetThatHasLostItsVolumesHasAnotherDatabaseSinceThen() {
+    StoredBackup before = backup(2, "1.0", "a", "created: 1, volumesCreated: 1");
+    var namesakes =
+        Namesakes.of(set(before, backup(6, "1.0", "b", "created: 1, volumesCreated: 4")));
+
+    assertThat(namesakes.databases().getLast().since()).isEqualTo(at(4));
+    assertThat(namesakes.isOfEarlierDatabase(before)).isTrue();
+  }
+
+  @Test
+  void aRecoveryUsesOnlyTheSetsOwnBackupsAndThoseThatItWasRestoredFrom() {
+    StoredBackup own = backup(8, "1.0", "", "created: 7, from at-2");
+    var namesakes = Namesakes.of(set(LOST, EMPTY, own));
+
+    namesakes.requireOwn(own, at(9));
+    namesakes.requireOwn(LOST, at(3));
+    assertThatThrownBy(() -> namesakes.requireOwn(EMPTY, at(6)))
+        .hasMessageContaining("belonged to an earlier database")
+        .hasMessageEndingWith(
+            "upm restore orders-then --from shop/orders --until 2027-01-05T06:00:00Z -n shop");
+  }
+
+  @Test
+  void aNamedBackupIsNotContinuedToATimeOfAnotherDatabase() {
+    assertThatThrownBy(() -> RestoreChoice.of(set(LOST, EMPTY), "at-2", at(7).toString(), at(9)))
+        .hasMessageContaining("2 databases have had the name");
+  }
+
+  @Test
+  void eachDatabaseHasItsOwnWindow() {
+    var archive =
+        new ArchiveReport(
+            ArchiveReport.State.STORED, at(8), List.of(new ArchiveReport.Gap(at(3), at(6))));
+    var set =
+        new StoredSet(
+            "shop",
+            "orders",
+            List.of(LOST, EMPTY),
+            /* logArchive= */ true,
+            Optional.of(archive),
+            List.of());
+
+    assertThat(Namesakes.of(set).describeWithWindows())
+        .filteredOn(line -> line.startsWith("    "))
+        .containsExactly(
+            "    A restore can reach any time from 2027-01-05T02:00:00Z to 2027-01-05T03:00:00Z.",
+            "    A restore can reach any time from 2027-01-05T06:00:00Z to 2027-01-05T08:00:00Z.");
   }
 
   @Test
@@ -124,7 +190,10 @@ class NamesakesTest {
 
   private static StoredBackup backup(int hour, String version, String generation, String origin) {
     String definition =
-        origin.replaceAll("(\\w+):", "\"$1\":").replaceAll("(\\d)", "\"2027-01-05T0$1:00:00Z\"");
+        origin
+            .replaceAll("from (\\S+)", "restored: true, restoredFrom: {backup: \"$1\"}")
+            .replaceAll("(\\w+):", "\"$1\":")
+            .replaceAll(" (\\d)", " \"2027-01-05T0$1:00:00Z\"");
     return new StoredBackup(
         "at-" + hour,
         "s3://backups/shop/orders/at-%d/".formatted(hour),
