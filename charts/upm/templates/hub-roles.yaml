@@ -102,7 +102,7 @@ rules:
     verbs: [create, patch, update, delete]
   - apiGroups: [platform.upm.syntropycloud.io]
     resources: [recoveries]
-    verbs: [create, delete]
+    verbs: [create, patch, delete]
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create, patch, delete]

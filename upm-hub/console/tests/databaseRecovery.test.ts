@@ -99,3 +99,20 @@ test('a viewer sees progress, results and accidents, and can start nothing', asy
     .poll(() => page.getByRole('table', { name: 'Accidents and restore points' }).locator('tbody tr').count())
     .toBe(2);
 });
+
+test('an inspected recovery shows how to query it, and offers a move and the load', async () => {
+  const page = await openAs('olivia', BACKUPS);
+  const dialog = page.getByRole('dialog');
+  const inspected = page.getByRole('article', { name: 'Database crm' });
+  await see(inspected.getByText('upm connect recovery-1 -n shop'));
+  await checkPage(page, 'recovery-inspection');
+
+  await button(inspected, 'Move forward').click();
+  await dialog.getByRole('radio', { name: 'Just before an accident' }).check();
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText(/to the state just before DROP TABLE public.items/));
+  await button(dialog, 'Cancel').click();
+
+  await button(inspected, 'Load data').click();
+  await see(dialog.getByText('Changes that were made in the temporary server are not loaded.'));
+});

@@ -1724,6 +1724,30 @@ paths:
         '202': {$ref: '#/components/responses/Started'}
         default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/recoveries/{id}:
+    patch:
+      operationId: changeRecovery
+      tags: [Backups]
+      summary: Moves the temporary server of an inspected recovery forward, or loads its data.
+      description: Its action for approval rules and the audit log is unitset.restore.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RecoveryChange'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: deleteRecovery
       tags: [Backups]
@@ -4099,7 +4123,25 @@ components:
           type: array
           items: {type: string}
           description: What could not be restored or cleaned up.
+        inspection: {$ref: '#/components/schemas/Inspection'}
         recovered: {$ref: '#/components/schemas/RecoveredData'}
+    Inspection:
+      type: object
+      description: The temporary server of a recovery that waits for its user.
+      required: [temporarySet, until, expires]
+      properties:
+        temporarySet: {type: string, description: The UnitSet to query.}
+        until: {type: string, description: The time or the position in the logs that it shows.}
+        expires: {type: string, format: date-time}
+        problem: {type: string, description: Why the last target was refused.}
+    RecoveryChange:
+      type: object
+      description: A later target, the load, or both.
+      properties:
+        until: {type: string, description: A time with its zone.}
+        before: {$ref: '#/components/schemas/Accident', description: 'Stops just before this listed accident, instead of until.'}
+        load: {type: boolean, description: 'Ends the inspection, and loads the data.'}
+        inspected: {type: string, description: The request is refused if inspection.until has another value by now.}
     RecoveredData:
       type: object
       description: What a recovery has added, under the names that it has now.

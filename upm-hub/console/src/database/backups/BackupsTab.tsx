@@ -55,7 +55,7 @@ export default function BackupsTab() {
     <>
       <Figures list={list} />
       {list.pointInTime && <ProblemAlert error={error} />}
-      {recoveries && <RecoverySection recoveries={recoveries.items} accidents={search.accidents} />}
+      {recoveries && <RecoverySection recoveries={recoveries.items} list={list} accidents={search.accidents} />}
       {canRecover && <AccidentSection list={list} search={search} onOpen={setDialog} />}
       {recoveries?.obstacle && (recoveries.supported || list.pointInTime) && (
         <Section title={t('recovery.title')}>

@@ -1,7 +1,7 @@
 import { Button, Progress } from '@patternfly/react-core';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { deleteRecovery, type Accident, type RecoveredData, type Recovery } from '../../api';
+import { deleteRecovery, type Accident, type BackupList, type RecoveredData, type Recovery } from '../../api';
 import { ActionButton } from '../../shared/ActionButton';
 import { Alert } from '../../shared/Alert';
 import { ChangeDialog } from '../../shared/ChangeDialog';
@@ -12,12 +12,21 @@ import { Time } from '../../shared/Time';
 import { useDatabase, useDenial } from '../context';
 import { PhaseLabel } from '../controls';
 import { useAccidentText } from './accidents';
+import { InspectionPanel } from './InspectionPanel';
 import { hasEnded } from './useRecoveries';
 
 const STEPS: Recovery['phase'][] = ['Checking', 'Archiving', 'Restoring', 'Exporting', 'Loading', 'CleaningUp'];
 
 /** Shows the newest recovery and all running ones, and the others on request. */
-export function RecoverySection({ recoveries, accidents }: { recoveries: Recovery[]; accidents: Accident[] }) {
+export function RecoverySection({
+  recoveries,
+  list,
+  accidents,
+}: {
+  recoveries: Recovery[];
+  list: BackupList;
+  accidents: Accident[];
+}) {
   const { t } = useTranslation('database');
   const { path } = useDatabase();
   const [showsAll, setShowsAll] = useState(false);
@@ -35,7 +44,13 @@ export function RecoverySection({ recoveries, accidents }: { recoveries: Recover
       {shown.length > 0 && (
         <Section title={t('recovery.recoveries')}>
           {shown.map((one) => (
-            <RecoveryView key={one.name} recovery={one} accidents={accidents} onDelete={() => setDeleted(one)} />
+            <RecoveryView
+              key={one.name}
+              recovery={one}
+              list={list}
+              accidents={accidents}
+              onDelete={() => setDeleted(one)}
+            />
           ))}
           {shown.length < recoveries.length && (
             <Button variant="link" onClick={() => setShowsAll(true)}>
@@ -61,10 +76,12 @@ const deletionKey = (recovery: Recovery) => (hasEnded(recovery) ? 'recovery.remo
 
 function RecoveryView({
   recovery,
+  list,
   accidents,
   onDelete,
 }: {
   recovery: Recovery;
+  list: BackupList;
   accidents: Accident[];
   onDelete: () => void;
 }) {
@@ -82,7 +99,10 @@ function RecoveryView({
     : t(schemas.length > 0 ? 'recovery.ofObjects' : 'recovery.ofTable', { table: several, database });
   const candidates = accidents.filter(({ target }) => target === until);
   const accident = candidates.find(({ qualifiedTable }) => qualifiedTable === table) ?? candidates[0];
-  const step = STEPS.indexOf(phase) + 1;
+  const inspection = deleting ? undefined : recovery.inspection;
+  // A move of an inspected server continues its restore.
+  const shownPhase = phase === 'Replaying' || (phase === 'Inspecting' && !inspection) ? 'Restoring' : phase;
+  const step = STEPS.indexOf(shownPhase) + 1;
   const running = !hasEnded(recovery);
   const element = useRef<HTMLElement>(null);
   // The button that starts it may be far below.
@@ -118,10 +138,11 @@ function RecoveryView({
           size="sm"
           measureLocation="none"
           value={(100 * (step - 0.5)) / STEPS.length}
-          title={t('recovery.stepOf', { step, steps: STEPS.length, title: t(`recovery.step.${phase}`) })}
+          title={t('recovery.stepOf', { step, steps: STEPS.length, title: t(`recovery.step.${shownPhase}`) })}
         />
       )}
-      {running && (
+      {inspection && <InspectionPanel id={name} inspection={inspection} list={list} accidents={accidents} />}
+      {running && !inspection && (
         <p role="status" className="upm-message upm-subtle">
           {message}
         </p>

@@ -236,6 +236,11 @@ record ApiProbe(
             "POST " + ORDERS + "/restore-points",
             "{'name':'v43'}",
             "POST shop/grpccalls"),
+        write(
+            Right.OWN,
+            "PATCH " + ORDERS + "/recoveries/orders-inspected",
+            "{'load':true}",
+            "PATCH shop/recoveries/any"),
         delete(Right.OWN, ORDERS + "/recoveries/orders-done", "DELETE shop/recoveries/any"),
         write(
             Right.DEVELOP,

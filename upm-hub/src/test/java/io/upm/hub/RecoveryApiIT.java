@@ -43,13 +43,13 @@ class RecoveryApiIT extends WithFreshRecording {
       long number = ticketOf(owner.post(RECOVERIES, request));
       awaitState(number, "awaitingApproval");
       assertThat(ticket(number).at("/approval/requirements/0/rule").asText()).isEqualTo("restores");
-      assertThat(viewer.get(RECOVERIES).items()).hasSize(3);
+      assertThat(viewer.get(RECOVERIES).items()).hasSize(4);
 
       server.delete(pathOf(SEARCH)).orThrow();
       server.delete(pathOf("shop/backups/orders-before-migration")).orThrow();
       decide(admin, number, "approve").ok();
 
-      eventually(() -> assertThat(viewer.get(RECOVERIES).items()).hasSize(4));
+      eventually(() -> assertThat(viewer.get(RECOVERIES).items()).hasSize(5));
       JsonNode started = one(viewer.get(RECOVERIES).ok().path("items"), "until", "xid:870");
       assertThat(started.path("table").asText()).isEqualTo("public.\"<b>${cart}\"");
       eventually(() ->
@@ -151,6 +151,41 @@ class RecoveryApiIT extends WithFreshRecording {
       assertHas(
           created("grpccalls", operator.post(points, Map.of("name", "before-v43"))),
           "{'spec':{'action':'create-restore-point','parameters':{'name':'before-v43'}}}");
+    }
+
+    @Test
+    void anInspectedRecoveryIsMovedAndThenLoadedWithAnApproval() {
+      String inspected = RECOVERIES + "/orders-inspected";
+      String shown = stored("shop/recoveries/orders-inspected").at("/spec/until").asText();
+      assertHas(
+          one(viewer.get(RECOVERIES).ok().path("items"), "name", "orders-inspected"),
+          "{'inspection':{'until':'%s','temporarySet':'recovery-1'}}".formatted(shown));
+      assertUnchanged(() -> {
+        assertThat(owner.patch(inspected, Map.of("until", "2020-01-01T00:00:00Z")).invalidField())
+            .isEqualTo("until");
+        owner.patch(inspected, Map.of("load", true, "inspected", "xid:1")).problem(Reason.CONFLICT);
+        owner.patch(RECOVERIES + "/orders-running", Map.of("load", true)).problem(Reason.CONFLICT);
+        assertThat(owner.patch(inspected, "{}").invalidField()).isEqualTo("until");
+      });
+      assertThat(owner.patch(inspected, Map.of("before", accident("912"))).text())
+          .contains("just before DROP TABLE");
+      assertHas(stored("shop/recoveries/orders-inspected"), "{'spec':{'until':'xid:912'}}");
+      String status = "shop/recoveries/orders-inspected/status";
+      patch(status, "{'status':{'inspection':{'until':'xid:912','observedGeneration':2}}}");
+
+      protectShop();
+      saveRule("restores", "{'approvals':1,'actions':['unitset.restore']}");
+      long number = ticketOf(owner.patch(inspected, Map.of("load", true)));
+      awaitState(number, "awaitingApproval");
+      decide(admin, number, "approve").ok();
+
+      eventually(() ->
+          assertHas(
+              stored("shop/recoveries/orders-inspected"),
+              "{'spec':{'until':'xid:912','inspect':false}}"));
+      patch(status, "{'status':{'inspection':{'observedGeneration':3,'refusal':'No space.'}}}");
+      awaitState(number, "failed");
+      assertThat(ticket(number).toString()).contains("No space.");
     }
 
     @Test

@@ -37,7 +37,8 @@ final class AllowedPaths {
                   "/apis/storage\\.k8s\\.io/v1/storageclasses",
                   BINDINGS + "(/" + NAME + ")?"),
           "POST", anyOf(UPM_OBJECTS, RECOVERIES, CORE + "/secrets", BINDINGS),
-          "PATCH", anyOf(UPM_OBJECTS + "/" + NAME, CORE + "/secrets/" + NAME),
+          "PATCH",
+              anyOf(UPM_OBJECTS + "/" + NAME, RECOVERIES + "/" + NAME, CORE + "/secrets/" + NAME),
           "DELETE",
               anyOf(
                   UPM_OBJECTS + "/" + NAME,

@@ -18,6 +18,7 @@ class AllowedPathsTest {
       value = {
         "GET /apis/upm.syntropycloud.io/v1alpha2",
         "POST /apis/platform.upm.syntropycloud.io/v1alpha1/namespaces/shop/recoveries",
+        "PATCH /apis/platform.upm.syntropycloud.io/v1alpha1/namespaces/shop/recoveries/a",
         "GET /apis/upm.syntropycloud.io/v1alpha2/namespaces/shop/units?labelSelector=unit-operator%2Funitset.name%3Dorders",
         "PATCH /apis/upm.syntropycloud.io/v1alpha2/namespaces/shop/unitsets/orders?dryRun=All",
         "GET /api/v1/namespaces/shop/pods/orders-0/log?sinceTime=2026-11-22T14:03:59Z",
@@ -36,7 +37,7 @@ class AllowedPathsTest {
         "GET /api/v1/secrets",
         "POST /apis/platform.upm.syntropycloud.io/v1alpha1/sharedpodtemplates",
         "DELETE /apis/platform.upm.syntropycloud.io/v1alpha1/namespaces/shop/recoveries",
-        "PATCH /apis/platform.upm.syntropycloud.io/v1alpha1/namespaces/shop/recoveries/a",
+        "PATCH /apis/platform.upm.syntropycloud.io/v1alpha1/namespaces/shop/recoveries/a/status",
         "GET /api/v1/namespaces/shop/pods/orders-0/exec",
         "GET /api/v1/namespaces/shop/pods/orders-0/proxy",
         "POST /api/v1/namespaces/shop/pods",

@@ -60,6 +60,15 @@ public final class InspectionPlanner {
         : "loads its data without waiting. To choose another target, cancel it and start one with --inspect";
   }
 
+  /** Refuses if someone has moved the server since its user inspected it at this target. */
+  public void requireShown(String until) {
+    if (!until.equals(shown.until())) {
+      throw refusal(
+          "The temporary server was moved from %s to %s. Inspect it again."
+              .formatted(until, shown.until()));
+    }
+  }
+
   /** Returns the target for a time that the user has typed. */
   public Target atTime(String typed) {
     Instant time =

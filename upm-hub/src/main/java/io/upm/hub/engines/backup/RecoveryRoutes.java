@@ -56,7 +56,11 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
       String message,
       @Nullable String problem,
       List<String> warnings,
+      @Nullable InspectionItem inspection,
       @Nullable RecoveredItem recovered) {}
+
+  private record InspectionItem(
+      String temporarySet, String until, String expires, @Nullable String problem) {}
 
   private record RecoveredItem(
       String database, int tableCount, long rows, List<RecoveryStatus.TableStatus> tables) {}
@@ -67,6 +71,7 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   public void addTo(ClusterRoutes routes) {
     routes.get(RECOVERIES, this::list);
     routes.post(RECOVERIES, this::create);
+    routes.patch(RECOVERIES + "/{id}", this::change);
     routes.delete(RECOVERIES + "/{id}", this::delete);
   }
 
@@ -134,6 +139,15 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
         status.failure(),
         Stream.concat(data.stream().flatMap(one -> one.notes().stream()), leftovers.stream())
             .toList(),
+        Optional.ofNullable(status.inspection())
+            .filter(_ -> recovery.awaitsUser())
+            .map(shown ->
+                new InspectionItem(
+                    String.valueOf(status.temporarySet()),
+                    shown.until(),
+                    shown.expires(),
+                    shown.refusal()))
+            .orElse(null),
         data.map(one ->
                 new RecoveredItem(one.database(), one.tableCount(), one.rows(), one.tables()))
             .orElse(null));
@@ -234,14 +248,22 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
                     .formatted(set.name(), store)));
   }
 
+  private static Recovery requireRecovery(RequestedSet set, String name) {
+    return requireRecoveries(set).stream()
+        .filter(one -> one.getMetadata().getName().equals(name))
+        .findFirst()
+        .orElseThrow(() -> ApiProblem.notFound("Recovery", name));
+  }
+
+  private PlannedChange change(ApiCall call) {
+    RequestedSet set = sets.of(call);
+    return new InspectionChange(set, requireRecovery(set, call.path("id"))).plan(call);
+  }
+
   private PlannedChange delete(ApiCall call) {
     RequestedSet set = sets.of(call);
     String name = call.path("id");
-    Recovery recovery =
-        requireRecoveries(set).stream()
-            .filter(one -> one.getMetadata().getName().equals(name))
-            .findFirst()
-            .orElseThrow(() -> ApiProblem.notFound("Recovery", name));
+    Recovery recovery = requireRecovery(set, name);
     return set.change("recovery.delete")
         .write(ClusterWrite.delete(recovery))
         .takingTime()

@@ -132,8 +132,18 @@ public record WrittenObject(
       case "Succeeded" -> Progress.DONE;
       case "Failed" ->
           report(State.FAILED_REPEATABLY, "has failed", status.path("failure").asText(message));
+      case "Inspecting" -> ofInspection(status.path("inspection"), message);
       default -> report(State.WAITING, "is running", message);
     };
+  }
+
+  private Progress ofInspection(JsonNode inspection, String message) {
+    if (inspection.path("observedGeneration").asLong() < generation) {
+      return report(State.WAITING, "is running", message);
+    }
+    return inspection.has("refusal")
+        ? report(State.FAILED, "has refused the target", inspection.path("refusal").asText())
+        : Progress.DONE;
   }
 
   private Progress ofTestRestore(JsonNode trial) {
