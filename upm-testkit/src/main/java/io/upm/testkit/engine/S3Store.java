@@ -36,10 +36,11 @@ public final class S3Store implements ObjectStore {
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /**
-   * The mover exits when its input ends, so this script keeps the writing end of its input open.
+   * The mover exits when its input ends, so this script keeps the writing end of its input open. A
+   * task may be larger than the pipe, so it is written in the background.
    */
   private static final String KEEP_INPUT_OPEN =
-      "mkfifo \"$1\"; exec 3<>\"$1\"; cat >&3; exec <\"$1\"; rm \"$1\"; exec \"$0\"";
+      "mkfifo \"$1\"; exec 3<>\"$1\" 4<&0; cat <&4 >&3 & exec <\"$1\"; rm \"$1\"; exec \"$0\"";
 
   private static @Nullable Path built;
 
