@@ -1,15 +1,20 @@
 package io.upm.plugin.postgresql.recovery;
 
+import io.upm.plugin.postgresql.recovery.CopyDifference.Column;
+import io.upm.plugin.postgresql.recovery.CopyDifference.Rows;
 import io.upm.records.recovery.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Tells the user which tables have become copies, and how to put their data back. */
-record CopyNotes(PostgresRecoverySession session) {
+record CopyNotes(RecoveryStaging staging) {
   /** Further tables are only named. */
-  private static final int MAX_COLUMN_REPAIRS = 20;
+  private static final int MAX_REPAIRS = 20;
 
   /** The next step is usually INSERT ... SELECT, in which a trigger may replace the old values. */
   private static final String INSERT_TRIGGERS =
@@ -17,30 +22,6 @@ record CopyNotes(PostgresRecoverySession session) {
       SELECT format('If you insert the rows into %s, these triggers can change them or other tables: %s.', live, string_agg(DISTINCT quote_ident(tgname), ', '))
       FROM to_regclass(?) live JOIN pg_trigger ON tgrelid = ANY (ARRAY(SELECT live::oid UNION SELECT relid FROM pg_partition_tree(live)))
       WHERE NOT tgisinternal AND tgenabled IN ('O', 'A') AND tgtype & 4 <> 0 GROUP BY live
-      """;
-
-  /**
-   * A partition gets a column only through its root. A parent's UPDATE skips its children, whose
-   * rows its key doesn't cover, and a child may have got the column from its parent's note.
-   */
-  private static final String LOST_COLUMNS =
-      """
-      WITH t AS (SELECT c.oid::regclass AS copy, l.oid::regclass AS live, CASE c.relkind WHEN 'r' THEN 'ONLY ' END AS only_copy, CASE l.relkind WHEN 'r' THEN 'ONLY ' END AS only_live
-        FROM pg_class c, pg_class l WHERE c.oid = to_regclass(?) AND l.oid = to_regclass(?) AND l.relkind IN ('r', 'p')),
-      col AS (SELECT attnum, quote_ident(attname) AS name, format_type(atttypid, atttypmod) AS type,
-          (SELECT 'COLLATE ' || nullif(attcollation, typcollation)::regcollation FROM pg_type WHERE oid = atttypid) AS collated,
-          (SELECT 'GENERATED ALWAYS AS (' || pg_get_expr(adbin, adrelid) || CASE attgenerated WHEN 's' THEN ') STORED' WHEN 'v' THEN ') VIRTUAL' END
-            FROM pg_attrdef WHERE (adrelid, adnum) = (attrelid, attnum)) AS generated,
-          (SELECT true FROM pg_attribute l WHERE (l.attrelid, l.attname) = (live, a.attname)) IS NULL AS is_lost
-        FROM t JOIN pg_attribute a ON attrelid = copy WHERE attnum > 0 AND NOT attisdropped)
-      SELECT string_agg(format('%s (%s)', name, type), ', ' ORDER BY attnum) AS columns,
-        format('ALTER TABLE %s %s;', coalesce(pg_partition_root(live), live),
-          string_agg(concat_ws(' ', 'ADD COLUMN IF NOT EXISTS', name, type, collated, generated), ', ' ORDER BY generated IS NOT NULL, attnum)) AS addition,
-        format('UPDATE %s%s AS live SET ', only_live, live) || string_agg(format('%1$s = old.%1$s', name), ', ' ORDER BY attnum) FILTER (WHERE generated IS NULL)
-          || format(' FROM %s%s AS old', only_copy, copy) AS update,
-        (SELECT string_agg(format('live.%1$s = old.%1$s', k.name), ' AND ' ORDER BY k.attnum) FROM pg_constraint JOIN col k ON k.attnum = ANY (conkey)
-          WHERE conrelid = copy AND contype = 'p' HAVING NOT bool_or(k.is_lost)) AS key
-      FROM t, col WHERE is_lost GROUP BY copy, live, only_copy, only_live
       """;
 
   /**
@@ -52,27 +33,53 @@ record CopyNotes(PostgresRecoverySession session) {
       return List.of();
     }
     var notes = new ArrayList<>(List.of(RecoveryNote.of(introduce(copies, hasPartitions))));
-    int repairs = 0;
+    var differences = new LinkedHashMap<String, CopyDifference>();
     for (Map.Entry<TableName, TableName> copy : copies.entrySet()) {
-      String live = PostgresRecoverySession.quote(copy.getKey());
-      for (Map<String, String> lost :
-          session.sql().rows(LOST_COLUMNS, PostgresRecoverySession.quote(copy.getValue()), live)) {
-        String text = describeLostColumns(copy.getKey(), copy.getValue(), lost);
-        notes.add(
-            repairs++ < MAX_COLUMN_REPAIRS
-                ? RecoveryNote.of(text)
-                : new RecoveryNote(
-                    "These tables lack columns of their copies too",
-                    copy.getKey().toString(),
-                    text));
+      CopyDifference.read(copy.getKey(), copy.getValue(), staging.session())
+          .ifPresent(one -> differences.put(one.liveId(), one));
+    }
+    var ordered = new ArrayList<CopyDifference>();
+    List.copyOf(differences.keySet()).forEach(id -> moveReferencedFirst(id, differences, ordered));
+    var comparison = new CopyComparison(staging);
+    var intact = new ArrayList<TableName>();
+    int repairs = 0;
+    for (CopyDifference one : ordered) {
+      Optional<Rows> rows = comparison.compare(one);
+      List<String> repair = one.repair(rows);
+      if (repair.isEmpty()) {
+        intact.add(one.live());
+        continue;
       }
-      for (String text : session.column(INSERT_TRIGGERS, live)) {
+      String text = describeDamage(one, rows) + String.join(" ", repair);
+      notes.add(
+          repairs++ < MAX_REPAIRS
+              ? RecoveryNote.of(text)
+              : new RecoveryNote(
+                  "These live tables are not repaired either", one.live().toString(), text));
+      for (String triggers :
+          staging.session().column(INSERT_TRIGGERS, PostgresRecoverySession.quote(one.live()))) {
         notes.add(
             new RecoveryNote(
-                "These tables have such triggers too", copy.getKey().toString(), text));
+                "These tables have such triggers too", one.live().toString(), triggers));
       }
     }
+    if (!intact.isEmpty()) {
+      notes.add(
+          RecoveryNote.of(
+              "These live tables have all rows and values of their copies: %s."
+                  .formatted(RecoveryNote.list(intact))));
+    }
     return notes;
+  }
+
+  /** A row can be inserted only after the rows that it refers to. */
+  private static void moveReferencedFirst(
+      String id, Map<String, CopyDifference> from, List<CopyDifference> to) {
+    CopyDifference one = from.remove(id);
+    if (one != null) {
+      one.referencedIds().forEach(other -> moveReferencedFirst(other, from, to));
+      to.add(one);
+    }
   }
 
   private static String introduce(Map<TableName, TableName> copies, boolean hasPartitions) {
@@ -88,20 +95,52 @@ record CopyNotes(PostgresRecoverySession session) {
             .formatted(copies.size(), RecoveryNote.list(copies.values()), limits);
   }
 
-  private static String describeLostColumns(
-      TableName live, TableName copy, Map<String, String> lost) {
-    String fact =
-        "Table %s lacks these columns of %s: %s.".formatted(live, copy, lost.get("columns"));
-    String update = lost.getOrDefault("update", "");
-    String key = lost.getOrDefault("key", "");
-    if (!update.isEmpty() && key.isEmpty()) {
-      return fact
-          + " The two have no primary key in common, so you must choose how to match their rows.";
+  /** Returns the text before the SQL. */
+  private static String describeDamage(CopyDifference tables, Optional<Rows> rows) {
+    var text =
+        new StringBuilder(
+            "The live table %s is not repaired yet, and its old data are in %s."
+                .formatted(tables.live(), tables.copy()));
+    List<String> lost =
+        tables.columns(Column::isLost).stream()
+            .map(one -> "%s (%s)".formatted(one.name(), one.type()))
+            .toList();
+    if (!lost.isEmpty()) {
+      text.append(
+          " It lacks these columns: %s. The SQL also restores their defaults, constraints and indexes, but no sequence. NOT NULL fails until newer rows have a value."
+              .formatted(RecoveryNote.list(lost)));
     }
-    return "%s To put them back, without their defaults, constraints and indexes, run: %s%s"
-        .formatted(
-            fact,
-            lost.get("addition"),
-            update.isEmpty() ? "" : " %s WHERE %s;".formatted(update, key));
+    List<String> retyped =
+        tables.columns(Column::isRetyped).stream()
+            .map(one -> "%s (%s, was %s)".formatted(one.name(), one.liveType(), one.type()))
+            .toList();
+    if (!retyped.isEmpty()) {
+      text.append(" These columns have another type: %s.".formatted(RecoveryNote.list(retyped)));
+    }
+    if (!tables.hasKey()) {
+      return text
+          + " The two have no primary key in common, so you must choose how to match their rows. Only if the live table is empty, run: ";
+    }
+    text.append(
+        rows.map(CopyNotes::describeRows)
+            .orElse(
+                " The rows were not compared, because that takes over a minute, or their owner can't read them all."));
+    return text
+        + " The SQL also reverts what clients have changed or deleted in those rows since, and keeps newer rows. To put the data back, run: ";
+  }
+
+  private static String describeRows(Rows rows) {
+    String missing =
+        rows.missing() == 0
+            ? ""
+            : String.format(Locale.ROOT, " It lacks %,d of the copy's rows.", rows.missing());
+    return rows.changed() == 0
+        ? missing
+        : String.format(
+            Locale.ROOT,
+            "%s It has other values in %,d of its rows, in: %s.",
+            missing,
+            rows.changed(),
+            RecoveryNote.list(rows.changedColumns().stream().map(Column::name).toList()));
   }
 }

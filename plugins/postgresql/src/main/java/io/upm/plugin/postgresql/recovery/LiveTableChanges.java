@@ -33,7 +33,7 @@ final class LiveTableChanges {
       "SET LOCAL lock_timeout = '3s'; LOCK %s, %s IN SHARE UPDATE EXCLUSIVE MODE; SET LOCAL lock_timeout = '200ms'";
 
   /** The arrays let the server use its indexes, because this runs for each foreign key. */
-  private static final String USERS_CODE =
+  static final String USERS_CODE =
       """
       WITH RECURSIVE named(id) AS (VALUES (?::regclass::oid), (?::regclass::oid)),
       tree(id) AS (TABLE named UNION SELECT unnest(ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = id)) FROM tree),

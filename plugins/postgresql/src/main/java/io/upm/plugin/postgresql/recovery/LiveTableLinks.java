@@ -167,10 +167,10 @@ final class LiveTableLinks {
   }
 
   private void noteFailure(Link link, String reason, Alteration change) {
+    String statement =
+        link.wasValid() ? change.statement().replaceFirst(" NOT VALID$", "") : change.statement();
     RecoveryNote note = RecoveryNote.notRestored(link.object(), reason);
-    notes.add(
-        note.withText(
-            "%s To restore it later, run: %s;".formatted(note.text(), change.statement())));
+    notes.add(note.withText("%s To restore it later, run: %s;".formatted(note.text(), statement)));
   }
 
   private boolean hasKey(Link key, String table) throws SQLException {

@@ -49,7 +49,10 @@ record PostgresTableLoad(
     staging.dropUnfinished();
     Map<TableName, TableName> names = visibleNames();
     context.progress(new Progress(dump.bytes(), dump.bytes(), "validating constraints"));
+    // Each key and view has its own commits. The marker's confirmation waits for all of them.
+    staging.session().run("SET synchronous_commit = off");
     List<RecoveryNote> notes = finish(names);
+    staging.session().run("RESET synchronous_commit");
     return new RecoveredData(
         database,
         plan.counts().stream()
@@ -174,8 +177,7 @@ record PostgresTableLoad(
     copies.entrySet().removeIf(one -> one.getKey().equals(one.getValue()));
 
     var notes =
-        new ArrayList<>(
-            new CopyNotes(staging.session()).describe(copies, copied.size() > copies.size()));
+        new ArrayList<>(new CopyNotes(staging).describe(copies, copied.size() > copies.size()));
     List<RecoveryNote> dependents = new MissingObjects(staging, placed, Phase.DEPENDENT).create();
     notes.addAll(new LiveTableLinks(staging).restore(plan.links(), placement, names));
     notes.addAll(dependents);

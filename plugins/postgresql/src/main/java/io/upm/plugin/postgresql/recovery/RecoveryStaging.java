@@ -25,6 +25,8 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
       CREATE FUNCTION %1$s.run(statement text, path text) RETURNS boolean LANGUAGE plpgsql
         AS $$BEGIN PERFORM set_config('search_path', path, true); EXECUTE statement; RETURN false; END$$;
       GRANT EXECUTE ON FUNCTION %1$s.run TO PUBLIC;
+      CREATE FUNCTION %1$s.ask(query text) RETURNS text LANGUAGE plpgsql AS $$DECLARE answer text; BEGIN EXECUTE query INTO answer; RETURN answer; END$$;
+      GRANT EXECUTE ON FUNCTION %1$s.ask TO PUBLIC;
       CREATE FUNCTION %1$s.fails(probe text) RETURNS boolean LANGUAGE plpgsql AS $$
       BEGIN
         EXECUTE probe;
@@ -168,6 +170,17 @@ record RecoveryStaging(PostgresRecoverySession session, String schema) {
             Quoted.literal(statements),
             Quoted.literal(searchPath),
             Quoted.identifier(role)));
+  }
+
+  /** Returns a query's value in the same way. The caller must roll the transaction back. */
+  String valueAs(String role, String query) throws SQLException {
+    session.run(
+        """
+        CREATE MATERIALIZED VIEW %1$s.%1$s AS SELECT %1$s.ask(%2$s::text) WITH NO DATA;
+        ALTER MATERIALIZED VIEW %1$s.%1$s OWNER TO %3$s; REFRESH MATERIALIZED VIEW %1$s.%1$s
+        """
+            .formatted(schema, Quoted.literal(query), Quoted.identifier(role)));
+    return session.sql().value("TABLE %1$s.%1$s".formatted(schema));
   }
 
   /** Returns the objects whose probes fail. */

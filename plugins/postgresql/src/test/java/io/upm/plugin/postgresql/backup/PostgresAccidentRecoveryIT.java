@@ -70,6 +70,7 @@ class PostgresAccidentRecoveryIT extends PostgresRecoveryFixture {
         .satisfiesExactly(
             note -> assertThat(note).contains("3 tables", "public.c_recovered"),
             note -> assertThat(note).contains("email (character varying(20)), size (integer)"),
+            note -> assertThat(note).contains("other values in 1 of its rows, in: cents."),
             note -> assertThat(note).contains("gone (date)", "no primary key"),
             note -> assertThat(note).contains("function public.price(integer) was missing"));
     asOwner(data.notes().get(1).split("run: ", -1)[1]);
@@ -82,6 +83,40 @@ class PostgresAccidentRecoveryIT extends PostgresRecoveryFixture {
             value(
                 "SELECT string_agg(conname, ',' ORDER BY conname) FROM pg_constraint WHERE contype = 'f' AND convalidated"))
         .isEqualTo("a_c_fkey,keyless_a_fkey");
+  }
+
+  @Test
+  void notesSqlRepairsLostRowsValuesTypesAndColumnsInTheirOrder() throws Exception {
+    asOwner(
+        """
+        CREATE TABLE tracks (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, price numeric(9, 2), tags json, code text NOT NULL DEFAULT 'x' UNIQUE CHECK (code <> ''));
+        CREATE INDEX by_code ON tracks (lower(code)); CREATE TABLE lines (id int PRIMARY KEY, track int REFERENCES tracks);
+        INSERT INTO tracks (price, tags, code) VALUES (0.99, '{}', 'a'), (1.49, NULL, 'b'), (2, '[]', 'c'); INSERT INTO lines VALUES (1, 1), (2, 3)
+        """);
+    asSuperuser("CREATE TABLE fine (id int PRIMARY KEY, n int); INSERT INTO fine VALUES (1, NULL)");
+    String before = dump();
+    PostgresRecoveryCalls recovery = exportTables("fine", "lines", "tracks");
+    asOwner("DELETE FROM lines WHERE id = 2; DELETE FROM tracks WHERE id = 3");
+    asOwner(
+        "ALTER TABLE tracks ALTER price TYPE int, DROP code; UPDATE tracks SET tags = '1' WHERE id = 2");
+
+    List<String> notes = recovery.loadAndDiscard().notes();
+
+    assertThat(notes)
+        .hasSize(4)
+        .endsWith("These live tables have all rows and values of their copies: public.fine.");
+    assertThat(notes.get(1))
+        .contains(
+            "code (text)",
+            "price (integer, was numeric(9,2))",
+            "lacks 1 of",
+            "2 of its rows, in: price, tags.",
+            "also reverts");
+    asOwner(notes.get(1).split("run: ", -1)[1]);
+    asOwner(notes.get(2).split("run: ", -1)[1]);
+    asSuperuser(
+        "DROP TABLE fine_recovered, lines_recovered, tracks_recovered; CLUSTER tracks USING tracks_pkey; ALTER TABLE tracks SET WITHOUT CLUSTER");
+    assertDump(before, notes);
   }
 
   @Test
@@ -204,6 +239,8 @@ class PostgresAccidentRecoveryIT extends PostgresRecoveryFixture {
     assertThat(String.join("\n", data.notes()))
         .contains(
             "foreign table closed.remote", "event trigger noting_ddl", "text search configuration");
+    assertThat(exportTables("watched", "folded").loadAndDiscard().notes())
+        .anyMatch(note -> note.contains("have all rows"));
     PostgresAwkwardDatabase.assertNoCodeRanAsSuperuser(unit);
   }
 
@@ -227,7 +264,7 @@ class PostgresAccidentRecoveryIT extends PostgresRecoveryFixture {
     forEach(count, "REVOKE ALL ON many.t%1$d FROM clerk");
     RecoveredData copies = copied.loadAndDiscard();
     assertThat(copies.tables()).hasSize(count + 1);
-    assertThat(copies.notes()).hasSize(4).allMatch(note -> note.length() < 11_000);
+    assertThat(copies.notes()).hasSize(5).allMatch(note -> note.length() < 11_000);
   }
 
   @Test

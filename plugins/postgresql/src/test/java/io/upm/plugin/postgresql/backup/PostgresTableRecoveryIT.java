@@ -184,6 +184,7 @@ class PostgresTableRecoveryIT extends PostgresRecoveryFixture {
     assertThat(recover("rental", "DELETE FROM rental").notes())
         .satisfiesExactly(
             note -> assertThat(note).contains("public.rental_recovered", "no foreign keys"),
+            note -> assertThat(note).contains("not repaired", "not compared"),
             note -> assertThat(note).contains("omits grants to clerk, trainee"));
     asOwner("DELETE FROM film");
     assertThat(
