@@ -13,6 +13,7 @@ import { useDatabase, useDenial } from '../context';
 import { PhaseLabel } from '../controls';
 import { useAccidentText } from './accidents';
 import { InspectionPanel } from './InspectionPanel';
+import { RecoveryNotes } from './RecoveryNotes';
 import { hasEnded } from './useRecoveries';
 
 const STEPS: Recovery['phase'][] = ['Checking', 'Archiving', 'Restoring', 'Exporting', 'Loading', 'CleaningUp'];
@@ -153,15 +154,7 @@ function RecoveryView({
         </Alert>
       )}
       {recovered && <RecoveredTables data={recovered} />}
-      {warnings.length > 0 && (
-        <Alert variant="warning" isInline component="p" title={t('recovery.notes')}>
-          {warnings.map((note) => (
-            <p key={note} className="upm-message">
-              {note}
-            </p>
-          ))}
-        </Alert>
-      )}
+      {warnings.length > 0 && <RecoveryNotes notes={warnings} />}
     </article>
   );
 }

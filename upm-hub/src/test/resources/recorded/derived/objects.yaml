@@ -212,7 +212,8 @@ kind: Recovery
 metadata: {name: orders-done, namespace: shop}
 spec: {unitSet: orders, store: s3, backup: orders-before-migration, until: '2026-12-29T02:18:00Z', database: shop, table: prices}
 status: {since: '2026-12-29T02:19:00Z', phase: Succeeded, message: The table was recovered., recovered: {database: shop, tableCount: 1, rows: 12500,
-    tables: [{name: public.prices_recovered, rows: 12500}], notes: ['A foreign key was not validated, because the key "tea" is missing.']}}
+    tables: [{name: public.prices_recovered, rows: 12500}], notes: ['A foreign key was not validated, because the key "tea" is missing.',
+      'To put the earlier values back, run: UPDATE public.prices SET amount = old.amount FROM public.prices_recovered AS old;']}}
 ---
 apiVersion: platform.upm.syntropycloud.io/v1alpha1
 kind: Recovery
