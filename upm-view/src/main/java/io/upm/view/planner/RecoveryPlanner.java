@@ -21,9 +21,11 @@ import io.upm.view.backup.RecoveryChoice;
 import io.upm.view.backup.RecoveryScope;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.CatalogCodec;
+import io.upm.view.catalog.DataOrigin;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.identity.Namesakes;
 import io.upm.view.plan.Risk;
 import java.time.Instant;
 import java.util.Comparator;
@@ -128,26 +130,35 @@ public final class RecoveryPlanner {
           throw refusal(message);
         });
     store = Objects.requireNonNull(set.getSpec().backup()).store();
-    inCluster = backupsInCluster(found, set, store);
+    inCluster = catalogOf(backupsOf(found, set, store), found, set);
   }
 
-  private static StoredSet backupsInCluster(Surroundings found, UnitSet set, String store) {
-    String name = set.getMetadata().getName();
-    List<Backup> backups =
-        found.backups().stream()
-            .filter(
-                backup -> CatalogCodec.setOf(backup).equals(name) && isIn(store, backup.getSpec()))
-            .toList();
-    return CatalogCodec.fromObjects(set.getMetadata().getNamespace(), name, backups, found.units())
+  private static List<Backup> backupsOf(Surroundings found, UnitSet set, String store) {
+    return found.backups().stream()
+        .filter(backup ->
+            CatalogCodec.setOf(backup).equals(set.getMetadata().getName())
+                && isIn(store, backup.getSpec()))
+        .toList();
+  }
+
+  private static StoredSet catalogOf(List<Backup> backups, Surroundings found, UnitSet set) {
+    return CatalogCodec.fromObjects(
+            set.getMetadata().getNamespace(), set.getMetadata().getName(), backups, found.units())
         .assumingLogsUntilNow();
   }
 
   /** Whether a set has a backup from which a recovery could start. */
   public static boolean hasWindow(NamespaceReader cluster, UnitSet set) {
     return Optional.ofNullable(set.getSpec().backup())
-        .map(backup -> backupsInCluster(Surroundings.read(cluster, set), set, backup.store()))
-        .flatMap(RecoveryWindow::of)
+        .flatMap(backup -> ownWindow(Surroundings.read(cluster, set), set, backup.store()))
         .isPresent();
+  }
+
+  /** It lacks the backups of an earlier database with the set's name. */
+  private static Optional<RecoveryWindow> ownWindow(Surroundings found, UnitSet set, String store) {
+    List<Backup> all = backupsOf(found, set, store);
+    return RecoveryWindow.of(
+        catalogOf(Namesakes.of(set, found.units(), all).withoutEarlier(all), found, set));
   }
 
   /** The logs are only in the set's own store. */
@@ -158,7 +169,7 @@ public final class RecoveryPlanner {
 
   /** Returns the set's recovery window, given that a recovery first archives the newest logs. */
   public Optional<RecoveryWindow> window() {
-    return RecoveryWindow.of(inCluster);
+    return ownWindow(found, set, store);
   }
 
   /** Returns the set's Recoveries, with the newest first. */
@@ -225,6 +236,8 @@ public final class RecoveryPlanner {
 
   private void checkWindow(
       OperationPlan plan, Backups backups, RestoreChoice choice, Instant time) {
+    Namesakes.of(backups.stored(), Optional.of(DataOrigin.of(set, found.units())))
+        .requireOwn(choice.base(), time);
     RecoveryWindow.of(backups.stored()).stream()
         .flatMap(window -> window.gaps().stream())
         .filter(gap -> gap.from().isBefore(time) && time.isBefore(gap.until()))
