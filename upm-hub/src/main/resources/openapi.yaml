@@ -4006,7 +4006,7 @@ components:
         time: {type: string, format: date-time}
         kind:
           type: string
-          enum: [DROP_TABLE, TRUNCATE, DROP_DATABASE, DROP_SCHEMA, DROP_COLUMN, DROP_PARTITION, ALTER_COLUMN, UPDATE, DELETE, RESTORE_POINT]
+          enum: [DROP_TABLE, TRUNCATE, DROP_DATABASE, DROP_SCHEMA, DROP_COLUMN, DROP_PARTITION, DROP_DEFINITION, ALTER_COLUMN, UPDATE, DELETE, RESTORE_POINT]
         database: {type: string}
         schema: {type: string}
         table: {type: string}

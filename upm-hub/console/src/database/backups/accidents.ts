@@ -42,7 +42,7 @@ export function useAccidentText() {
   return (accident: Accident) =>
     accident.kind === 'RESTORE_POINT'
       ? t('recovery.point.named', { name: accident.detail })
-      : `${accident.kind.replace('_', ' ')} ${objectOf(accident) || t('recovery.unknownName')}`;
+      : `${accident.kind.replace('_', ' ')} ${objectOf(accident) || t(accident.kind === 'DROP_DEFINITION' ? 'recovery.definitions' : 'recovery.unknownName')}`;
 }
 
 /** Names a whole accident after its first statement. */

@@ -23,6 +23,15 @@ class RecoveryWindowTest {
   private static final Backup FULL = backup("db-backup", 1, "Succeeded", "");
 
   @Test
+  void theRoundingOfItsStartIsNoGap() {
+    Instant backup = Instant.parse("2026-11-22T02:00:00Z");
+    var window = new RecoveryWindow(backup.plusSeconds(1), null, false, List.of(), false, null);
+
+    assertThat(window.gapsSince(backup)).isEmpty();
+    assertThat(window.gapsSince(backup.minusSeconds(1))).hasSize(1);
+  }
+
+  @Test
   void anArchiveThatWasNotCheckedLeavesOnlyTheNewestBackup() {
     Backup[] backups = {
       FULL,

@@ -38,6 +38,11 @@ public record Accident(
     DROP_SCHEMA,
     DROP_COLUMN,
     DROP_PARTITION,
+    /**
+     * The drop of an index, a constraint, a default, a trigger or a view. It loses no rows, so it
+     * is listed only as the start of an accident, and names no table.
+     */
+    DROP_DEFINITION,
     /** A change of a column's type, which may have rounded or cut its values. */
     ALTER_COLUMN,
     /** Of at least half of a table's rows. */
@@ -53,7 +58,10 @@ public record Accident(
 
     /** Whether its object is a table. */
     public boolean hitsTable() {
-      return this != DROP_DATABASE && this != DROP_SCHEMA && this != RESTORE_POINT;
+      return this != DROP_DEFINITION
+          && this != DROP_DATABASE
+          && this != DROP_SCHEMA
+          && this != RESTORE_POINT;
     }
 
     /** Whether it changes rows one by one, as applications also do all the time. */
@@ -100,7 +108,10 @@ public record Accident(
   /** Whether the archive has the object's name. */
   public boolean hasName() {
     return kind == Kind.RESTORE_POINT
-        || (!database.isEmpty() && (kind == Kind.DROP_DATABASE || !table.equals(TableName.NONE)));
+        || (!database.isEmpty()
+            && (kind == Kind.DROP_DATABASE
+                || kind == Kind.DROP_DEFINITION
+                || !table.equals(TableName.NONE)));
   }
 
   /** Whether a user's text names its transaction, or the restore point that it is. */
@@ -115,6 +126,7 @@ public record Accident(
       case DROP_DATABASE -> database;
       case DROP_SCHEMA -> table.schema();
       case RESTORE_POINT -> detail;
+      case DROP_DEFINITION -> "(indexes, constraints or views)";
       default -> detail.isEmpty() ? table.toString() : "%s (%s)".formatted(table, detail);
     };
   }

@@ -201,6 +201,14 @@ public record AccidentChooser(UnitSet set, AccidentList list) {
             .orElse(List.of());
     long transactions = accident.stream().map(Accident::transaction).distinct().count();
     var warnings = new ArrayList<String>();
+    accident.stream()
+        .takeWhile(one -> !one.transaction().equals(before.transaction()))
+        .filter(one -> one.kind() == Kind.DROP_DEFINITION && before.kind() != Kind.DROP_DEFINITION)
+        .findFirst()
+        .ifPresent(first ->
+            warnings.add(
+                "Indexes, constraints or views were dropped just before, as by the load of a dump, so the data may return without them. To stop before that, use: --before "
+                    + first.transaction()));
     if (scope.coversDatabase()) {
       if (transactions > 1 && !isNamed) {
         warnings.add(
@@ -212,7 +220,7 @@ public record AccidentChooser(UnitSet set, AccidentList list) {
     // CASCADE and migrations reach objects that the user may not think of.
     List<String> others =
         accident.stream()
-            .filter(one -> one.hasName() && !hits(one, scope))
+            .filter(one -> one.hasName() && one.kind() != Kind.DROP_DEFINITION && !hits(one, scope))
             .map(Accident::objectName)
             .distinct()
             .toList();

@@ -176,7 +176,7 @@ public record AccidentGroup(List<Accident> statements, boolean isRoutine) {
         first().database(),
         schemas,
         statements.stream()
-            .filter(one -> !schemas.contains(one.table().schema()))
+            .filter(one -> one.kind().hitsTable() && !schemas.contains(one.table().schema()))
             .map(one -> one.table().toString())
             .toList());
   }

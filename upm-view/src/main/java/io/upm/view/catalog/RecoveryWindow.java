@@ -137,7 +137,8 @@ public record RecoveryWindow(
    * restorable, the time between the two is one.
    */
   public List<Gap> gapsSince(Instant backup) {
-    return backup.isBefore(from)
+    // A Backup's time is rounded down, and the start of the window is rounded up.
+    return backup.plusSeconds(1).isBefore(from)
         ? List.of(new Gap(backup, from))
         : gaps.stream().filter(gap -> gap.until().isAfter(backup)).toList();
   }

@@ -53,6 +53,21 @@ class AccidentChooserTest {
   }
 
   @Test
+  void aDumpStartsWithItsConstraints() {
+    add(0, Kind.DROP_DEFINITION, ".");
+    add(1, Kind.DROP_TABLE, "public.items");
+
+    RecoveryChoice whole = chooser().wholeAccident("1", Optional.empty());
+    assertThat(whole.before().transaction()).isEqualTo("0");
+    assertThat(whole.scope().tables()).containsExactly("public.items");
+    assertThat(choose(List.of(), List.of()).before().transaction()).isEqualTo("0");
+    assertThat(choose(List.of(), List.of("items")).warnings())
+        .singleElement()
+        .asString()
+        .contains("without them", "--before 0");
+  }
+
+  @Test
   void aRoutineJobNeitherJoinsNorSplitsNorLinksAccidents() {
     for (int second = 5; second < 3000; second += 10) {
       add(second, Kind.DELETE, "public.queue");

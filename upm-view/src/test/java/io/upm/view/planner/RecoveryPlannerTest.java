@@ -245,7 +245,7 @@ class RecoveryPlannerTest {
   private RecoveryPlanner planner() {
     Unit primary =
         Serialization.unmarshal(
-            "metadata: {name: orders-0}\nstatus: {phase: Ready, conditions: [{type: %s, message: '%s'}]}"
+            "metadata: {name: orders-0, creationTimestamp: '2026-11-22T00:00:00Z'}\nspec: {}\nstatus: {phase: Ready, conditions: [{type: %s, message: '%s'}]}"
                 .formatted(
                     ConditionTypes.RESTORABLE_UNTIL,
                     "now"
@@ -270,7 +270,7 @@ class RecoveryPlannerTest {
 
   private static UnitSet set(String fields) {
     return Serialization.unmarshal(
-        "metadata: {name: orders, namespace: sales}\nspec: {type: acme, units: 1, %s}"
+        "metadata: {name: orders, namespace: sales, creationTimestamp: \"2026-11-22T00:00:00Z\"}\nspec: {type: acme, units: 1, %s}"
             .formatted(fields),
         UnitSet.class);
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a logged statement has dropped or truncated. Has no side effects.
+ * What a logged statement has dropped, truncated or redefined. Has no side effects.
  *
  * @param table empty for a database
  * @param detail the name of the column, or those of the partitions; otherwise empty
@@ -55,6 +55,11 @@ public record DestructiveStatement(
               /* table= */ "",
               /* detail= */ ""));
     }
+    if (tokens.accept("INDEX")) {
+      tokens.next();
+      tokens.accept("ON");
+      return List.of(readTable(Accident.Kind.DROP_DEFINITION, tokens, statement));
+    }
     var tables = new ArrayList<DestructiveStatement>();
     if (tokens.accept("TABLE") && !hasFoundNothing(tokens, statement)) {
       do {
@@ -83,7 +88,12 @@ public record DestructiveStatement(
         } else if (tokens.accept("COLUMN")
             || KEYS_AND_CONSTRAINTS.stream().noneMatch(tokens::accept)) {
           found.add(table.with(Accident.Kind.DROP_COLUMN, tokens.next()));
+        } else {
+          found.add(table.with(Accident.Kind.DROP_DEFINITION, /* newDetail= */ ""));
         }
+      } else if (tokens.accept("MODIFY") || tokens.accept("CHANGE")) {
+        tokens.accept("COLUMN");
+        found.add(table.with(Accident.Kind.ALTER_COLUMN, tokens.next()));
       } else if (tokens.accept("TRUNCATE") && tokens.accept("PARTITION") && !tokens.accept("BY")) {
         // TRUNCATE is not reserved, so it may be a name before PARTITION BY.
         found.add(

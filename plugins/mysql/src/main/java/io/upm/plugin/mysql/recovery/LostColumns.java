@@ -18,11 +18,14 @@ import java.util.stream.Collectors;
 record LostColumns(Table live, Table copy, String definition) {
   private static final String COLUMNS =
       """
-      SELECT column_name AS name, column_key AS role, extra, is_nullable AS nullable, column_default IS NOT NULL AS has_default,
+      SELECT column_name AS name, column_key AS role, column_type AS type, extra, is_nullable AS nullable, column_default IS NOT NULL AS has_default,
         collation_name AS rules, table_collation AS table_rules
       FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
       WHERE table_schema = ? AND table_name = ? AND table_type = 'BASE TABLE' ORDER BY ordinal_position
       """;
+
+  private static final String INDEXES =
+      "SELECT CONCAT(index_name, IF(non_unique, '', ' (unique)')) AS name, column_name AS part FROM information_schema.statistics WHERE table_schema = ? AND table_name = ? ORDER BY 1";
 
   /**
    * @param collation empty if it has no text
@@ -30,6 +33,7 @@ record LostColumns(Table live, Table copy, String definition) {
    */
   record Column(
       String name,
+      String type,
       String collation,
       boolean isKey,
       boolean isGenerated,
@@ -40,6 +44,7 @@ record LostColumns(Table live, Table copy, String definition) {
       boolean isGenerated = extra.contains(" GENERATED");
       return new Column(
           row.getOrDefault("name", ""),
+          row.getOrDefault("type", ""),
           row.getOrDefault("rules", ""),
           "PRI".equals(row.get("role")),
           isGenerated,
@@ -60,7 +65,11 @@ record LostColumns(Table live, Table copy, String definition) {
     }
 
     boolean has(Column column) {
-      return columns.stream().anyMatch(own -> own.name.equalsIgnoreCase(column.name));
+      return counterpartOf(column).isPresent();
+    }
+
+    Optional<Column> counterpartOf(Column column) {
+      return columns.stream().filter(own -> own.name.equalsIgnoreCase(column.name)).findFirst();
     }
 
     String quoted() {
@@ -81,9 +90,20 @@ record LostColumns(Table live, Table copy, String definition) {
         : Optional.of(found);
   }
 
-  RecoveryNote describe() {
+  MysqlRecoveryNote describe(SchemaCatalog catalog) throws SQLException {
     var text = new StringJoiner(" ");
     text.add("Table %s lacks these columns of its copy: %s.".formatted(live.name, names(lost())));
+    List<String> indexes =
+        catalog.server().rows(INDEXES, copy.database, copy.name).stream()
+            .filter(row -> lost().stream().anyMatch(column -> column.name.equals(row.get("part"))))
+            .map(row -> row.getOrDefault("name", ""))
+            .distinct()
+            .toList();
+    if (!indexes.isEmpty()) {
+      text.add(
+          "These indexes had them, and SHOW CREATE TABLE %s has their definitions: %s."
+              .formatted(copy.quoted(), String.join(", ", indexes)));
+    }
     List<Column> key = copy.columns.stream().filter(Column::isKey).toList();
     if (key.isEmpty() || !key.stream().allMatch(live::has)) {
       text.add("The two tables share no primary key, so UPM can't match their rows.");
@@ -98,7 +118,7 @@ record LostColumns(Table live, Table copy, String definition) {
       text.add(addStatement());
       fillStatement(key).ifPresent(text::add);
     }
-    return new RecoveryNote(RecoveryNote.Topic.LOST_COLUMNS, live.name, text.toString());
+    return new MysqlRecoveryNote(MysqlRecoveryNote.Topic.LOST_COLUMNS, live.name, text.toString());
   }
 
   private List<Column> lost() {
@@ -160,11 +180,11 @@ record LostColumns(Table live, Table copy, String definition) {
                 String.join(", ", assignments)));
   }
 
-  private static String equation(Column column, String sourceAlias) {
+  static String equation(Column column, String sourceAlias) {
     return "t.%1$s = %2$s.%1$s".formatted(Sql.quoted(column.name), sourceAlias);
   }
 
-  private static String names(List<Column> columns) {
+  static String names(List<Column> columns) {
     return columns.stream().map(Column::name).collect(Collectors.joining(", "));
   }
 }

@@ -11,7 +11,7 @@ import io.upm.plugin.mysql.dump.DumpScripts;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.StoredProgram;
 import io.upm.plugin.mysql.dump.TableDefinition;
-import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryNote.Topic;
 import io.upm.records.recovery.TableName;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.StoredObject;
@@ -47,7 +47,7 @@ final class MysqlRecoveryExport {
   private final SchemaCatalog catalog;
   private final List<ExportedSchema.Table> tables = new ArrayList<>();
   private final List<ExportedSchema.Program> programs = new ArrayList<>();
-  private final List<RecoveryNote> notes = new ArrayList<>();
+  private final List<MysqlRecoveryNote> notes = new ArrayList<>();
   private final List<StringBuilder> rowsScripts =
       RecoveryTransfer.PARTS.stream()
           .map(_ -> new StringBuilder(DumpScripts.startOfRowsScript()))
@@ -71,7 +71,7 @@ final class MysqlRecoveryExport {
       }
     }
     if (tables.isEmpty() && !subject.isDatabase()) {
-      throw PluginException.user(String.join(" ", RecoveryNote.condense(notes)));
+      throw PluginException.user(String.join(" ", MysqlRecoveryNote.condense(notes)));
     }
     Set<String> names = tables.stream().map(ExportedSchema.Table::name).collect(Collectors.toSet());
     addPrograms(
@@ -84,7 +84,7 @@ final class MysqlRecoveryExport {
       addPrograms(StoredProgram.events(server, database));
       addViews(collation);
     }
-    var allNotes = new ArrayList<>(RecoveryNote.condense(notes));
+    var allNotes = new ArrayList<>(MysqlRecoveryNote.condense(notes));
     allNotes.addAll(describeLimits());
     transfer.putSchema(
         new ExportedSchema(
@@ -114,7 +114,7 @@ final class MysqlRecoveryExport {
     String engine = storage.getOrDefault("engine", "");
     if (engine.matches("(?i)MRG_MYISAM|FEDERATED")) {
       notes.add(
-          new RecoveryNote(
+          new MysqlRecoveryNote(
               Topic.OMITTED,
               "table " + name,
               "Table %s is not restored, because its engine %s keeps the rows in other tables. Create it again."
@@ -123,7 +123,7 @@ final class MysqlRecoveryExport {
     }
     if (engine.equals("MEMORY")) {
       notes.add(
-          new RecoveryNote(
+          new MysqlRecoveryNote(
               Topic.MEMORY_TABLE,
               name,
               "Table %s uses the MEMORY engine, so it lacks the rows from before a physical backup."
@@ -170,7 +170,8 @@ final class MysqlRecoveryExport {
       StoredProgram.Script script = program.read(server);
       if (script.statements().isEmpty()) {
         notes.add(
-            RecoveryNote.ofOmission(program.toString(), "the server can't parse its stored text"));
+            MysqlRecoveryNote.ofOmission(
+                program.toString(), "the server can't parse its stored text"));
       } else {
         programs.add(
             new ExportedSchema.Program(
@@ -199,7 +200,7 @@ final class MysqlRecoveryExport {
                 StoredProgram.Definition.of(text, shown, collation)));
       } catch (SQLException e) {
         RecoverySession.throwIfInterrupted(e);
-        notes.add(RecoveryNote.ofOmission("view " + view, RecoverySession.describe(e)));
+        notes.add(MysqlRecoveryNote.ofOmission("view " + view, RecoverySession.describe(e)));
       }
       server.run("SET NAMES utf8mb4");
     }

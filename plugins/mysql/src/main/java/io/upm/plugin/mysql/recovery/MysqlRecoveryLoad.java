@@ -49,7 +49,7 @@ final class MysqlRecoveryLoad {
   private final Set<String> checkNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
   /** The notes of this attempt, until the journal has them. */
-  private final List<RecoveryNote> newNotes = new ArrayList<>();
+  private final List<MysqlRecoveryNote> newNotes = new ArrayList<>();
 
   MysqlRecoveryLoad(Subject subject, ExportedSchema schema, RecoverySession session) {
     this.subject = subject;
@@ -98,8 +98,8 @@ final class MysqlRecoveryLoad {
             .isEmpty()) {
       definition = ShownDefinitions.withOwnTablespace(definition);
       newNotes.add(
-          new RecoveryNote(
-              RecoveryNote.Topic.OWN_FILE,
+          new MysqlRecoveryNote(
+              MysqlRecoveryNote.Topic.OWN_FILE,
               destination.nameOf(table),
               "Table %s has its own file, because tablespace %s no longer exists."
                   .formatted(destination.nameOf(table), tablespace.get())));
@@ -124,7 +124,7 @@ final class MysqlRecoveryLoad {
       names.put(check, name);
       checkNames.add(name);
       if (!name.equals(check)) {
-        newNotes.add(RecoveryNote.ofRenaming("check constraint " + check, name));
+        newNotes.add(MysqlRecoveryNote.ofRenaming("check constraint " + check, name));
       }
     }
     return names;
@@ -214,8 +214,8 @@ final class MysqlRecoveryLoad {
     var programs = new RecoveredPrograms(schema, destination, session);
     ofObjects.addAll(programs.finish());
     ofObjects.addAll(new RecoveredKeys(schema, destination, session).finish());
-    var notes = new ArrayList<>(new CopyNotes(schema, destination, catalog).describe());
-    notes.addAll(RecoveryNote.condense(ofObjects));
+    var notes = new ArrayList<>(new MysqlCopyNotes(schema, destination, catalog).describe());
+    notes.addAll(MysqlRecoveryNote.condense(ofObjects));
     programs.describeStaleReferences().ifPresent(notes::add);
     if (destination.copies().isEmpty()
         || !schema.tables().stream()

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.recovery;
 
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.TableDefinition;
-import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryNote.Topic;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,8 +24,8 @@ record RecoveredKeys(
    * Adds the recovered tables' own keys, and returns the notes. If a parent's name is taken, the
    * key refers to the live table.
    */
-  List<RecoveryNote> addToStagedTables() throws SQLException {
-    var notes = new ArrayList<RecoveryNote>();
+  List<MysqlRecoveryNote> addToStagedTables() throws SQLException {
+    var notes = new ArrayList<MysqlRecoveryNote>();
     for (MysqlForeignKey key : schema.keys()) {
       Optional<ExportedSchema.Table> child = recovered(key.child());
       if (child.isPresent() && !destination.omits(key, schema)) {
@@ -37,8 +37,8 @@ record RecoveredKeys(
   }
 
   /** Adds the keys that live tables have lost, and returns the notes. It can be repeated. */
-  List<RecoveryNote> finish() throws SQLException {
-    var notes = new ArrayList<RecoveryNote>();
+  List<MysqlRecoveryNote> finish() throws SQLException {
+    var notes = new ArrayList<MysqlRecoveryNote>();
     for (MysqlForeignKey key : schema.keys()) {
       if (!destination.isDatabaseCopy()
           && recovered(key.child()).isEmpty()
@@ -58,7 +58,7 @@ record RecoveredKeys(
   /**
    * A key outlives a parent that is dropped without foreign_key_checks, and then needs no change.
    */
-  private Optional<RecoveryNote> addToLiveTable(MysqlForeignKey key) throws SQLException {
+  private Optional<MysqlRecoveryNote> addToLiveTable(MysqlForeignKey key) throws SQLException {
     MysqlForeignKey.End child = key.child();
     if (!exists(child)) {
       return Optional.of(describeOmission(key, "that table doesn't exist"));
@@ -84,7 +84,7 @@ record RecoveredKeys(
   }
 
   /** Adds a key between tables under their current names. Returns a note unless it is as it was. */
-  private Optional<RecoveryNote> add(
+  private Optional<MysqlRecoveryNote> add(
       MysqlForeignKey key,
       MysqlForeignKey.End child,
       MysqlForeignKey.End parent,
@@ -113,24 +113,24 @@ record RecoveredKeys(
     }
     return name.equals(key.name())
         ? Optional.empty()
-        : Optional.of(RecoveryNote.ofRenaming("foreign key " + key, name));
+        : Optional.of(MysqlRecoveryNote.ofRenaming("foreign key " + key, name));
   }
 
-  private RecoveryNote describeOmission(MysqlForeignKey key, String reason) {
-    return new RecoveryNote(
+  private MysqlRecoveryNote describeOmission(MysqlForeignKey key, String reason) {
+    return new MysqlRecoveryNote(
         Topic.OMITTED_KEY,
         key.toString(),
         "The foreign key %s is not restored: %s.".formatted(key, reason)
             + (destination.isDatabaseCopy() ? "" : " To add it later, run: " + key.addStatement()));
   }
 
-  private Optional<RecoveryNote> describeOrphans(MysqlForeignKey key) {
+  private Optional<MysqlRecoveryNote> describeOrphans(MysqlForeignKey key) {
     try {
       String orphans = session.catalog().server().value(key.orphansQuery(ORPHAN_CHECK_TIMEOUT));
       return orphans.equals("0")
           ? Optional.empty()
           : Optional.of(
-              new RecoveryNote(
+              new MysqlRecoveryNote(
                   Topic.ORPHANS,
                   key.toString(),
                   "The foreign key %s has %s without a parent in %s. No row was deleted."
@@ -141,7 +141,7 @@ record RecoveredKeys(
     } catch (SQLException e) {
       RecoverySession.throwIfInterrupted(e);
       return Optional.of(
-          new RecoveryNote(
+          new MysqlRecoveryNote(
               Topic.UNCHECKED_KEY,
               key.toString(),
               "The foreign key %s was not checked for rows without a parent: %s."

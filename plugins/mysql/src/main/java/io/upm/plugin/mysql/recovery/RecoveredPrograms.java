@@ -5,7 +5,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.event.ScheduledEvent;
 import io.upm.plugin.mysql.recovery.ExportedSchema.Program;
-import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryNote.Topic;
 import io.upm.plugin.mysql.recovery.StagingJournal.EntryKind;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -37,8 +37,8 @@ record RecoveredPrograms(
    * Creates all but the views, and returns the notes. A copy gets no triggers, because they may
    * write to live tables.
    */
-  List<RecoveryNote> createBeforePublishing(StagingJournal journal) throws SQLException {
-    var notes = new ArrayList<RecoveryNote>();
+  List<MysqlRecoveryNote> createBeforePublishing(StagingJournal journal) throws SQLException {
+    var notes = new ArrayList<MysqlRecoveryNote>();
     session.run("USE " + Sql.quoted(destination.database()));
     for (Program program : schema.programsOf("LIBRARY", "FUNCTION", "PROCEDURE", "EVENT")) {
       createRoutineOrEvent(program, journal).ifPresent(notes::add);
@@ -54,13 +54,13 @@ record RecoveredPrograms(
     return notes;
   }
 
-  private Optional<RecoveryNote> createRoutineOrEvent(Program program, StagingJournal journal)
+  private Optional<MysqlRecoveryNote> createRoutineOrEvent(Program program, StagingJournal journal)
       throws SQLException {
     EntryKind kind = EntryKind.valueOf(program.kind());
     String text = program.definition().text();
     session.setCollation(destination.database(), program.definition().databaseCollation());
     journal.add(kind, program.name());
-    Optional<RecoveryNote> omission =
+    Optional<MysqlRecoveryNote> omission =
         create(
             program,
             kind == EntryKind.EVENT ? ShownDefinitions.disableEvent(text) : Optional.of(text));
@@ -71,13 +71,14 @@ record RecoveredPrograms(
         && !session
             .catalog()
             .has(SchemaCatalog.Namespace.EVENT, destination.database(), program.name())) {
-      return Optional.of(RecoveryNote.ofOmission(program.toString(), "its schedule has ended"));
+      return Optional.of(
+          MysqlRecoveryNote.ofOmission(program.toString(), "its schedule has ended"));
     }
     return omission;
   }
 
-  private List<RecoveryNote> createTrigger(Program trigger) throws SQLException {
-    var notes = new ArrayList<RecoveryNote>();
+  private List<MysqlRecoveryNote> createTrigger(Program trigger) throws SQLException {
+    var notes = new ArrayList<MysqlRecoveryNote>();
     String database = destination.database();
     String collation = trigger.definition().databaseCollation();
     if (destination.isWholeDatabase()) {
@@ -85,7 +86,7 @@ record RecoveredPrograms(
     } else if (!session.catalog().collation(database).equals(Optional.of(collation))) {
       // Changing a live database's default would lock all its tables, and affect clients' new ones.
       notes.add(
-          new RecoveryNote(
+          new MysqlRecoveryNote(
               Topic.TRIGGER_COLLATION,
               trigger.name(),
               "Variables of the %s now default to the database's current collation instead of %s."
@@ -97,7 +98,7 @@ record RecoveredPrograms(
             candidate ->
                 session.catalog().has(SchemaCatalog.Namespace.TRIGGER, database, candidate));
     String table = Sql.quoted(schema.table(trigger.table()).orElseThrow().stagedName());
-    Optional<RecoveryNote> omission =
+    Optional<MysqlRecoveryNote> omission =
         create(
             trigger,
             ShownDefinitions.moveTrigger(
@@ -105,13 +106,13 @@ record RecoveredPrograms(
     if (omission.isPresent()) {
       notes.add(omission.get());
     } else if (!name.equals(trigger.name())) {
-      notes.add(RecoveryNote.ofRenaming(trigger.toString(), name));
+      notes.add(MysqlRecoveryNote.ofRenaming(trigger.toString(), name));
     }
     return notes;
   }
 
   /** Creates the views, and returns the notes. It can be repeated. */
-  List<RecoveryNote> finish() throws SQLException {
+  List<MysqlRecoveryNote> finish() throws SQLException {
     String database = destination.database();
     var notes = new ArrayList<>(keepEventsDisabled());
     notes.addAll(createViews());
@@ -122,7 +123,7 @@ record RecoveredPrograms(
       if (destination.isWholeDatabase() || tables.contains(row.get("parent"))) {
         String program = row.get("kind") + " " + row.get("name");
         notes.add(
-            new RecoveryNote(
+            new MysqlRecoveryNote(
                 Topic.MISSING_DEFINER,
                 program,
                 "The %s fails until its definer %s exists again."
@@ -148,7 +149,7 @@ record RecoveredPrograms(
   }
 
   /** A new source doesn't know that a replicated event was created disabled. */
-  private List<RecoveryNote> keepEventsDisabled() throws SQLException {
+  private List<MysqlRecoveryNote> keepEventsDisabled() throws SQLException {
     MysqlSession server = session.catalog().server();
     Map<String, Program> recovered =
         schema.programsOf("EVENT").stream()
@@ -159,12 +160,12 @@ record RecoveredPrograms(
         event.disable(server);
       }
     }
-    var notes = new ArrayList<RecoveryNote>();
+    var notes = new ArrayList<MysqlRecoveryNote>();
     for (ScheduledEvent event : ScheduledEvent.of(destination.database(), "TRUE", server)) {
       Program original = recovered.get(event.name());
       if (original != null && !ShownDefinitions.isDisabledEvent(original.definition().text())) {
         notes.add(
-            new RecoveryNote(
+            new MysqlRecoveryNote(
                 Topic.DISABLED_EVENT,
                 event.name(),
                 "The %s is disabled, so that it can't change the recovered rows. To enable it, run: %sENABLE"
@@ -175,11 +176,11 @@ record RecoveredPrograms(
   }
 
   /** A view may need other views, so the failed ones are repeated while that helps. */
-  private List<RecoveryNote> createViews() throws SQLException {
+  private List<MysqlRecoveryNote> createViews() throws SQLException {
     session.run("USE " + Sql.quoted(destination.database()));
     List<Program> remaining = schema.programsOf("VIEW");
     while (true) {
-      var omissions = new LinkedHashMap<Program, RecoveryNote>();
+      var omissions = new LinkedHashMap<Program, MysqlRecoveryNote>();
       for (Program view : remaining) {
         if (!session
             .catalog()
@@ -201,13 +202,13 @@ record RecoveredPrograms(
   }
 
   /** Returns a note if the program can't be created. */
-  private Optional<RecoveryNote> create(Program program, Optional<String> text)
+  private Optional<MysqlRecoveryNote> create(Program program, Optional<String> text)
       throws SQLException {
     Optional<String> objection =
         text.isPresent()
             ? session.tryCreate(program.definition().settings(), text.get())
             : Optional.of("its definition can't be read");
-    return objection.map(reason -> RecoveryNote.ofOmission(program.toString(), reason));
+    return objection.map(reason -> MysqlRecoveryNote.ofOmission(program.toString(), reason));
   }
 
   /** Quotes a name in the character set of a program's text. */

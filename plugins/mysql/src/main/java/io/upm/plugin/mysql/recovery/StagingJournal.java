@@ -69,12 +69,12 @@ final class StagingJournal {
     }
   }
 
-  void addNotes(List<RecoveryNote> notes) throws SQLException {
-    addAll(EntryKind.NOTE, notes.stream().map(RecoveryNote::encode).toList());
+  void addNotes(List<MysqlRecoveryNote> notes) throws SQLException {
+    addAll(EntryKind.NOTE, notes.stream().map(MysqlRecoveryNote::encode).toList());
   }
 
-  List<RecoveryNote> readNotes() throws SQLException {
-    return read(EntryKind.NOTE).stream().map(RecoveryNote::decode).toList();
+  List<MysqlRecoveryNote> readNotes() throws SQLException {
+    return read(EntryKind.NOTE).stream().map(MysqlRecoveryNote::decode).toList();
   }
 
   void addCopies(Map<String, String> copies) throws SQLException {

@@ -113,6 +113,39 @@ class MysqlAccidentsIT {
 
   @ParameterizedTest
   @MethodSource("images")
+  void aMigrationStartsWithItsKeysAndIncludesItsCascades(String image) throws Exception {
+    try (MysqlUnit running =
+        MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0))) {
+      unit = running;
+      store = new FolderStore(unit.box());
+      sql(
+          """
+          CREATE DATABASE shop; USE shop;
+          CREATE TABLE up (id INT PRIMARY KEY) WITH RECURSIVE s (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM s WHERE id < 30) SELECT id FROM s;
+          CREATE TABLE mid (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES up (id) ON DELETE CASCADE);
+          CREATE TABLE low (id INT, FOREIGN KEY (id) REFERENCES mid (id) ON DELETE SET NULL);
+          CREATE TABLE other (id INT, n DECIMAL(8, 2), CONSTRAINT k FOREIGN KEY (id) REFERENCES up (id))
+          """);
+      backUp();
+      sql(
+          "USE shop; ALTER TABLE other DROP FOREIGN KEY k; DROP INDEX k ON other; ALTER TABLE other MODIFY n INT; DELETE FROM up; FLUSH BINARY LOGS");
+
+      AccidentList listed = list();
+      assertThat(describe(listed))
+          .containsExactlyInAnyOrder(
+              "DROP_DEFINITION (indexes, constraints or views) 0",
+              "ALTER_COLUMN other (n) 0",
+              "DELETE up 30",
+              "DELETE mid 0",
+              "UPDATE low 0");
+      backUpLogs();
+      purge();
+      assertThat(list().accidents()).containsExactlyInAnyOrderElementsOf(listed.accidents());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
   void changesOfMostRowsColumnsAndRestorePointsAreListedAndCanBeRestored(String image)
       throws Exception {
     try (MysqlUnit running =

@@ -190,14 +190,19 @@ class MysqlTableRecoveryIT {
                     .startsWith("Table payment lacks these columns of its copy: rental."),
             note ->
                 assertThat(note)
-                    .isEqualTo("These foreign keys are not copied: paid of rentals.payment."),
+                    .startsWith("Table customer is not repaired yet")
+                    .contains("lacks 1 row"),
+            note ->
+                assertThat(note)
+                    .isEqualTo(
+                        "The copies don't have these foreign keys: paid of rentals.payment."),
             note -> assertThat(note).contains("key paid", "To add it later"),
             note ->
                 assertThat(note).contains("rental_ibfk_1", "1 row without a parent in customer"));
     followAdvice(data);
     assertThat(unit.value("SELECT GROUP_CONCAT(rental) FROM rentals.payment")).isEqualTo("2");
     rentals.run(
-        "UPDATE rentals.customer SET id = 3 WHERE id = 13",
+        "DELETE FROM rentals.customer WHERE id = 13",
         "DROP TABLE rentals.customer_recovered, rentals.payment_recovered");
     assertThat(rentals.fingerprint()).isEqualTo(original);
   }
@@ -232,6 +237,31 @@ class MysqlTableRecoveryIT {
     assertThat(unit.value("SELECT title FROM rentals.people WHERE id = 2")).isEqualTo("a', NULL");
     assertThat(unit.value("SELECT COLLATION(`e``mail`) FROM rentals.people"))
         .isEqualTo("utf8mb4_bin");
+  }
+
+  @Test
+  void theSqlInANoteRepairsTheLiveTable() throws IOException {
+    rentals.run(
+        "USE rentals",
+        "CREATE TABLE prices (id INT PRIMARY KEY, name VARCHAR(9), amount DECIMAL(8, 2) NOT NULL, code INT UNIQUE, tags JSON, twice INT AS (id * 2), changed TIMESTAMP DEFAULT '2020-01-01' ON UPDATE CURRENT_TIMESTAMP)",
+        "INSERT INTO prices (id, name, amount, code, tags) VALUES (1, 'tea', 1.25, 1, '[1]'), (2, NULL, 2.5, 2, NULL), (3, 'jam', 3, 3, '{}')");
+    String all = "SELECT * FROM rentals.prices WHERE id < 9 ORDER BY id";
+    var original = unit.rows(all);
+    MysqlRecoveryCalls recovery = export("rentals", "prices");
+    rentals.run(
+        "USE rentals",
+        "UPDATE prices SET name = UPPER(name)",
+        "ALTER TABLE prices MODIFY amount INT NOT NULL, DROP code",
+        "DELETE FROM prices WHERE id = 3",
+        "INSERT INTO prices (id, amount) VALUES (9, 9)");
+
+    RecoveredData data = recovery.recover(unit);
+    followAdvice(data);
+
+    assertThat(String.join("\n", data.notes()))
+        .contains("code (unique)", "another type for amount", "in 2 rows", "lacks 1 row");
+    assertThat(unit.rows(all)).isEqualTo(original);
+    assertThat(unit.value("SELECT amount FROM rentals.prices WHERE id = 9")).isEqualTo("9.00");
   }
 
   @Test

@@ -70,7 +70,8 @@ public record WalAccidents(Supplier<WalArchiver> archiver) implements ListAccide
   private static boolean isOfGeneration(
       BasePoint base, String generation, AccidentCollector collector) {
     if (!base.generation().equals(generation)) {
-      collector.note("Accidents before the last restore or major upgrade are not listed.");
+      collector.note(
+          "Accidents from before the set was last created, restored or upgraded to a new major version are not listed.");
     }
     return base.generation().equals(generation);
   }

@@ -177,7 +177,7 @@ final class CatalogRow {
     return flag(IS_PARTITION, majorVersion) != 0;
   }
 
-  private boolean isTemporary(int majorVersion) {
+  boolean isTemporary(int majorVersion) {
     return flag(PERSISTENCE, majorVersion) == 't';
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.wal;
 
+import io.upm.plugin.kit.recovery.PrecedingDrops;
 import io.upm.plugin.postgresql.wal.WalAccidentScan.Found;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.Accident.Kind;
@@ -29,6 +30,7 @@ final class CommitAccidents {
   private final int majorVersion;
   private final List<Supplier<Optional<Found>>> unnamed = new ArrayList<>();
   private final Map<Long, Integer> rowChangesOfFile = new HashMap<>();
+  private final PrecedingDrops<Commit> definitionDrops = new PrecedingDrops<>();
 
   /**
    * A committed transaction.
@@ -67,6 +69,7 @@ final class CommitAccidents {
   }
 
   void addCatalogChanges(Commit commit, OpenCatalogChanges.Work work, Set<Integer> droppedFiles) {
+    int entriesBefore = unnamed.size();
     addDatabases(commit, work.deletions(CatalogFiles.Kind.DATABASE));
     addSchemas(commit, work);
     LostTables lost =
@@ -87,6 +90,33 @@ final class CommitAccidents {
       addTable(commit, Kind.DROP_TABLE, Optional.empty());
     }
     addColumns(commit, work, droppedFiles);
+    if (unnamed.size() == entriesBefore && dropsOnlyDefinitions(work)) {
+      definitionDrops.add(commit.database(), commit.time(), commit);
+    }
+  }
+
+  /** That excludes the work on temporary tables, rebuilt indexes, and the steps of a recovery. */
+  private boolean dropsOnlyDefinitions(OpenCatalogChanges.Work work) {
+    List<CatalogReplay.Change> relations = work.deletions(CatalogFiles.Kind.CLASS);
+    return !work.hasCreatedRelation
+        && (work.hasDroppedDefinition || !relations.isEmpty())
+        && relations.stream()
+            .allMatch(change ->
+                change.before().filter(row -> !row.isTemporary(majorVersion)).isPresent());
+  }
+
+  /** They are reported with the commit that follows them, because their own log may be archived. */
+  private void addPrecedingDrops(Commit next, Kind kind) {
+    var loss =
+        new Loss(
+            Kind.DROP_DEFINITION,
+            next.database(),
+            Optional.empty(),
+            /* detail= */ "",
+            /* rows= */ 0);
+    for (Commit drop : definitionDrops.takeBefore(next.database(), next.time(), kind)) {
+      unnamed.add(() -> name(drop, loss).map(found -> new Found(next.end(), found.accident())));
+    }
   }
 
   private void addDatabases(Commit commit, List<CatalogReplay.Change> deletions) {
@@ -129,6 +159,7 @@ final class CommitAccidents {
   }
 
   private void addTable(Commit commit, Kind kind, Optional<CatalogRow> table) {
+    addPrecedingDrops(commit, kind);
     var loss =
         new Loss(
             kind,
@@ -154,6 +185,11 @@ final class CommitAccidents {
           change.after().orElseThrow().isDroppedColumn() ? Kind.DROP_COLUMN : Kind.ALTER_COLUMN;
       if (droppedTables.contains(oid) || (kind == Kind.ALTER_COLUMN && droppedFiles.isEmpty())) {
         continue;
+      }
+      if (findTable(commit, commit.database(), oid)
+          .filter(row -> !commit.hasCreated(row))
+          .isPresent()) {
+        addPrecedingDrops(commit, kind);
       }
       unnamed.add(() -> {
         Optional<CatalogRow> table = findTable(commit, commit.database(), oid);

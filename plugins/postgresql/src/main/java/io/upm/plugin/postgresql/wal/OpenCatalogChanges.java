@@ -28,6 +28,8 @@ final class OpenCatalogChanges {
     final Set<Integer> locked = new HashSet<>();
     boolean hasChangedCatalog;
     boolean isIncomplete;
+    boolean hasDroppedDefinition;
+    boolean hasCreatedRelation;
 
     List<CatalogReplay.Change> changesOf(CatalogFiles.Kind catalog) {
       return changes.stream().filter(change -> change.catalog() == catalog).toList();
@@ -51,6 +53,8 @@ final class OpenCatalogChanges {
           if (change.operation() != CatalogReplay.Operation.INSERTED) {
             work.changes.add(change);
             entries++;
+          } else if (change.catalog() == CatalogFiles.Kind.CLASS) {
+            work.hasCreatedRelation = true;
           }
           // Only the locks of unchanged relations matter.
           change
@@ -64,6 +68,11 @@ final class OpenCatalogChanges {
   /** REINDEX of a mapped catalog replaces a file without a change in pg_class. */
   void addMapChange(int xid) {
     workOf(xid).ifPresent(work -> work.hasChangedCatalog = true);
+  }
+
+  /** Follows the drop of a constraint, a default, a trigger or a policy. */
+  void addDefinitionDrop(int xid) {
+    workOf(xid).ifPresent(work -> work.hasDroppedDefinition = true);
   }
 
   void addLock(int xid, int relation) {
@@ -90,6 +99,8 @@ final class OpenCatalogChanges {
         all.locked.addAll(work.locked);
         all.hasChangedCatalog |= work.hasChangedCatalog;
         all.isIncomplete |= work.isIncomplete;
+        all.hasDroppedDefinition |= work.hasDroppedDefinition;
+        all.hasCreatedRelation |= work.hasCreatedRelation;
       }
     }
     all.changes.sort(Comparator.comparingLong(CatalogReplay.Change::position));

@@ -72,8 +72,7 @@ final class OpenRowChanges {
         return tally;
       }
     }
-    if (tallies >= MAX_TALLIES
-        || Integer.compareUnsigned((int) file, CatalogRow.FIRST_USER_OID) < 0) {
+    if (tallies >= MAX_TALLIES) {
       return null;
     }
     var added = new Tally(xid, file, kind, newest);

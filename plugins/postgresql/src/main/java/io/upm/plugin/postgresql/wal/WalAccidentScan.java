@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Finds the committed accidents and the restore points in consecutive WAL segments. It has all
@@ -20,6 +21,11 @@ public final class WalAccidentScan {
   private static final int SHUTDOWN_CHECKPOINT = 0x00;
   private static final int ONLINE_CHECKPOINT = 0x10;
   private static final int RESTORE_POINT = 0x70;
+
+  /**
+   * Those of pg_attrdef, pg_constraint, pg_trigger and pg_policy, until VACUUM FULL rewrites them.
+   */
+  private static final Set<Integer> DEFINITION_FILES = Set.of(2604, 2606, 2620, 3256);
 
   private final int majorVersion;
   private final WalRecords records;
@@ -90,7 +96,7 @@ public final class WalAccidentScan {
       }
       boolean isCatalog = files.isCatalog(file);
       if (!isCatalog && resourceManager == CatalogReplay.RM_HEAP) {
-        openRows.count(WalRecords.xidOf(bytes, body), info, file, bytes, body);
+        followRow(WalRecords.xidOf(bytes, body), info, file, bytes, body);
       }
       return isCatalog;
     }
@@ -99,6 +105,15 @@ public final class WalAccidentScan {
           || openRows.keepsIfLarge(WalRecords.xidOf(bytes, body));
     }
     return resourceManager == StandbyRecord.RM_STANDBY || resourceManager == RM_RELMAP;
+  }
+
+  private void followRow(int xid, int info, long file, byte[] bytes, int body) {
+    if (Integer.compareUnsigned((int) file, CatalogRow.FIRST_USER_OID) >= 0) {
+      openRows.count(xid, info, file, bytes, body);
+    } else if ((info & CatalogReplay.OPERATION_MASK) == CatalogReplay.DELETE
+        && DEFINITION_FILES.contains((int) file)) {
+      open.addDefinitionDrop(xid);
+    }
   }
 
   private static boolean mayHaveHeapPage(int resourceManager) {
@@ -136,7 +151,7 @@ public final class WalAccidentScan {
     long file = WalBlocks.firstFile(bytes, entry.body().arrayOffset());
     if (!files.isCatalog(file)) {
       if (entry.resourceManager() == CatalogReplay.RM_HEAP && file != WalBlocks.NO_FILE) {
-        openRows.count(entry.xid(), entry.info(), file, bytes, entry.body().arrayOffset());
+        followRow(entry.xid(), entry.info(), file, bytes, entry.body().arrayOffset());
       }
       return;
     }
@@ -170,7 +185,8 @@ public final class WalAccidentScan {
     xids.add(xid);
     OpenCatalogChanges.Work work = open.remove(xids);
     List<OpenRowChanges.Tally> rowChanges = openRows.remove(xids);
-    boolean hasDdl = work.hasChangedCatalog || !end.droppedFiles().isEmpty();
+    boolean hasDdl =
+        work.hasChangedCatalog || work.hasDroppedDefinition || !end.droppedFiles().isEmpty();
     if (!WalTransactionEnd.isCommit(entry)) {
       if (hasDdl) {
         xids.forEach(names::markAborted);

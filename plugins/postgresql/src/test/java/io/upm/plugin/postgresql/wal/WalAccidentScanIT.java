@@ -53,7 +53,10 @@ class WalAccidentScanIT {
               "CREATE DATABASE shop");
       startScan();
       ignoresHarmlessStatements();
+      // The drops so far would count as the start of the next accident.
+      startScan();
       findsTables();
+      findsWhereADumpBegins();
       findsColumns();
       findsChangesOfMostRows();
       findsRestorePoints();
@@ -110,6 +113,24 @@ class WalAccidentScanIT {
         "DROP_TABLE postgres r.old",
         "DROP_TABLE postgres r.p",
         "DROP_TABLE postgres r.p1");
+  }
+
+  private void findsWhereADumpBegins() throws IOException {
+    expect(
+        "CREATE TABLE up (id serial PRIMARY KEY); CREATE TABLE down (up int CONSTRAINT k REFERENCES up)");
+    expect("ALTER TABLE down DROP CONSTRAINT k");
+    long afterFirst = scan.position();
+    List<WalAccidentScan.Found> found =
+        expect(
+            "ALTER TABLE up DROP CONSTRAINT up_pkey; ALTER TABLE up ALTER id DROP DEFAULT; DROP TABLE down; DROP TABLE up",
+            "DROP_DEFINITION postgres (indexes, constraints or views)",
+            "DROP_TABLE postgres public.down",
+            "DROP_TABLE postgres public.up");
+    checks.assertThat(BasePoint.lsn(found.getFirst().accident().target())).isLessThan(afterFirst);
+    checks.assertThat(found.getFirst().end()).isGreaterThan(afterFirst);
+    expect(
+        "CREATE TEMP TABLE job (id serial PRIMARY KEY); DROP TABLE job; CREATE TABLE up (); DROP TABLE up",
+        "DROP_TABLE postgres public.up");
   }
 
   private void findsColumns() throws IOException {

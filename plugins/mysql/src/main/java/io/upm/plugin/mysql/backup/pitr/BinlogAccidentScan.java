@@ -1,6 +1,8 @@
 package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.recovery.AccidentRecorder;
+import io.upm.plugin.kit.recovery.PrecedingDrops;
+import io.upm.plugin.kit.recovery.RecoveryEngine;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.binlog.DestructiveStatement;
 import io.upm.plugin.mysql.binlog.LogEvent;
@@ -71,6 +73,7 @@ public final class BinlogAccidentScan {
     private final FileChannel channel;
     private final Consumer<Accident> found;
     private final RowCounter rows = new RowCounter(RowCounter.LargeUpdates.SKIPPED);
+    private final PrecedingDrops<Accident> definitionDrops = new PrecedingDrops<>();
     private LogInput in;
     private int checksumBytes;
     private Optional<String> damage = Optional.empty();
@@ -173,9 +176,22 @@ public final class BinlogAccidentScan {
     }
 
     private void report(LoggedStatement statement, ScannedTransaction transaction) {
-      for (DestructiveStatement one : DestructiveStatement.parse(statement)) {
-        var table = new LoggedTable(one.database(), one.table());
-        found.accept(transaction.entry(one.kind(), table, one.detail(), /* rows= */ 0));
+      List<DestructiveStatement> all = DestructiveStatement.parse(statement);
+      boolean losesData = all.stream().anyMatch(one -> one.kind() != Accident.Kind.DROP_DEFINITION);
+      for (DestructiveStatement one : all) {
+        boolean isDefinition = one.kind() == Accident.Kind.DROP_DEFINITION;
+        var table = new LoggedTable(one.database(), isDefinition ? "" : one.table());
+        Accident entry = transaction.entry(one.kind(), table, one.detail(), /* rows= */ 0);
+        // The steps of a recovery neither start nor continue an accident.
+        boolean isStaged = one.table().startsWith(RecoveryEngine.STAGING_PREFIX);
+        if (!isDefinition) {
+          if (!isStaged && one.kind() != Accident.Kind.DROP_DATABASE) {
+            definitionDrops.takeBefore(one.database(), entry.time(), one.kind()).forEach(found);
+          }
+          found.accept(entry);
+        } else if (!losesData && !isStaged) {
+          definitionDrops.add(one.database(), entry.time(), entry);
+        }
       }
       RestorePointStatement.parseName(statement).map(transaction::restorePoint).ifPresent(found);
     }
@@ -193,7 +209,7 @@ public final class BinlogAccidentScan {
         for (BinlogFile file : files.reversed()) {
           Path path = MysqlDataLayout.of(unit).binaryLogs().resolve(file.name());
           try {
-            scan.read(path, file.bytes(), found).ifPresent(problems::add);
+            scan.read(path, file.bytes(), statistics.withCascades(found)).ifPresent(problems::add);
           } catch (IOException e) {
             problems.add(describeFailure(file.name(), e));
           }

@@ -70,13 +70,7 @@ public final class BinlogAccidents implements ListAccidents.Logs {
       // This comes before the journal, which then has at least that range.
       Optional<AccidentCoverage> recorded =
           readCoverage(SetHistories.placeOf(history.set()), store, logs);
-      searchLocalFiles(
-          logs,
-          window,
-          recorded,
-          collector,
-          new BinlogAccidentScan(statistics::estimateRows),
-          context.instance());
+      searchLocalFiles(logs, window, recorded, collector, statistics, context.instance());
       for (String folder : history.folders()) {
         new BinlogArchive(SetHistories.placeOf(folder), store)
             .accidents()
@@ -127,9 +121,10 @@ public final class BinlogAccidents implements ListAccidents.Logs {
       Window window,
       Optional<AccidentCoverage> recorded,
       AccidentCollector collector,
-      BinlogAccidentScan scan,
+      TableStatistics statistics,
       Instance unit)
       throws SQLException {
+    var scan = new BinlogAccidentScan(statistics::estimateRows);
     GtidSet purged = logs.purged();
     long coveredFrom = Long.MAX_VALUE;
     Instant coveredSince = Instant.now();
@@ -142,7 +137,8 @@ public final class BinlogAccidents implements ListAccidents.Logs {
           scan.read(
                   path,
                   file.getValue(),
-                  one -> Optional.of(one).filter(window::includes).ifPresent(collector::add))
+                  statistics.withCascades(
+                      one -> Optional.of(one).filter(window::includes).ifPresent(collector::add)))
               .ifPresent(collector::noteMissingEntries);
           coveredSince = ServerLogs.creationTime(path);
           coveredFrom = start;

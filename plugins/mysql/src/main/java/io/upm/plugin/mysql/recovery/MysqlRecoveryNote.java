@@ -12,13 +12,14 @@ import java.util.stream.Collectors;
  *
  * @param text complete sentences
  */
-record RecoveryNote(Topic topic, String object, String text) {
+record MysqlRecoveryNote(Topic topic, String object, String text) {
   /** No identifier has this character. */
   private static final String SEPARATOR = "\0";
 
   /** What a note is about. The topics that call for an action get more characters. */
   enum Topic {
     LOST_COLUMNS(20_000, "These tables lack columns of their copies too"),
+    CHANGED_ROWS(20_000, "These tables are not repaired yet either"),
     OMITTED(4000, "These are not restored either"),
     OMITTED_KEY(6000, "These foreign keys are not restored either"),
     ORPHANS(2000, "These foreign keys have rows without a parent too"),
@@ -40,28 +41,29 @@ record RecoveryNote(Topic topic, String object, String text) {
     }
   }
 
-  static RecoveryNote ofRenaming(String object, String newName) {
-    return new RecoveryNote(
+  static MysqlRecoveryNote ofRenaming(String object, String newName) {
+    return new MysqlRecoveryNote(
         Topic.RENAMED,
         object,
         "The %s is now called %s, because its name is taken.".formatted(object, newName));
   }
 
-  static RecoveryNote ofOmission(String object, String reason) {
-    return new RecoveryNote(
+  static MysqlRecoveryNote ofOmission(String object, String reason) {
+    return new MysqlRecoveryNote(
         Topic.OMITTED, object, "The %s is not restored: %s.".formatted(object, reason));
   }
 
   /** Returns the texts by topic, in the order in which the topics first appear. */
-  static List<String> condense(List<RecoveryNote> notes) {
+  static List<String> condense(List<MysqlRecoveryNote> notes) {
     var texts = new ArrayList<String>();
     notes.stream()
         .collect(
-            Collectors.groupingBy(RecoveryNote::topic, LinkedHashMap::new, Collectors.toList()))
+            Collectors.groupingBy(
+                MysqlRecoveryNote::topic, LinkedHashMap::new, Collectors.toList()))
         .forEach((topic, ofTopic) -> {
           int characters = 0;
           var others = new ArrayList<String>();
-          for (RecoveryNote note : ofTopic) {
+          for (MysqlRecoveryNote note : ofTopic) {
             if (characters < topic.maxCharacters) {
               texts.add(note.text);
               characters += note.text.length();
@@ -80,8 +82,8 @@ record RecoveryNote(Topic topic, String object, String text) {
     return String.join(SEPARATOR, topic.name(), object, text);
   }
 
-  static RecoveryNote decode(String encoded) {
+  static MysqlRecoveryNote decode(String encoded) {
     String[] fields = encoded.split(SEPARATOR, 3);
-    return new RecoveryNote(Topic.valueOf(fields[0]), fields[1], fields[2]);
+    return new MysqlRecoveryNote(Topic.valueOf(fields[0]), fields[1], fields[2]);
   }
 }

@@ -1,34 +1,50 @@
 package io.upm.plugin.mysql.recovery;
 
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.mysql.recovery.RecoveryNote.Topic;
+import io.upm.plugin.mysql.recovery.MysqlRecoveryNote.Topic;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Says which copies a recovery has created, what they lack, and how to get their data back. */
-record CopyNotes(ExportedSchema schema, RecoveryDestination destination, SchemaCatalog catalog) {
+record MysqlCopyNotes(
+    ExportedSchema schema, RecoveryDestination destination, SchemaCatalog catalog) {
   private static final String WRITE_TRIGGERS =
       "SELECT trigger_name AS name FROM information_schema.triggers WHERE event_object_schema = ? AND event_object_table = ? AND event_manipulation <> 'DELETE' ORDER BY 1";
+
+  /** For all tables together. */
+  private static final Duration COMPARISON_TIMEOUT = Duration.ofMinutes(1);
 
   List<String> describe() throws SQLException {
     if (destination.copies().isEmpty()) {
       return List.of();
     }
-    var ofTables = new ArrayList<RecoveryNote>();
+    long start = System.nanoTime();
+    var ofTables = new ArrayList<MysqlRecoveryNote>();
+    var ofRows = new ArrayList<MysqlRecoveryNote>();
     for (ExportedSchema.Table table : schema.tables()) {
       if (destination.isCopy(table.name())) {
-        LostColumns.find(table, destination, catalog)
-            .map(LostColumns::describe)
-            .ifPresent(ofTables::add);
+        if (LostColumns.find(table, destination, catalog).orElse(null)
+            instanceof LostColumns lost) {
+          ofTables.add(lost.describe(catalog));
+        }
       }
       if (destination.isTableCopy(table.name())) {
+        new ChangedRows(
+                LostColumns.Table.read(destination.database(), table.name(), catalog),
+                LostColumns.Table.read(destination.database(), destination.nameOf(table), catalog),
+                table.definition())
+            .describe(catalog, COMPARISON_TIMEOUT.minusNanos(System.nanoTime() - start))
+            .ifPresent(ofRows::add);
         describeLiveTriggers(table.name()).ifPresent(ofTables::add);
       }
     }
     var notes = new ArrayList<>(List.of(describeNames()));
-    notes.addAll(RecoveryNote.condense(ofTables));
+    notes.addAll(MysqlRecoveryNote.condense(ofTables));
+    // Their SQL needs the lost columns.
+    notes.addAll(MysqlRecoveryNote.condense(ofRows));
     describeOmitted(
             "triggers",
             schema.programsOf("TRIGGER").stream()
@@ -59,12 +75,12 @@ record CopyNotes(ExportedSchema schema, RecoveryDestination destination, SchemaC
   /**
    * The next step is usually an INSERT or UPDATE, in which a trigger may replace the old values.
    */
-  private Optional<RecoveryNote> describeLiveTriggers(String table) throws SQLException {
+  private Optional<MysqlRecoveryNote> describeLiveTriggers(String table) throws SQLException {
     List<String> triggers = catalog.names(WRITE_TRIGGERS, destination.database(), table);
     return triggers.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new RecoveryNote(
+            new MysqlRecoveryNote(
                 Topic.LIVE_TRIGGERS,
                 table,
                 "If you copy the rows into %s, these triggers can change them or other tables: %s."
@@ -74,6 +90,7 @@ record CopyNotes(ExportedSchema schema, RecoveryDestination destination, SchemaC
   private static Optional<String> describeOmitted(String kind, List<String> names) {
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of("These %s are not copied: %s.".formatted(kind, ImportFindings.list(names)));
+        : Optional.of(
+            "The copies don't have these %s: %s.".formatted(kind, ImportFindings.list(names)));
   }
 }
