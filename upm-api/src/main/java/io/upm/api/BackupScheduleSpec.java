@@ -72,18 +72,9 @@ public record BackupScheduleSpec(
           @JsonPropertyDescription(
               "How long each backup is kept, in hours, days or weeks, such as 14d.")
           @Nullable String keepFor) {
-    /** Returns {@code keepFor} as a duration. */
+    /** Returns {@code keepFor} as a duration. Its pattern allows more weeks than the parser. */
     public Optional<Duration> keepDuration() {
-      return Optional.ofNullable(keepFor).map(RetentionSpec::keepDuration);
-    }
-
-    private static Duration keepDuration(String text) {
-      long count = Long.parseLong(text.substring(0, text.length() - 1));
-      return switch (text.charAt(text.length() - 1)) {
-        case 'h' -> Duration.ofHours(count);
-        case 'd' -> Duration.ofDays(count);
-        default -> Duration.ofDays(7 * count);
-      };
+      return Optional.ofNullable(keepFor).map(text -> TypedDuration.parse(text).orElse(TypedDuration.MAXIMUM));
     }
   }
 

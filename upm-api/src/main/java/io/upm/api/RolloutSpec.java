@@ -76,7 +76,7 @@ public record RolloutSpec(
 
   /** Returns the duration of the canary phase. */
   public Duration pauseOrDefault() {
-    return pause == null ? DEFAULT_PAUSE : Duration.parse("PT" + pause.toUpperCase(Locale.ROOT));
+    return pause == null ? DEFAULT_PAUSE : TypedDuration.parse(pause).orElseThrow();
   }
 
   /** Returns the percentage of calls that may fail. */

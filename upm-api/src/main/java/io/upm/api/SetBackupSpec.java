@@ -1,5 +1,6 @@
 package io.upm.api;
 
+import java.time.Duration;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
@@ -64,8 +65,15 @@ public record SetBackupSpec(
     return !Boolean.FALSE.equals(archiveLogs);
   }
 
-  /** Returns a period such as {@code 30 D} as {@code 30d}. */
+  /**
+   * Returns a period of whole hours as a number with h, d or w, such as {@code 36h} for {@code 1d
+   * 12h}. Any other text stays invalid.
+   */
   public static String normalPeriod(String text) {
-    return text.replace(" ", "").toLowerCase(Locale.ROOT);
+    String compact = text.replace(" ", "").toLowerCase(Locale.ROOT);
+    return TypedDuration.parse(text)
+        .filter(period -> !compact.matches("\\d+[hdw]") && period.equals(Duration.ofHours(period.toHours())))
+        .map(period -> period.toHoursPart() == 0 ? period.toDays() + "d" : period.toHours() + "h")
+        .orElse(compact);
   }
 }

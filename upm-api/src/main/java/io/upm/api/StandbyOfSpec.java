@@ -58,23 +58,7 @@ public record StandbyOfSpec(
    * the mistake that the user wants to avoid.
    */
   public Optional<Instant> untilTime() {
-    String typed =
-        Objects.requireNonNullElse(until, "")
-            .replaceAll("[\"']", "")
-            .replaceAll("\\p{Pd}", "-")
-            .strip()
-            .toUpperCase(Locale.ROOT);
-    String clean =
-        typed
-            .replaceFirst("^([\\d-]{10})\\s+", "$1T")
-            .replaceAll("\\s", "")
-            .replaceFirst("(UTC|GMT)$", "Z")
-            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
-    try {
-      return Optional.of(OffsetDateTime.parse(clean).toInstant()).filter(Instant.EPOCH::isBefore);
-    } catch (DateTimeParseException malformed) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(until).flatMap(TypedTime::parse).filter(Instant.EPOCH::isBefore);
   }
 
   /** Returns the {@link #sourceFolder} that names a set with this store. */

@@ -1,5 +1,7 @@
 package io.upm.hub.api;
 
+import io.upm.api.TypedTime;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
@@ -216,23 +218,9 @@ public final class RequestFields {
 
   /** A time without a zone is in UTC. A plus sign that wasn't encoded arrives as a blank. */
   public static Optional<Instant> parseTime(String text) {
-    String time =
-        text.toUpperCase(Locale.ROOT)
-            .replaceFirst("^(.{10}) ", "$1T")
-            .replaceFirst(" +\\+?(?=\\d)", "+")
-            .replaceFirst(" *UTC$", "Z")
-            .replace(" ", "");
-    if (!time.matches("\\d{4}-.*")) {
-      return Optional.empty();
-    }
-    String withClock = time.contains("T") ? time : time + "T00:00";
-    try {
-      return Optional.of(
-          OffsetDateTime.parse(withClock.matches(".*T.*[-+Z].*") ? withClock : withClock + "Z")
-              .toInstant());
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+    return Stream.of(text, text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) +(?=\\d)", "+"), text + "Z", text + "T00:00Z")
+        .flatMap(form -> TypedTime.parse(form).stream())
+        .findFirst();
   }
 
   static int parseInteger(String field, String text, int minimum, int maximum) {

@@ -1,5 +1,6 @@
 package io.upm.runtime.admission;
 
+import io.upm.api.TypedTime;
 import io.upm.api.Backup;
 import io.upm.api.RestoreFromSpec;
 import io.upm.runtime.engine.SetRef;
@@ -32,7 +33,7 @@ record RestoreFromReview(SetRef set, RestoredFrom from, List<Backup> backups) {
       Optional<StoredBackup> base = CatalogCodec.fromObject(backup).filter(from::names);
       if (base.isPresent()) {
         Namesakes namesakes = withName(CatalogCodec.setOf(backup));
-        return RestoreChoice.parseTime(from.until())
+        return TypedTime.parse(from.until())
             .filter(time -> namesakes.hadEnded(base.get(), time))
             .map(_ ->
                 new Problem(

@@ -1,5 +1,6 @@
 package io.upm.runtime.admission;
 
+import io.upm.runtime.unitset.AmbiguousValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.upm.api.Conditions;
@@ -113,7 +114,7 @@ final class UnitSetAdmission {
           SetDefaulting.asWritten(wrong.problems(), defaults).stream()
               .map(problem -> withBackupBeforeUpgrade(problem, written))
               .toList();
-      case SetValidation.Verdict.Valid fine -> checkValidSet(request, set, fine.plan());
+      case SetValidation.Verdict.Valid fine -> SetDefaulting.asWritten(checkValidSet(request, set, fine.plan()), defaults);
     };
   }
 
@@ -139,6 +140,14 @@ final class UnitSetAdmission {
   /** Returns the problems of the first group of rules that finds any. */
   private List<Problem> checkValidSet(JsonNode request, UnitSet set, SetPlan plan) {
     JsonNode old = request.path("oldObject");
+    List<Problem> ambiguous =
+        AmbiguousValues.added(
+            set,
+            old.isObject() ? Optional.of(effective(request, old)) : Optional.empty(),
+            plan.engine());
+    if (!ambiguous.isEmpty()) {
+      return ambiguous;
+    }
     List<Problem> backup = SetBackupRules.check(set.getSpec(), plan.engine());
     if (!backup.isEmpty()) {
       return backup;

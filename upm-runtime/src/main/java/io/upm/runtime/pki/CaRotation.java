@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
-import io.upm.runtime.kube.DurationParser;
+import io.upm.api.TypedDuration;
 import io.upm.runtime.kube.SecretData;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,7 +158,7 @@ public final class CaRotation {
     String text = live.getMetadata().getAnnotations().get(REQUEST);
     return text == null
         ? AUTOMATIC_OVERLAP
-        : DurationParser.parse(text)
+        : TypedDuration.parse(text)
             .filter(overlap -> overlap.compareTo(MIN_OVERLAP) >= 0)
             .orElseThrow(() ->
                 new InvalidRequestException(

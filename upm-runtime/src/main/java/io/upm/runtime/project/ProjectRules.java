@@ -1,5 +1,7 @@
 package io.upm.runtime.project;
 
+import io.upm.api.TypedDuration;
+import java.time.Duration;
 import io.upm.api.Names;
 import io.upm.api.ProjectSpec;
 import io.upm.api.ProjectSpec.Algorithm;
@@ -20,13 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class ProjectRules {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
   private static final Pattern DURATION = Pattern.compile("(\\d{1,9}(\\.\\d{1,3})?(ms|s|m|h))+");
-  private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ms|s|m|h)");
-  private static final Map<String, BigDecimal> SECONDS =
-      Map.of(
-          "ms", new BigDecimal("0.001"),
-          "s", BigDecimal.ONE,
-          "m", new BigDecimal(60),
-          "h", new BigDecimal(3600));
   private static final BigDecimal MIN_DURATION = new BigDecimal(3600);
   private static final BigDecimal MIN_RENEW_BEFORE = new BigDecimal(300);
   private static final int MAX_COMMON_NAME_LENGTH = 64;
@@ -111,7 +106,8 @@ public final class ProjectRules {
     if (text == null) {
       return null;
     }
-    if (!DURATION.matcher(text).matches()) {
+    // cert-manager gets the text, and reads only these units.
+    if (!DURATION.matcher(text).matches() || TypedDuration.parse(text).isEmpty()) {
       problems.add(new Problem(field, text, "a duration in h, m and s, such as 8760h"));
       return null;
     }
@@ -128,13 +124,7 @@ public final class ProjectRules {
   }
 
   private static BigDecimal seconds(String text) {
-    BigDecimal sum = BigDecimal.ZERO;
-    Matcher parts = PART.matcher(text);
-    while (parts.find()) {
-      BigDecimal unit = SECONDS.getOrDefault(parts.group(2), BigDecimal.ONE);
-      sum = sum.add(new BigDecimal(parts.group(1)).multiply(unit));
-    }
-    return sum;
+    return BigDecimal.valueOf(TypedDuration.parse(text).orElse(Duration.ZERO).toMillis(), 3);
   }
 
   private static void checkKey(KeySpec key, List<Problem> problems) {

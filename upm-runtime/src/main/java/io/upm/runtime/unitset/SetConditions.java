@@ -307,6 +307,7 @@ final class SetConditions {
     }
     decision.budgets().unusableBudgetNote().ifPresent(notes::add);
     notes.addAll(IgnoredSettings.of(view.set()));
+    notes.addAll(AmbiguousValues.notes(view));
     DefaultsTable.of(view).unknownNamesNote().ifPresent(notes::add);
     view.engines()
         .engine()

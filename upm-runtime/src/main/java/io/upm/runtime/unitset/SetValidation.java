@@ -39,8 +39,16 @@ public final class SetValidation {
     record Invalid(List<Problem> problems) implements Verdict {}
   }
 
+  /** Validates a set for a caller that doesn't know its Units. */
   public static Verdict validate(
       UnitSet set, SetSubject subject, SortedMap<String, Integer> sharedPorts) {
+    return validate(set, subject, sharedPorts, List.of());
+  }
+
+  static Verdict validate(
+      UnitSet written, SetSubject given, SortedMap<String, Integer> sharedPorts, List<Unit> units) {
+    UnitSet set = AmbiguousValues.withMinutes(written, given.engine(), units);
+    SetSubject subject = given.withSpec(set.getSpec());
     List<Problem> problems = SetRules.check(subject);
     Optional<SetSubject.SupportedVersion> served = subject.supportedVersion();
     // Continue without the invalid parameters, so that problems of the others are reported too.

@@ -2,7 +2,7 @@ package io.upm.runtime.validation;
 
 import io.upm.api.MaintenanceWindowSpec;
 import io.upm.api.UnitSetSpec;
-import io.upm.runtime.kube.DurationParser;
+import io.upm.api.TypedDuration;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,7 @@ public record MaintenanceWindow(CronTimes starts, Duration length) {
   }
 
   private static Optional<Duration> parseLength(String text) {
-    return DurationParser.parse(text)
+    return TypedDuration.parse(text)
         .filter(length -> length.compareTo(MIN_LENGTH) >= 0 && length.compareTo(MAX_LENGTH) <= 0);
   }
 

@@ -61,7 +61,7 @@ public final class ParameterValues {
 
   /**
    * Returns the values as text. YAML parses {@code ON}, {@code yes} and similar words as booleans,
-   * so they are converted back for parameters that expect the word.
+   * so they are converted back for parameters that expect the word. A duration becomes a number of its parameter's unit.
    */
   public static SortedMap<String, String> text(
       Map<String, JsonNode> values, ParameterCatalog catalog) {
@@ -71,8 +71,15 @@ public final class ParameterValues {
         texts.put(name, booleanText(catalog, name, value.booleanValue()));
       } else if (value.isFloatingPointNumber()) {
         texts.put(name, decimal(value.asText()));
-      } else if (value.isValueNode() && !value.isNull()) {
+      } else if (value.isNumber()) {
         texts.put(name, value.asText());
+      } else if (value.isValueNode() && !value.isNull()) {
+        texts.put(
+            name,
+            catalog
+                .find(name)
+                .map(parameter -> TimeParameters.toNumber(parameter, value.asText()))
+                .orElse(value.asText()));
       }
     });
     return texts;

@@ -93,6 +93,10 @@ public record SetSubject(
    */
   public record ExistingImage(String name, EngineVersion declared, EngineVersion running) {}
 
+  public SetSubject withSpec(UnitSetSpec other) {
+    return new SetSubject(name, annotations, other, engines, engine, surroundings);
+  }
+
   /** Returns the engine and version if the engine is available and supports the version. */
   public Optional<SupportedVersion> supportedVersion() {
     return engine.flatMap(

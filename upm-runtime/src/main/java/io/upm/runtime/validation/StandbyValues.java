@@ -3,7 +3,7 @@ package io.upm.runtime.validation;
 import io.upm.api.StandbyOfSpec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
-import io.upm.runtime.kube.DurationParser;
+import io.upm.api.TypedDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -31,7 +31,7 @@ public record StandbyValues(StandbyOfSpec field) {
 
   /** Returns empty if the delay is malformed. */
   public Optional<Duration> delay() {
-    return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
+    return TypedDuration.parse(Objects.requireNonNullElse(field.delay(), "0m"));
   }
 
   /** Returns empty if the time is absent or malformed. */

@@ -1,5 +1,6 @@
 package io.upm.view.backup;
 
+import io.upm.api.TypedTime;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.records.recovery.Accident;
@@ -32,14 +33,6 @@ public record RestoreChoice(StoredBackup base, String until) {
   /** Stands for everything that was archived. */
   public static final String LATEST = "latest";
 
-  private static final Pattern TIME =
-      Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d)(?:[Tt]| +)(\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?) *(Z|z|UTC|GMT|[+-][\\d:]+|[A-Za-z]+/[\\w/+-]+)");
-
-  /** The output of {@code date -u}. Other abbreviations of zones are ambiguous. */
-  private static final DateTimeFormatter DATE_COMMAND =
-      DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss 'UTC' uuuu", Locale.US);
-
   /**
    * Chooses the backup.
    *
@@ -60,7 +53,7 @@ public record RestoreChoice(StoredBackup base, String until) {
     if (target.isEmpty() || target.equalsIgnoreCase(LATEST)) {
       return latest(set, newestFor(Instant.MAX, set, bases).orElseThrow());
     }
-    Optional<Instant> time = parseTime(target);
+    Optional<Instant> time = TypedTime.parse(target);
     if (time.isPresent()) {
       return atTime(set, bases, time.get(), now);
     }
@@ -108,7 +101,7 @@ public record RestoreChoice(StoredBackup base, String until) {
     if (target.isEmpty()) {
       return id.isBlank();
     }
-    return parseTime(target)
+    return TypedTime.parse(target)
         .map(time ->
             !time.isAfter(now) && set.logsUntil().filter(end -> !end.isBefore(time)).isEmpty())
         .orElse(target.equalsIgnoreCase(LATEST) || !id.isBlank());
@@ -119,7 +112,7 @@ public record RestoreChoice(StoredBackup base, String until) {
     Optional<ArchiveReport.Start> start = set.archive().map(ArchiveReport::start);
     return id.isBlank()
         && start.isPresent()
-        && newestFor(parseTime(until.strip()).orElse(Instant.MAX), set, set.bases())
+        && newestFor(TypedTime.parse(until.strip()).orElse(Instant.MAX), set, set.bases())
             .map(own -> start.get().wasElsewhereAt(own.time()))
             .orElse(start.get().isInherited());
   }
@@ -218,27 +211,6 @@ public record RestoreChoice(StoredBackup base, String until) {
         ViewException.Kind.REFUSED, "--until: %s can't be restored: %s".formatted(time, reason));
   }
 
-  /** Parses a time with its zone, in the forms that people type. */
-  public static Optional<Instant> parseTime(String text) {
-    Matcher parts = TIME.matcher(text);
-    try {
-      if (!parts.matches()) {
-        return Optional.of(
-            LocalDateTime.parse(text.replaceAll(" +", " "), DATE_COMMAND)
-                .toInstant(ZoneOffset.UTC));
-      }
-      var local = LocalDateTime.parse(parts.group(1) + "T" + parts.group(2).replace(',', '.'));
-      ZoneId zone = ZoneId.of(parts.group(3).equals("z") ? "Z" : parts.group(3));
-      // Daylight saving skips some local times, and repeats others.
-      List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
-      return offsets.size() == 1
-          ? Optional.of(local.toInstant(offsets.getFirst()))
-          : Optional.empty();
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
-  }
-
   /**
    * Returns what may keep this restore from its target. These aren't refusals, because a recorded
    * gap may be wider than the missing logs, and the archive may still grow.
@@ -253,7 +225,7 @@ public record RestoreChoice(StoredBackup base, String until) {
     if (until.isEmpty() || window == null) {
       return warnings;
     }
-    Optional<Instant> time = parseTime(until);
+    Optional<Instant> time = TypedTime.parse(until);
     Instant target = time.orElseGet(() -> endOfGeneration(set));
     window.gapsSince(base.time()).stream()
         .filter(gap -> gap.from().isBefore(target))

@@ -5,6 +5,8 @@ import static io.upm.view.plan.Risk.Kind.LOSES_DATA;
 import static io.upm.view.plan.Risk.Kind.REDUCES_RECOVERY;
 import static io.upm.view.plan.Risk.Kind.WIDENS_ACCESS;
 
+import io.upm.api.TypedDuration;
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Backup;
 import io.upm.api.BackupScheduleSpec;
@@ -231,10 +233,7 @@ public final class ObjectRisks {
   }
 
   private static long hours(String period) {
-    return period.matches("\\d{1,9}[hdw]")
-        ? Long.parseLong(period, 0, period.length() - 1, 10)
-            * (period.endsWith("h") ? 1 : period.endsWith("d") ? 24 : 7 * 24)
-        : 0;
+    return TypedDuration.parse(period).map(Duration::toHours).orElse(0L);
   }
 
   private static boolean deletesPvcs(JsonNode spec, String when) {

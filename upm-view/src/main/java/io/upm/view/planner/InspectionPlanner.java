@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.api.TypedTime;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Recovery;
@@ -72,7 +73,7 @@ public final class InspectionPlanner {
   /** Returns the target for a time that the user has typed. */
   public Target atTime(String typed) {
     Instant time =
-        RestoreChoice.parseTime(typed.strip())
+        TypedTime.parse(typed.strip())
             .orElseThrow(() ->
                 new ViewException(
                     ViewException.Kind.INVALID,
@@ -91,7 +92,7 @@ public final class InspectionPlanner {
   }
 
   private void requireNotEarlier(Instant time) {
-    if (RestoreChoice.parseTime(shown.until()).filter(time::isBefore).isPresent()) {
+    if (TypedTime.parse(shown.until()).filter(time::isBefore).isPresent()) {
       throw refusal(
           "%s is earlier than %s, and a replay can't go back. For an earlier target, start another recovery."
               .formatted(time, shown.until()));

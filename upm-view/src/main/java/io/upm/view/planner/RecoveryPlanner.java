@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.api.TypedTime;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.api.Backup;
 import io.upm.api.BackupSpec;
@@ -207,7 +208,7 @@ public final class RecoveryPlanner {
   /** Plans the recovery of data as they were at a time that the user has typed. */
   public Planned atTime(RecoveryScope scope, String until, Load load) {
     Instant time =
-        RestoreChoice.parseTime(until.strip())
+        TypedTime.parse(until.strip())
             .orElseThrow(() ->
                 new ViewException(
                     ViewException.Kind.INVALID,

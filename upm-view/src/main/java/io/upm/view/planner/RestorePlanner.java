@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.api.TypedTime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -82,7 +83,7 @@ public final class RestorePlanner {
       if (!backup.isBlank()) {
         return EXACT;
       }
-      return RestoreChoice.parseTime(until.strip()).isPresent() ? TIME : LATEST;
+      return TypedTime.parse(until.strip()).isPresent() ? TIME : LATEST;
     }
   }
 
@@ -114,7 +115,7 @@ public final class RestorePlanner {
     if (request.target() == Target.LATEST) {
       namesakes.requireUnambiguous(source.choice().base(), /* target= */ Optional.empty());
     } else {
-      RestoreChoice.parseTime(source.choice().until())
+      TypedTime.parse(source.choice().until())
           .ifPresent(
               time -> namesakes.requireUnambiguous(source.choice().base(), Optional.of(time)));
     }

@@ -1,5 +1,6 @@
 package io.upm.view.planner;
 
+import io.upm.api.TypedTime;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.StandbyOfSpec;
@@ -23,7 +24,7 @@ public record StandbyControlPlanner(StandbyObservation standby) {
   /** Parses the value of {@code --until}. */
   public static Instant parseUntil(String text, Instant now) {
     Instant time =
-        RestoreChoice.parseTime(text.strip())
+        TypedTime.parse(text.strip())
             .filter(Instant.EPOCH::isBefore)
             .orElseThrow(() ->
                 new ViewException(

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.backup;
 
+import io.upm.api.TypedTime;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.RequestFields;
 import io.upm.records.recovery.Accident;
@@ -68,7 +69,7 @@ public record AccidentItem(
         new Accident(
             fields
                 .text("time")
-                .flatMap(RestoreChoice::parseTime)
+                .flatMap(TypedTime::parse)
                 .orElseThrow(() ->
                     ApiProblem.invalid(
                         fields.path("time"), "Send the time that the list of accidents has.")),

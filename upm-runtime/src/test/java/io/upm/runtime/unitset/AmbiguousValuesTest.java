@@ -1,0 +1,86 @@
+package io.upm.runtime.unitset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.api.TestManifests;
+import io.upm.api.UnitSpec;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.runtime.validation.ParameterValues;
+import io.upm.spi.Problem;
+import io.upm.spi.engine.EngineVersion;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AmbiguousValuesTest {
+  private final SetWorld world = new SetWorld();
+
+  @ParameterizedTest
+  @CsvSource({"30m, 1800", "90s, 90", "1h30m, 5400", "7 days, 604800", "600, 600"})
+  void aDurationReachesTheEngineInItsParametersUnit(String typed, String seconds) {
+    world.edit("spec/parameters={idle: %s}".formatted(typed)).run();
+
+    assertThat(world.units.values()).hasSize(3).extracting(this::idle).containsOnly(seconds);
+    assertThat(AmbiguousValues.notes(world.view())).isEmpty();
+    assertThat(AmbiguousValues.added(world.view().set(), Optional.empty(), world.engine)).isEmpty();
+  }
+
+  @Test
+  void aSetThatRunsWithAMisreadValueKeepsItAndIsReported() {
+    world.run();
+    for (Unit unit : world.units.values()) {
+      ObjectNode spec = TestManifests.SERIALIZATION.convertValue(unit.getSpec(), ObjectNode.class);
+      spec.putObject("parameters").put("idle", "30m");
+      unit.setSpec(TestManifests.SERIALIZATION.convertValue(spec, UnitSpec.class));
+    }
+
+    world.edit("spec/parameters={idle: 30m}", "spec/units=4").run();
+
+    assertThat(world.units.values()).hasSize(4).extracting(this::idle).containsOnly("31457280");
+    assertThat(AmbiguousValues.notes(world.view()))
+        .singleElement()
+        .asString()
+        .contains("spec.parameters.idle is 30m", "31457280 seconds", "30min");
+
+    world.edit("spec/parameters={idle: 30min}", "spec/units=4").run();
+
+    assertThat(world.units.values()).extracting(this::idle).containsOnly("1800");
+    assertThat(AmbiguousValues.notes(world.view())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spec/parameters={idle: 10k}",
+        "spec/parameters={idle: 30M}",
+        "spec/storagePolicy={growUpTo: \"100\"}"
+      })
+  void anAmbiguousValueIsRefusedOnlyWhenItIsNew(String change) {
+    UnitSet before = world.view().set();
+    UnitSet after = world.edit(change).view().set();
+
+    assertThat(AmbiguousValues.added(after, Optional.of(before), world.engine))
+        .singleElement()
+        .extracting(Problem::allowed)
+        .asString()
+        .contains("write");
+    assertThat(AmbiguousValues.added(after, Optional.of(after), world.engine)).isEmpty();
+  }
+
+  @Test
+  void aFractionOfTheUnitIsNotRounded() {
+    assertThat(SetPlanning.plan(world.edit("spec/parameters={idle: 1500ms}").view()))
+        .isInstanceOf(SetValidation.Verdict.Invalid.class);
+  }
+
+  private String idle(Unit unit) {
+    var catalog = world.engine.parameters(EngineVersion.parse("1.2.3"));
+    return catalog.normalize(ParameterValues.text(unit.getSpec().parameters(), catalog)).get("idle");
+  }
+}
