@@ -74,7 +74,8 @@ public record BackupScheduleSpec(
           @Nullable String keepFor) {
     /** Returns {@code keepFor} as a duration. Its pattern allows more weeks than the parser. */
     public Optional<Duration> keepDuration() {
-      return Optional.ofNullable(keepFor).map(text -> TypedDuration.parse(text).orElse(TypedDuration.MAXIMUM));
+      return Optional.ofNullable(keepFor)
+          .map(text -> TypedDuration.parse(text).orElse(TypedDuration.MAXIMUM));
     }
   }
 

@@ -1,10 +1,10 @@
 package io.upm.api;
 
-import java.time.Duration;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,8 @@ public record SetBackupSpec(
   public static String normalPeriod(String text) {
     String compact = text.replace(" ", "").toLowerCase(Locale.ROOT);
     return TypedDuration.parse(text)
-        .filter(period -> !compact.matches("\\d+[hdw]") && period.equals(Duration.ofHours(period.toHours())))
+        .filter(period ->
+            !compact.matches("\\d+[hdw]") && period.equals(Duration.ofHours(period.toHours())))
         .map(period -> period.toHoursPart() == 0 ? period.toDays() + "d" : period.toHours() + "h")
         .orElse(compact);
   }

@@ -29,7 +29,8 @@ public final class TypedDuration {
     String clean = text.replaceAll("[\\s\\p{Z}]", " ").strip().toLowerCase(Locale.ROOT);
     try {
       return clean.startsWith("p")
-          ? Optional.of(Duration.parse(clean)).filter(length -> !length.isNegative() && length.compareTo(MAXIMUM) <= 0)
+          ? Optional.of(Duration.parse(clean))
+              .filter(length -> !length.isNegative() && length.compareTo(MAXIMUM) <= 0)
           : sumParts(clean);
     } catch (DateTimeParseException malformed) {
       return Optional.empty();
@@ -44,9 +45,13 @@ public final class TypedDuration {
       if (unit.isEmpty()) {
         return Optional.empty();
       }
-      nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.get().toNanos())));
+      nanos =
+          nanos.add(
+              new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.get().toNanos())));
     }
-    return end == 0 || end < text.length() || nanos.compareTo(BigDecimal.valueOf(MAXIMUM.toNanos())) > 0
+    return end == 0
+            || end < text.length()
+            || nanos.compareTo(BigDecimal.valueOf(MAXIMUM.toNanos())) > 0
         ? Optional.empty()
         : Optional.of(Duration.ofNanos(nanos.longValue()));
   }

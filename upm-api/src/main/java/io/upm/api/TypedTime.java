@@ -29,7 +29,9 @@ public final class TypedTime {
 
   private TypedTime() {}
 
-  /** Returns empty for any other text, and for a local time that daylight saving skips or repeats. */
+  /**
+   * Returns empty for any other text, and for a local time that daylight saving skips or repeats.
+   */
   public static Optional<Instant> parse(String text) {
     if (text.length() > MAX_LENGTH) {
       return Optional.empty();

@@ -16,8 +16,15 @@ class TypedValuesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "90m", "1h30m", "1h30m0s", " 90 MIN ", "1.5 hours", "1 hour, 30 minutes", "5400000ms",
-        "PT1H30M", "90\u00a0minutes"
+        "90m",
+        "1h30m",
+        "1h30m0s",
+        " 90 MIN ",
+        "1.5 hours",
+        "1 hour, 30 minutes",
+        "5400000ms",
+        "PT1H30M",
+        "90\u00a0minutes"
       })
   void readsADuration(String text) {
     assertThat(TypedDuration.parse(text)).contains(Duration.ofMinutes(90));
@@ -25,7 +32,19 @@ class TypedValuesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "90", "1h30", "1,5h", "-5m", "PT-5M", "1 month", "2y", "m", "999999999999w", "P999999999D"})
+      strings = {
+        "",
+        "90",
+        "1h30",
+        "1,5h",
+        "-5m",
+        "PT-5M",
+        "1 month",
+        "2y",
+        "m",
+        "999999999999w",
+        "P999999999D"
+      })
   void guessesNoDuration(String text) {
     assertThat(TypedDuration.parse(text)).isEmpty();
   }
@@ -49,8 +68,11 @@ class TypedValuesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "2027-01-02 15:04", "2027-01-02 15:04 CST", "2027-02-30T15:04Z",
-        "2027-10-31 02:30 Europe/Berlin", "01/02/2027 15:04Z"
+        "2027-01-02 15:04",
+        "2027-01-02 15:04 CST",
+        "2027-02-30T15:04Z",
+        "2027-10-31 02:30 Europe/Berlin",
+        "01/02/2027 15:04Z"
       })
   void guessesNoTime(String text) {
     assertThat(TypedTime.parse(text)).isEmpty();
@@ -59,7 +81,8 @@ class TypedValuesTest {
   @Test
   void noDamagedTextThrows() {
     var random = new Random(1);
-    List<String> valid = List.of("1.5h 30m", "P1DT2H", "2027-01-02T15:04:05.5+01:00", "2027-01-02 15:04 Etc/GMT+1");
+    List<String> valid =
+        List.of("1.5h 30m", "P1DT2H", "2027-01-02T15:04:05.5+01:00", "2027-01-02 15:04 Etc/GMT+1");
     String pieces = "0123456789999+-.,: TZPDHMSwdhms/\n\0µ";
     for (int run = 0; run < 20_000; run++) {
       var text = new StringBuilder(valid.get(random.nextInt(valid.size())));

@@ -1,12 +1,11 @@
 package io.upm.runtime.admission;
 
-import io.upm.api.TypedTime;
 import io.upm.api.Backup;
 import io.upm.api.RestoreFromSpec;
+import io.upm.api.TypedTime;
 import io.upm.runtime.engine.SetRef;
 import io.upm.spi.Problem;
 import io.upm.view.SizeText;
-import io.upm.view.backup.RestoreChoice;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.DataOrigin.RestoredFrom;
 import io.upm.view.catalog.StoredBackup;

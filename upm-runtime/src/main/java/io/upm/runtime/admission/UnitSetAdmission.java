@@ -1,6 +1,5 @@
 package io.upm.runtime.admission;
 
-import io.upm.runtime.unitset.AmbiguousValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.upm.api.Conditions;
@@ -16,6 +15,7 @@ import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.unit.MinimumMemory;
+import io.upm.runtime.unitset.AmbiguousValues;
 import io.upm.runtime.unitset.DefaultsTable;
 import io.upm.runtime.unitset.JoiningSet;
 import io.upm.runtime.unitset.OriginalSet;
@@ -114,7 +114,8 @@ final class UnitSetAdmission {
           SetDefaulting.asWritten(wrong.problems(), defaults).stream()
               .map(problem -> withBackupBeforeUpgrade(problem, written))
               .toList();
-      case SetValidation.Verdict.Valid fine -> SetDefaulting.asWritten(checkValidSet(request, set, fine.plan()), defaults);
+      case SetValidation.Verdict.Valid fine ->
+          SetDefaulting.asWritten(checkValidSet(request, set, fine.plan()), defaults);
     };
   }
 

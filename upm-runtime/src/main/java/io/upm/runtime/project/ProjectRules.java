@@ -1,20 +1,18 @@
 package io.upm.runtime.project;
 
-import io.upm.api.TypedDuration;
-import java.time.Duration;
 import io.upm.api.Names;
 import io.upm.api.ProjectSpec;
 import io.upm.api.ProjectSpec.Algorithm;
 import io.upm.api.ProjectSpec.AuthoritySpec;
 import io.upm.api.ProjectSpec.KeySpec;
+import io.upm.api.TypedDuration;
 import io.upm.spi.Problem;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

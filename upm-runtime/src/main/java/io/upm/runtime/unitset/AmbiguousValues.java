@@ -18,14 +18,17 @@ import java.util.stream.Stream;
 
 /**
  * Finds the values of a spec that UPM would read in a way that nobody means. Admission refuses a
- * new one. A set that has one keeps running with it, and its status reports it. Has no side effects.
+ * new one. A set that has one keeps running with it, and its status reports it. Has no side
+ * effects.
  */
 public final class AmbiguousValues {
   private static final BigDecimal MIN_BYTES = BigDecimal.valueOf(1 << 20);
 
   private AmbiguousValues() {}
 
-  /** Returns the set with each {@code m} as minutes, unless one of its Units runs with that value. */
+  /**
+   * Returns the set with each {@code m} as minutes, unless one of its Units runs with that value.
+   */
   static UnitSet withMinutes(UnitSet set, Optional<Engine> engine, List<Unit> units) {
     Map<String, JsonNode> given = set.getSpec().parameters();
     return catalog(set.getSpec(), engine)
@@ -34,7 +37,8 @@ public final class AmbiguousValues {
                 given,
                 catalog,
                 (name, value) ->
-                    units.stream().anyMatch(unit -> value.equals(unit.getSpec().parameters().get(name)))))
+                    units.stream()
+                        .anyMatch(unit -> value.equals(unit.getSpec().parameters().get(name)))))
         .filter(spelled -> !spelled.equals(given))
         .map(spelled -> set.copyWith(set.getSpec().toBuilder().parameters(spelled).build()))
         .orElse(set);
@@ -55,7 +59,8 @@ public final class AmbiguousValues {
   /** Returns the notes for a set's status. */
   static List<String> notes(ObservedSet view) {
     return of(view.set(), view.engines().engine(), view.units()).stream()
-        .map(problem -> "%s is %s: %s".formatted(problem.field(), problem.value(), problem.allowed()))
+        .map(problem ->
+            "%s is %s: %s".formatted(problem.field(), problem.value(), problem.allowed()))
         .toList();
   }
 
@@ -65,7 +70,8 @@ public final class AmbiguousValues {
             catalog(spec, engine).stream()
                 .flatMap(catalog -> TimeParameters.misread(spec.parameters(), catalog).stream()),
             spec.storages().stream()
-                .flatMap(storage -> checkSize("spec.storages.%s.size".formatted(storage.name()), storage.size())),
+                .flatMap(storage ->
+                    checkSize("spec.storages.%s.size".formatted(storage.name()), storage.size())),
             Stream.ofNullable(spec.storagePolicy())
                 .flatMap(policy -> Stream.ofNullable(policy.growUpTo()))
                 .flatMap(size -> checkSize("spec.storagePolicy.growUpTo", size)))
@@ -76,7 +82,9 @@ public final class AmbiguousValues {
   private static Stream<Problem> checkSize(String field, String size) {
     return Sizes.bytes(size).stream()
         .filter(bytes -> bytes.compareTo(MIN_BYTES) < 0 && size.matches("[\\d.]+"))
-        .map(_ -> new Problem(field, size, "without a unit it is a number of bytes; write %sGi".formatted(size)));
+        .map(_ ->
+            new Problem(
+                field, size, "without a unit it is a number of bytes; write %sGi".formatted(size)));
   }
 
   private static Optional<ParameterCatalog> catalog(UnitSetSpec spec, Optional<Engine> engine) {

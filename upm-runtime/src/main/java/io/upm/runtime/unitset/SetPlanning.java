@@ -54,7 +54,8 @@ final class SetPlanning {
                     .stream(),
                 view.references().backup().problems().stream())
             .toList();
-    return switch (SetValidation.validate(view.set(), subject, view.references().ports(), view.units())) {
+    return switch (SetValidation.validate(
+        view.set(), subject, view.references().ports(), view.units())) {
       case SetValidation.Verdict.Invalid invalid ->
           new SetValidation.Verdict.Invalid(
               Stream.concat(

@@ -61,7 +61,8 @@ public final class ParameterValues {
 
   /**
    * Returns the values as text. YAML parses {@code ON}, {@code yes} and similar words as booleans,
-   * so they are converted back for parameters that expect the word. A duration becomes a number of its parameter's unit.
+   * so they are converted back for parameters that expect the word. A duration becomes a number of
+   * its parameter's unit.
    */
   public static SortedMap<String, String> text(
       Map<String, JsonNode> values, ParameterCatalog catalog) {

@@ -68,7 +68,9 @@ public final class TimeParameters {
    * @param isRunning whether a Unit has a parameter with a value already
    */
   public static Map<String, JsonNode> withMinutes(
-      Map<String, JsonNode> values, ParameterCatalog catalog, BiPredicate<String, JsonNode> isRunning) {
+      Map<String, JsonNode> values,
+      ParameterCatalog catalog,
+      BiPredicate<String, JsonNode> isRunning) {
     var spelled = new LinkedHashMap<>(values);
     values.forEach((name, value) -> {
       String minutes = value.asText().strip() + "in";

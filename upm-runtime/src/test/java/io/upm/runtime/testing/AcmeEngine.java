@@ -316,7 +316,9 @@ public final class AcmeEngine implements Engine, EngineRegistry {
                 .defaultValue("16K")
                 .impact(Impact.IMMUTABLE)
                 .describe("size of a page"),
-Parameter.named("idle", ParameterType.INTEGER).unit("seconds").describe("how long a link may idle"),
+            Parameter.named("idle", ParameterType.INTEGER)
+                .unit("seconds")
+                .describe("how long a link may idle"),
             Parameter.named("verbose", ParameterType.BOOLEAN).describe("says more"),
             Parameter.named("checks", ParameterType.ENUMERATION)
                 .range(Range.oneOf("OFF", "ON", "STRICT"))

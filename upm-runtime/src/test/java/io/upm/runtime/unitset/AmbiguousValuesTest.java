@@ -2,16 +2,14 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.api.TestManifests;
-import io.upm.api.UnitSpec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSpec;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +79,8 @@ class AmbiguousValuesTest {
 
   private String idle(Unit unit) {
     var catalog = world.engine.parameters(EngineVersion.parse("1.2.3"));
-    return catalog.normalize(ParameterValues.text(unit.getSpec().parameters(), catalog)).get("idle");
+    return catalog
+        .normalize(ParameterValues.text(unit.getSpec().parameters(), catalog))
+        .getOrDefault("idle", "");
   }
 }

@@ -5,15 +5,15 @@ import static io.upm.view.plan.Risk.Kind.LOSES_DATA;
 import static io.upm.view.plan.Risk.Kind.REDUCES_RECOVERY;
 import static io.upm.view.plan.Risk.Kind.WIDENS_ACCESS;
 
-import io.upm.api.TypedDuration;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Backup;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
+import io.upm.api.TypedDuration;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.view.backup.Retention;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,15 @@
 package io.upm.view.planner;
 
-import io.upm.api.TypedTime;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Recovery;
 import io.upm.api.RecoverySpec;
 import io.upm.api.RecoveryStatus;
 import io.upm.api.RecoveryStatus.InspectionStatus;
+import io.upm.api.TypedTime;
 import io.upm.records.recovery.Accident;
 import io.upm.view.ViewException;
 import io.upm.view.backup.AccidentSearch;
-import io.upm.view.backup.RestoreChoice;
 import io.upm.view.planner.RecoveryPlanner.Planned;
 import java.time.Instant;
 import java.util.ArrayList;

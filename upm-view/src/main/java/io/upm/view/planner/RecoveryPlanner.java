@@ -1,6 +1,5 @@
 package io.upm.view.planner;
 
-import io.upm.api.TypedTime;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.api.Backup;
 import io.upm.api.BackupSpec;
@@ -11,6 +10,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Recovery;
 import io.upm.api.RecoverySpec;
+import io.upm.api.TypedTime;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;

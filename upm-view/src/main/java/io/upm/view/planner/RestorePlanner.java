@@ -1,6 +1,5 @@
 package io.upm.view.planner;
 
-import io.upm.api.TypedTime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
+import io.upm.api.TypedTime;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;

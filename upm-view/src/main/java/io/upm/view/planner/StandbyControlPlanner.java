@@ -1,12 +1,11 @@
 package io.upm.view.planner;
 
-import io.upm.api.TypedTime;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.StandbyReasons;
+import io.upm.api.TypedTime;
 import io.upm.view.ViewException;
-import io.upm.view.backup.RestoreChoice;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.StandbyObservation;
 import io.upm.view.operation.StandbySwitchover;

@@ -31,7 +31,9 @@ class RestoredDependenciesIT {
           "/shop",
           Map.of("settings", Map.of("default_pipeline", "stamp", "final_pipeline", "_none")));
       // As in OpenSearch, the snapshot has no feature states.
-      api.put(SNAPSHOT + "?wait_for_completion=true", Map.of("indices", "shop," + InternalIndices.ML_CONFIG, "include_global_state", false));
+      api.put(
+          SNAPSHOT + "?wait_for_completion=true",
+          Map.of("indices", "shop," + InternalIndices.ML_CONFIG, "include_global_state", false));
       List.of("/shop", "/_ingest/pipeline/stamp").forEach(api::deleteIfExists);
       api.put(KEY, Map.of("key", "of the new cluster"));
 

@@ -168,7 +168,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
             // The Secret's passwords may have changed since the last replay.
             try (PrivateServer server =
                 PrivateServer.open(context.instance(), context.processes(), newData, staging)) {
-              server.finish(new AccountScript(context.instance(), context.accounts()).forRestored());
+              server.finish(
+                  new AccountScript(context.instance(), context.accounts()).forRestored());
             }
           }
           return new ActionResult("the data are restored up to " + until, Map.of());
