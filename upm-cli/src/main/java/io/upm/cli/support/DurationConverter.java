@@ -2,8 +2,6 @@ package io.upm.cli.support;
 
 import io.upm.api.TypedDuration;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -1,18 +1,16 @@
 package io.upm.hub.api;
 
-import io.upm.api.TypedTime;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.TypedTime;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads the fields of a JSON object as people type them: blanks around a value are dropped, an
@@ -218,7 +216,11 @@ public final class RequestFields {
 
   /** A time without a zone is in UTC. A plus sign that wasn't encoded arrives as a blank. */
   public static Optional<Instant> parseTime(String text) {
-    return Stream.of(text, text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) +(?=\\d)", "+"), text + "Z", text + "T00:00Z")
+    return Stream.of(
+            text,
+            text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) +(?=\\d)", "+"),
+            text + "Z",
+            text + "T00:00Z")
         .flatMap(form -> TypedTime.parse(form).stream())
         .findFirst();
   }

@@ -5,7 +5,6 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.RequestFields;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.TableName;
-import io.upm.view.backup.RestoreChoice;
 import java.util.Optional;
 import java.util.stream.Stream;
 

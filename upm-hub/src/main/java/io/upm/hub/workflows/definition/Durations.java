@@ -3,9 +3,6 @@ package io.upm.hub.workflows.definition;
 import io.upm.api.TypedDuration;
 import io.upm.hub.api.ApiProblem;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
