@@ -140,6 +140,13 @@ public record AccidentChooser(UnitSet set, AccidentList list) {
     var tables = new ArrayList<String>();
     var found = new ArrayList<Accident>();
     List<String> knownSchemas = own.stream().map(one -> one.table().schema()).toList();
+    if (!typed.schemas().isEmpty()
+        && own.stream().anyMatch(one -> one.hasName() && one.kind().hitsTable())
+        && knownSchemas.stream().allMatch(String::isEmpty)) {
+      throw refusal(
+          "Database %s has no schemas. Omit --schema to recover all of it, or name its tables with --table."
+              .formatted(database));
+    }
     for (String text : typed.schemas()) {
       String schema = exactName(text, TableName.findDatabase(text, knownSchemas)).orElse(text);
       schemas.add(schema);

@@ -130,6 +130,14 @@ class AccidentChooserTest {
   }
 
   @Test
+  void saysThatADatabaseHasNoSchemas() {
+    add(0, Kind.DROP_TABLE, ".items");
+
+    assertThatThrownBy(() -> choose(List.of("shop"), List.of()))
+        .hasMessageContaining("has no schemas");
+  }
+
+  @Test
   void refusesTablesOfDifferentAccidents() {
     add(0, Kind.DROP_TABLE, "public.older");
     migrate(1000);

@@ -5,8 +5,11 @@ import io.upm.plugin.mysql.recovery.MysqlRecoveryNote.Topic;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Says which copies a recovery has created, what they lack, and how to get their data back. */
 record MysqlCopyNotes(
@@ -24,7 +27,7 @@ record MysqlCopyNotes(
     long start = System.nanoTime();
     var ofTables = new ArrayList<MysqlRecoveryNote>();
     var ofRows = new ArrayList<MysqlRecoveryNote>();
-    for (ExportedSchema.Table table : schema.tables()) {
+    for (ExportedSchema.Table table : parentsFirst()) {
       if (destination.isCopy(table.name())) {
         if (LostColumns.find(table, destination, catalog).orElse(null)
             instanceof LostColumns lost) {
@@ -60,6 +63,30 @@ record MysqlCopyNotes(
                 .toList())
         .ifPresent(notes::add);
     return notes;
+  }
+
+  /** A row can be put back only after the one that it refers to. */
+  private List<ExportedSchema.Table> parentsFirst() {
+    var remaining = new LinkedHashMap<String, ExportedSchema.Table>();
+    schema.tables().forEach(table -> remaining.put(table.name(), table));
+    Map<String, List<MysqlForeignKey>> keys =
+        schema.keys().stream().collect(Collectors.groupingBy(key -> key.child().table()));
+    var ordered = new ArrayList<ExportedSchema.Table>();
+    schema.tables().forEach(table -> moveAfterParents(table.name(), keys, remaining, ordered));
+    return ordered;
+  }
+
+  private static void moveAfterParents(
+      String name,
+      Map<String, List<MysqlForeignKey>> keys,
+      Map<String, ExportedSchema.Table> remaining,
+      List<ExportedSchema.Table> ordered) {
+    ExportedSchema.Table table = remaining.remove(name);
+    if (table != null) {
+      keys.getOrDefault(name, List.of())
+          .forEach(key -> moveAfterParents(key.parent().table(), keys, remaining, ordered));
+      ordered.add(table);
+    }
   }
 
   private String describeNames() {

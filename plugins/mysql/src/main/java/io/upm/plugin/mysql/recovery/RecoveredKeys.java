@@ -121,7 +121,9 @@ record RecoveredKeys(
         Topic.OMITTED_KEY,
         key.toString(),
         "The foreign key %s is not restored: %s.".formatted(key, reason)
-            + (destination.isDatabaseCopy() ? "" : " To add it later, run: " + key.addStatement()));
+            + (destination.isDatabaseCopy()
+                ? ""
+                : " To add it later, run: " + key.addStatement() + ";"));
   }
 
   private Optional<MysqlRecoveryNote> describeOrphans(MysqlForeignKey key) {

@@ -168,7 +168,7 @@ record RecoveredPrograms(
             new MysqlRecoveryNote(
                 Topic.DISABLED_EVENT,
                 event.name(),
-                "The %s is disabled, so that it can't change the recovered rows. To enable it, run: %sENABLE"
+                "The %s is disabled, so that it can't change the recovered rows. To enable it, run: %sENABLE;"
                     .formatted(original, event.statement())));
       }
     }

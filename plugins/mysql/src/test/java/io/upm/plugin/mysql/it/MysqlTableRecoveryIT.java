@@ -265,6 +265,21 @@ class MysqlTableRecoveryIT {
   }
 
   @Test
+  void theSqlInTheNotesPutsParentsBackBeforeTheirChildren() throws IOException {
+    rentals.run(
+        "USE rentals",
+        "CREATE TABLE parent (id INT PRIMARY KEY) SELECT 1 AS id",
+        "CREATE TABLE child (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES parent (id) ON DELETE CASCADE)",
+        "INSERT INTO child VALUES (1)");
+    MysqlRecoveryCalls recovery = export("rentals", "child", "parent");
+    rentals.run("DELETE FROM rentals.parent");
+
+    followAdvice(recovery.recover(unit));
+
+    assertThat(unit.rows("TABLE rentals.child")).hasSize(1);
+  }
+
+  @Test
   void manyTablesGetDistinctNamesAndFewNotes() {
     List<String> names =
         Stream.concat(Stream.of("t1_recovered"), IntStream.range(0, 30).mapToObj(n -> "t" + n))
