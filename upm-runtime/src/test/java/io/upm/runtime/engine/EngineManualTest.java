@@ -56,7 +56,7 @@ class EngineManualTest {
   void reportsWhatAPluginSays() {
     EngineManual manual = EngineManual.of(new AcmeEngine());
 
-    assertThat(manual.parameters()).hasSize(5);
+    assertThat(manual.parameters()).hasSize(6);
     assertThat(manual.parameters().getFirst().series()).containsExactly("1.x", "2.x");
   }
 
