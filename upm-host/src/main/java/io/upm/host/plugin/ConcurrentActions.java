@@ -1,5 +1,6 @@
 package io.upm.host.plugin;
 
+import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.activity.EngineActivity;
@@ -11,6 +12,7 @@ public final class ConcurrentActions {
   /** A session may block the running action, and an action that only reads need not wait for it. */
   public static boolean includes(String action) {
     return EngineActivity.SESSION_ACTIONS.contains(action)
+        || action.equals(ProvisionDescriptor.END_SESSIONS_ACTION)
         || RecoveryActions.onlyReads(action)
         || action.equals(RecoveryActions.CREATE_RESTORE_POINT)
         || UpgradeActions.CHECK.equals(action);

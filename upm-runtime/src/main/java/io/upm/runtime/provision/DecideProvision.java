@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  *   <li>A previous password stays valid for an overlap period, and is then discarded.
  *   <li>Only what was applied is dropped, and only on request. Nothing waits for a deleted engine,
  *       and nothing is dropped that another object declares.
+ *   <li>After a user's drop, its sessions are ended on all other units that may be running.
  * </ol>
  */
 final class DecideProvision {
@@ -367,9 +368,60 @@ final class DecideProvision {
     if (status == null || !status.ended()) {
       return notReady(DROPPING, "dropping on " + order.unit()).withStep(Step.NONE, order);
     }
-    return status.phase() == GrpcCallStatus.Phase.SUCCEEDED
-        ? notReady(DROPPING, "it is dropped").withFinalizer(FinalizerChange.REMOVE)
-        : failed(FAILED, order, status);
+    if (status.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
+      return failed(FAILED, order, status);
+    }
+    List<ProvisionDecision> open = endSessions(view);
+    if (open.isEmpty()) {
+      return notReady(DROPPING, "it is dropped").withFinalizer(FinalizerChange.REMOVE);
+    }
+    return notReady(
+            DROPPING,
+            "It is dropped on %s, but may still have access to other units: %s. To stop waiting, set spec.deletionPolicy to Retain."
+                .formatted(
+                    order.unit(),
+                    open.stream()
+                        .map(ProvisionDecision::message)
+                        .collect(Collectors.joining("; "))))
+        .withStep(Step.NONE, order)
+        .recheckAfter(POLL_INTERVAL);
+  }
+
+  /**
+   * Returns a decision for each replica that may still have sessions of a user whose drop has
+   * succeeded. They are independent, so a replica that lags delays no other.
+   */
+  static List<ProvisionDecision> endSessions(ProvisionView view) {
+    Optional<String> droppedOn =
+        view.primary()
+            .unit()
+            .filter(_ -> view.provision().isPresent() && !view.mayHaveSessions().isEmpty())
+            .filter(unit -> hasSucceeded(view, ProvisionCall.drop(view, unit)));
+    return view.mayHaveSessions().stream()
+        .filter(unit -> droppedOn.isPresent() && !droppedOn.get().equals(unit))
+        .map(unit -> ProvisionCall.endSessions(view, unit))
+        .filter(order -> !hasSucceeded(view, order))
+        .map(new DecideProvision(view)::followEndOfSessions)
+        .toList();
+  }
+
+  private static boolean hasSucceeded(ProvisionView view, ProvisionCall order) {
+    return view.call(order.name())
+        .map(GrpcCall::getStatus)
+        .filter(status -> status.phase() == GrpcCallStatus.Phase.SUCCEEDED)
+        .isPresent();
+  }
+
+  private ProvisionDecision followEndOfSessions(ProvisionCall order) {
+    Optional<GrpcCall> call = view.call(order.name());
+    Optional<GrpcCallStatus> status = call.map(GrpcCall::getStatus);
+    Step step =
+        status
+            .filter(GrpcCallStatus::ended)
+            .map(failure -> failed(FAILED, order, failure).step())
+            .orElse(call.isPresent() ? Step.NONE : Step.CREATE_CALL);
+    String detail = status.map(GrpcCallStatus::message).map(" (%s)"::formatted).orElse("");
+    return notReady(DROPPING, order.unit() + detail).withStep(step, order);
   }
 
   private ProvisionDecision failed(String reason, ProvisionCall order, GrpcCallStatus status) {

@@ -79,6 +79,18 @@ record ProvisionCall(
         true);
   }
 
+  /** Returns the call that ends a dropped user's sessions on another Unit than the primary. */
+  static ProvisionCall endSessions(ProvisionView view, String unit) {
+    String action = ProvisionDescriptor.END_SESSIONS_ACTION;
+    return new ProvisionCall(
+        nameOf(view, DROP, action, unit),
+        "",
+        unit,
+        action,
+        view.declared().identity().deepCopy(),
+        true);
+  }
+
   /** Returns whether a call of this name only reapplies what the engine already has. */
   static boolean changesNoDeclaration(String name) {
     return name.endsWith(SETTLE) || isCheck(name);

@@ -27,6 +27,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
+import io.upm.spi.action.ProvisionDescriptor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -109,7 +110,24 @@ final class ProvisionObserver {
             : List.of(),
         clock.instant(),
         duplicates.stream().anyMatch(other -> !other.isBeingDeleted()),
+        declared.isBeingDeleted() && engine.filter(one -> endsSessions(one, declared)).isPresent()
+            ? units.stream()
+                .filter(ProvisionObserver::mayBeRunning)
+                .map(unit -> unit.getMetadata().getName())
+                .sorted()
+                .toList()
+            : List.of(),
         timing(declared, units, primary));
+  }
+
+  private static boolean endsSessions(Engine engine, Declaration declared) {
+    return declared.subject() == ProvisionDescriptor.Subject.USER
+        && !engine.actionParameters(ProvisionDescriptor.END_SESSIONS_ACTION).isEmpty();
+  }
+
+  private static boolean mayBeRunning(Unit unit) {
+    return server(unit).since().isPresent()
+        || (unit.getStatus() != null && unit.getStatus().phase() == UnitStatus.Phase.UNKNOWN);
   }
 
   /** The parts of a topology's status that concern declarations. */

@@ -10,6 +10,7 @@ import io.upm.runtime.provision.ProvisionDecision.EngineRecord;
 import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.runtime.provision.ProvisionView.Server;
+import io.upm.spi.action.ProvisionDescriptor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +48,16 @@ record ProvisionPlan(
     List<UnitProvision> before = status == null ? List.of() : status.units();
     if (view.servers().isEmpty()) {
       ProvisionDecision decision = DecideProvision.decide(view);
-      return new ProvisionPlan(List.of(new UnitDecision(view, decision)), decision, before);
+      List<ProvisionDecision> onReplicas =
+          decision.finalizer() == FinalizerChange.REMOVE
+              ? List.of()
+              : DecideProvision.endSessions(view);
+      return new ProvisionPlan(
+          Stream.concat(Stream.of(decision), onReplicas.stream())
+              .map(one -> new UnitDecision(view, one))
+              .toList(),
+          decision,
+          before);
     }
     var decisions = new ArrayList<UnitDecision>();
     // Keep the entries of Units that were scaled in, because they may return with their data.
@@ -192,7 +202,7 @@ record ProvisionPlan(
   List<GrpcCall> obsoleteCalls(ProvisionView view) {
     Stream<GrpcCall> orphaned =
         view.servers().isEmpty()
-            ? Stream.empty()
+            ? view.calls().stream().filter(call -> endsSessionsOfStoppedUnit(view, call))
             : view.calls().stream()
                 .filter(call -> Owners.controls(view.declared().object(), call))
                 .filter(call ->
@@ -203,6 +213,13 @@ record ProvisionPlan(
             decisions.stream()
                 .flatMap(one -> DecideProvision.obsoleteCalls(one.view(), one.decision()).stream()))
         .toList();
+  }
+
+  /** Such a call would block the Unit's other calls. */
+  private static boolean endsSessionsOfStoppedUnit(ProvisionView view, GrpcCall call) {
+    return ProvisionCall.isOpenDrop(call)
+        && call.getSpec().action().equals(ProvisionDescriptor.END_SESSIONS_ACTION)
+        && !view.mayHaveSessions().contains(call.getSpec().targetUnit());
   }
 
   /**

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls the calls that were created for it
  * @param servers the Units, if each is provisioned separately; empty if the primary replicates it
  * @param declaredByOther whether another object, which is not being deleted, declares the same
+ * @param mayHaveSessions the Units on which sessions must be ended after a drop on the primary
  * @param timing the times that show whether the engine may have lost what was applied
  */
 record ProvisionView(
@@ -39,6 +40,7 @@ record ProvisionView(
     List<Server> servers,
     Instant now,
     boolean declaredByOther,
+    List<String> mayHaveSessions,
     Timing timing) {
 
   /**
@@ -66,6 +68,7 @@ record ProvisionView(
     problems = List.copyOf(problems);
     calls = List.copyOf(calls);
     servers = List.copyOf(servers);
+    mayHaveSessions = List.copyOf(mayHaveSessions);
   }
 
   /** Creates a view without duplicate declarations and without timing. */
@@ -92,6 +95,7 @@ record ProvisionView(
         servers,
         now,
         false,
+        List.of(),
         Timing.NONE);
   }
 
@@ -112,6 +116,7 @@ record ProvisionView(
         List.of(),
         now,
         declaredByOther,
+        List.of(),
         // The status records the start of each server's engine.
         new Timing(timing.unitsCreated(), Optional.empty(), timing.nextCheck()));
   }

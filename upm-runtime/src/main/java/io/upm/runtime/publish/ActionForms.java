@@ -21,7 +21,8 @@ final class ActionForms {
   private final RecordCodec codec;
 
   /** The actions that the host runs to delete something, or as a step of a restore. */
-  private final Set<String> runByHost = new HashSet<>(Set.of(BackupProfile.FLUSH_ACTION));
+  private final Set<String> runByHost =
+      new HashSet<>(Set.of(BackupProfile.FLUSH_ACTION, ProvisionDescriptor.END_SESSIONS_ACTION));
 
   ActionForms(List<AgentAction<?>> actions, RecordCodec codec) {
     this.actions = actions;

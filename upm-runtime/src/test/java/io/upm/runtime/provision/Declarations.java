@@ -103,6 +103,7 @@ final class Declarations {
         view.servers(),
         view.now(),
         declaredByOther,
+        view.mayHaveSessions(),
         timing);
   }
 
@@ -122,6 +123,7 @@ final class Declarations {
         view.servers(),
         view.now(),
         view.declaredByOther(),
+        view.mayHaveSessions(),
         view.timing());
   }
 

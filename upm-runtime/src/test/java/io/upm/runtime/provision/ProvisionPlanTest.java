@@ -30,6 +30,7 @@ class ProvisionPlanTest {
   private final DatabaseUser user = Declarations.user("deletionPolicy: Delete");
   private final Map<String, Optional<String>> engines = new TreeMap<>();
   private final Map<String, GrpcCall> calls = new TreeMap<>();
+  private boolean replicated;
   private String secret = "7";
   private Instant now = Declarations.NOW;
 
@@ -208,6 +209,51 @@ class ProvisionPlanTest {
         });
   }
 
+  @Test
+  void aReplicatedUsersSessionsAreEndedOnEachReplicaAfterTheDrop() {
+    dropReplicatedUser();
+    assertThat(open()).containsExactlyInAnyOrder("orders-1", "orders-2");
+    assertThat(calls.values())
+        .extracting(call -> call.getSpec().action())
+        .containsExactlyInAnyOrder("dismiss", "end-user-sessions", "end-user-sessions");
+
+    finish("orders-1", Phase.FAILED, Map.of());
+    finish("orders-2", Map.of());
+    ProvisionDecision waiting = reconcile().decision();
+    assertThat(waiting.finalizer()).isEqualTo(FinalizerChange.NONE);
+    assertThat(waiting.message()).contains("orders-1 (it is said)").doesNotContain("orders-2");
+
+    now = now.plus(RetryBackoff.MAX_DELAY);
+    reconcile();
+    reconcile();
+    assertThat(open()).containsExactly("orders-1");
+    finish("orders-1", Map.of());
+    assertThat(reconcile().decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
+  }
+
+  @Test
+  void aStoppedReplicaHasNoSessionsToEnd() {
+    dropReplicatedUser();
+    engines.put("orders-1", Optional.empty());
+    reconcile();
+    assertThat(open()).containsExactly("orders-2");
+
+    finish("orders-2", Map.of());
+    assertThat(reconcile().decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
+  }
+
+  private void dropReplicatedUser() {
+    replicated = true;
+    start("orders-2");
+    settle();
+    Declarations.leaving(user);
+    reconcile();
+    reconcile();
+    assertThat(open()).containsExactly("orders-0");
+    finish("orders-0", Map.of());
+    reconcile();
+  }
+
   private void start(String unit) {
     engines.put(unit, Optional.of(now.toString()));
   }
@@ -239,6 +285,8 @@ class ProvisionPlanTest {
       if (share.decision().step() == Step.CREATE_CALL) {
         ProvisionCall order = share.decision().order().orElseThrow();
         calls.putIfAbsent(order.name(), order.call(share.view()));
+      } else if (share.decision().step() == Step.RETRY_CALL) {
+        calls.remove(share.decision().order().orElseThrow().name());
       }
     }
     user.setStatus(ProvisionReport.status(view, outcome.decision(), outcome.units()));
@@ -254,12 +302,20 @@ class ProvisionPlanTest {
         List.of(),
         true,
         view.type(),
-        Optional.of(EACH),
+        Optional.of(replicated ? Declarations.PROVISION : EACH),
         view.primary(),
         view.secretVersion(),
         view.calls(),
-        engines.entrySet().stream().map(one -> new Server(one.getKey(), one.getValue())).toList(),
-        now);
+        engines.entrySet().stream()
+            .filter(_ -> !replicated)
+            .map(one -> new Server(one.getKey(), one.getValue()))
+            .toList(),
+        now,
+        /* declaredByOther= */ false,
+        engines.keySet().stream()
+            .filter(unit -> replicated && engines.get(unit).isPresent())
+            .toList(),
+        ProvisionView.Timing.NONE);
   }
 
   private List<String> open() {
@@ -270,13 +326,17 @@ class ProvisionPlanTest {
   }
 
   private void finish(String unit, Map<String, String> values) {
+    finish(unit, Phase.SUCCEEDED, values);
+  }
+
+  private void finish(String unit, Phase phase, Map<String, String> values) {
     calls.values().stream()
         .filter(call -> call.getStatus() == null && unit.equals(call.getSpec().targetUnit()))
         .forEach(call ->
             call.setStatus(
                 new GrpcCallStatus(
                     1L,
-                    Phase.SUCCEEDED,
+                    phase,
                     null,
                     "it is said",
                     now.toString(),

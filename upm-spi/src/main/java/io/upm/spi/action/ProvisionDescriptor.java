@@ -64,6 +64,13 @@ public record ProvisionDescriptor(Subject subject, String drop, boolean everywhe
    */
   public static final String FORMER_KEPT = "formerPasswordKept";
 
+  /**
+   * The name of an optional action, for an engine whose replicas keep the sessions of a dropped
+   * user. After the drop, it runs on every other instance, with the same parameters. It fails with
+   * an exception of kind TRANSIENT until the drop has been replicated there.
+   */
+  public static final String END_SESSIONS_ACTION = "end-user-sessions";
+
   /** What an action provisions. */
   public enum Subject {
     DATABASE,

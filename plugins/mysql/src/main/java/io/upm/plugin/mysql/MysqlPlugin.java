@@ -50,6 +50,7 @@ import io.upm.plugin.mysql.provision.ApplyDatabase;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
+import io.upm.plugin.mysql.provision.EndUserSessions;
 import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
 import io.upm.plugin.mysql.standby.MysqlDemote;
 import io.upm.plugin.mysql.standby.MysqlStandby;
@@ -258,7 +259,8 @@ public final class MysqlPlugin implements EnginePlugin {
                 new ApplyDatabase(),
                 new DropDatabase(),
                 new ApplyUser(),
-                new DropUser()),
+                new DropUser(),
+                new EndUserSessions()),
             MysqlImporter::new);
     var recovery =
         new RecoverySteps(MysqlEngine.DESCRIPTOR, new MysqlRecoveryEngine(news), context.clock());

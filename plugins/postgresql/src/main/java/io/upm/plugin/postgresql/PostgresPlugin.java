@@ -37,6 +37,7 @@ import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
 import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
 import io.upm.plugin.postgresql.provision.DropPostgresDatabase;
 import io.upm.plugin.postgresql.provision.DropPostgresUser;
+import io.upm.plugin.postgresql.provision.EndPostgresUserSessions;
 import io.upm.plugin.postgresql.recovery.PostgresRecoveryEngine;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
@@ -236,6 +237,7 @@ public final class PostgresPlugin implements EnginePlugin {
                 new DropPostgresDatabase(),
                 new ApplyPostgresUser(),
                 new DropPostgresUser(),
+                new EndPostgresUserSessions(),
                 new CheckUpgrade(PostgresEngine.DESCRIPTOR, PrimaryDataCheck::run),
                 new PrepareUpgrade(),
                 new RebuildIndexes(),

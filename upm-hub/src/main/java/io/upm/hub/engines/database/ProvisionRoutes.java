@@ -333,7 +333,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
                         .formatted(
                             ProvisionSpec.DROP_DELAY.toSeconds(),
                             type == DatabaseUser.class
-                                ? " A session that is open on a read-only replica may last until its client closes it."
+                                ? " Its clients then lose their access to all units."
                                 : "")))
             .describe(
                 "Drop the %s %s from %s.".formatted(noun, inEngine(object), set.name()), command)

@@ -40,6 +40,13 @@ public final class DeclaredUsers {
             .formatted(name));
   }
 
+  /** Returns the exception for a replica that still has a user which the primary has dropped. */
+  public static PluginException notDroppedYet(String name) {
+    return PluginException.retryable(
+        "user %s can still log in, because its drop has not been replicated yet".formatted(name),
+        null);
+  }
+
   /**
    * Returns the desired password of a user.
    *

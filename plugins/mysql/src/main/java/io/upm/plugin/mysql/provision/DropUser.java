@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.WritableServer;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -53,13 +52,7 @@ public final class DropUser implements AgentAction<DropUser.Parameters> {
         session -> {
           WritableServer.awaitReplicas(session);
           session.run("DROP USER IF EXISTS ?@?", parameters.name(), parameters.host());
-          // Its open sessions would keep their privileges. They don't show which account of that
-          // name they have.
-          if (session
-              .rows("SELECT 1 FROM mysql.user WHERE user = ?", parameters.name())
-              .isEmpty()) {
-            MysqlClients.disconnectUser(session, parameters.name());
-          }
+          EndUserSessions.disconnect(session, parameters.name());
           return new ActionResult(
               "user %s@%s no longer exists".formatted(parameters.name(), parameters.host()),
               Map.of());

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.standby.ServerPasswords;
+import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.provision.ApplyDatabase;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.provision.ApplyUser.Grant;
 import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
+import io.upm.plugin.mysql.provision.EndUserSessions;
 import io.upm.plugin.mysql.provision.MysqlServerPasswords;
 import io.upm.plugin.mysql.provision.Privilege;
 import io.upm.spi.Password;
@@ -17,6 +19,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;
 import io.upm.testkit.engine.LocalImages;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -227,6 +230,31 @@ final class MysqlProvisionIT {
     user(false);
     try (MysqlSession open = unit.session("app", "second")) {
       new DropUser().run(new DropUser.Parameters("app", "%"), new Context());
+
+      assertThatThrownBy(() -> open.value("SELECT 1")).isInstanceOf(SQLException.class);
+    }
+  }
+
+  @Test
+  void aReplicaEndsTheSessionsOnceItHasTheDrop() throws SQLException {
+    secret.put("app", "second");
+    user(false);
+    var app = new DropUser.Parameters("app", "%");
+    try (MysqlSession open = unit.session("app", "second");
+        MysqlSession applier =
+            MysqlSession.open(
+                MysqlLogin.administrator(new Context().instance(), new Context().accounts()),
+                Duration.ofSeconds(20))) {
+      assertThatThrownBy(() -> new EndUserSessions().run(app, new Context()))
+          .hasMessageContaining("has not been replicated yet");
+      applier.run("DROP USER 'app'@'%'");
+      assertThat(open.value("SELECT 1")).isEqualTo("1");
+      applier.run("SET GLOBAL super_read_only = ON");
+      try {
+        new EndUserSessions().run(app, new Context());
+      } finally {
+        applier.run("SET GLOBAL read_only = OFF");
+      }
 
       assertThatThrownBy(() -> open.value("SELECT 1")).isInstanceOf(SQLException.class);
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One provisioning action's session on the primary. It tracks whether anything was changed. */
+/** One provisioning action's session. It tracks whether anything was changed. */
 final class PostgresProvisioning {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -46,7 +46,7 @@ final class PostgresProvisioning {
   private final PostgresSession session;
   private boolean changed;
 
-  /** What an action does on the primary. */
+  /** What an action does on the server. */
   interface Work {
     ActionResult run(PostgresProvisioning server) throws SQLException;
   }
@@ -57,10 +57,18 @@ final class PostgresProvisioning {
   }
 
   static ActionResult onPrimary(ActionContext context, Work work) {
+    return onAnyServer(
+        context,
+        server -> {
+          if (server.session.inRecovery()) {
+            throw PluginException.retryable("this unit is a standby, and is read-only", null);
+          }
+          return work.run(server);
+        });
+  }
+
+  static ActionResult onAnyServer(ActionContext context, Work work) {
     try (PostgresSession session = open(context, PostgresLogin.MAINTENANCE)) {
-      if (session.inRecovery()) {
-        throw PluginException.retryable("this unit is a standby, and is read-only", null);
-      }
       return work.run(new PostgresProvisioning(context, session));
     } catch (SQLException e) {
       throw String.valueOf(e.getSQLState()).matches(PERMANENT_ERRORS)

@@ -177,6 +177,25 @@ class PostgresProvisionIT {
   }
 
   @Test
+  void aStandbyEndsTheSessionsOnceItHasTheDrop() throws SQLException {
+    user("visitor");
+    user("visitor2");
+    var visitor = new DropPostgresUser.Parameters("visitor");
+    try (PostgresSession open = login("visitor", "postgres", PASSWORD);
+        PostgresSession other = login("visitor2", "postgres", PASSWORD)) {
+      assertThatThrownBy(() -> unit.run("end-user-sessions", visitor))
+          .hasMessageContaining("has not been replicated yet");
+      unit.sql("DROP ROLE visitor");
+      open.run("SELECT 1");
+
+      unit.run("end-user-sessions", visitor);
+
+      assertThatThrownBy(() -> open.run("SELECT 1")).isInstanceOf(SQLException.class);
+      other.run("SELECT 1");
+    }
+  }
+
+  @Test
   void anOwnerRestoresItsOwnDump() throws SQLException {
     database("live", "author", null, "pg_trgm");
     database("copy", "author", null, "pg_trgm, pg_buffercache");
