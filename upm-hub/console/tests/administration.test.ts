@@ -101,6 +101,21 @@ test('the audit log is filtered, shown in detail, exported and verified', async 
   await see(page.getByText('Nothing matches the filters'));
 });
 
+test('the audit search finds a time as the table shows it', async () => {
+  const name = uniqueName('timed');
+  await api('admin', 'POST', '/users', { name, password });
+  const page = await openAs('admin', `/audit?q=${name}`, { timezoneId: 'Asia/Kolkata' });
+  const shown = await row(page, name).locator('time').first().innerText();
+
+  for (const text of [shown, /\d\d:\d\d/.exec(shown)![0]]) {
+    await page.getByRole('searchbox').fill(`${name} Feb 3, 2001`);
+    await see(page.getByText('Nothing matches the filters'));
+    await page.getByRole('searchbox').fill(`${name} ${text}`);
+    await see(row(page, name));
+  }
+  await api('admin', 'DELETE', `/users/${name}`);
+});
+
 test('a user creates and revokes a token, ends a session, and changes the password', async () => {
   const name = uniqueName('self');
   await api('admin', 'POST', '/users', { name, password });

@@ -23,6 +23,7 @@ import { Time } from '../shared/Time';
 import { FilterSelect, Pager, SearchBox, useUrlState } from '../shared/Toolbar';
 import { Guard } from '../shell/Guard';
 import { AuditEntryDialog, OUTCOME_COLORS, OutcomeLabel } from './AuditEntryDialog';
+import { toSearchWords } from './searchWords';
 import { Message } from '../shared/Message';
 import { useWrite } from '../shared/write';
 
@@ -73,12 +74,17 @@ function TimeFilter({ label, value, onChange }: { label: string; value: string; 
 }
 
 function AuditLog() {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
   const { get, bind, clear } = useUrlState();
   const manyClusters = useHasManyClusters();
   const [shown, setShown] = useState<AuditEntry>();
+  const outcomes = Object.fromEntries(
+    Object.keys(OUTCOME_COLORS).map((value) => [value, t(`audit.outcomes.${value}`)]),
+  );
+  const words = toSearchWords(get('q'), i18n.language, outcomes);
   const selection = {
-    filter: buildFilter(get('q'), { cluster: get('cluster'), outcome: get('outcome') }),
+    filter: buildFilter(words, { cluster: get('cluster'), outcome: get('outcome') }),
+    zone: localZone(),
     from: get('from') || undefined,
     until: get('until') || undefined,
   };
@@ -120,7 +126,7 @@ function AuditLog() {
             {...bind('outcome')}
             label={t('audit.outcome')}
             all={t('audit.anyOutcome')}
-            options={Object.keys(OUTCOME_COLORS).map((value) => ({ value, label: t(`audit.outcomes.${value}`) }))}
+            options={Object.entries(outcomes).map(([value, label]) => ({ value, label }))}
           />
           <TimeFilter {...bind('from')} label={t('audit.from')} />
           <TimeFilter {...bind('until')} label={t('audit.until')} />

@@ -29,12 +29,18 @@ export function formatDuration(millis: number, language: string): string {
   return part(Math.floor(millis / large[1]), large[0]) + (rest ? ` ${part(rest, small[0])}` : '');
 }
 
+const TIME_FORMAT = { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' } as const;
+
 /** Formats a time in the browser's time zone, which it names. */
 export function formatTime(time: string | number, language: string): string {
   const date = new Date(time);
   if (Number.isNaN(date.getTime())) return String(time);
-  return date.toLocaleString(language, { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' });
+  return date.toLocaleString(language, TIME_FORMAT);
 }
+
+/** Returns how `formatTime` names the zone at this time, such as GMT+8. */
+export const zoneName = (date: Date, language: string) =>
+  new Intl.DateTimeFormat(language, TIME_FORMAT).formatToParts(date).find(({ type }) => type === 'timeZoneName')!.value;
 
 /** The name of the zone in which the console shows all times, such as Asia/Shanghai. */
 export const localZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -2294,7 +2294,7 @@ paths:
       operationId: listAudit
       tags: [Audit]
       summary: Lists the audit log, newest first.
-      description: The filter has the keys user, cluster, project, object, action and outcome.
+      description: 'The filter has the keys user, cluster, project, object, action and outcome. A word such as 2026-03-01, 12:30 or 2026-03-01T12:30:15 also finds the entries of that time.'
       parameters:
         - {$ref: '#/components/parameters/filter'}
         - name: from
@@ -2304,6 +2304,10 @@ paths:
         - name: until
           in: query
           description: Only entries before this time.
+          schema: {type: string}
+        - name: zone
+          in: query
+          description: The time zone of the dates and times in the filter, such as Asia/Shanghai. Defaults to UTC.
           schema: {type: string}
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
@@ -2328,6 +2332,10 @@ paths:
         - name: until
           in: query
           description: Only entries before this time.
+          schema: {type: string}
+        - name: zone
+          in: query
+          description: The time zone of the dates and times in the filter, such as Asia/Shanghai. Defaults to UTC.
           schema: {type: string}
         - name: format
           in: query
@@ -3095,6 +3103,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/EngineEdition'}
         databaseTerm: {type: string, description: 'Its word for what a Database declares, such as topic.'}
+        verifiableModes: {type: array, items: {type: string}, description: The modes in which a new set's scheduled backups can have a test restore.}
         stateless: {type: boolean, description: 'Whether it has no accounts, topology or data, so that a new set needs no PVC.'}
         defaults: {$ref: '#/components/schemas/EngineDefaults'}
         minimumMemory: {type: string}
@@ -4149,7 +4158,7 @@ components:
     BackupStore:
       type: object
       description: A bucket for backups.
-      required: [name, bucket, encrypted, etag, tested]
+      required: [name, bucket, encrypted, agentOptions, etag, tested]
       properties:
         name: {type: string}
         bucket: {type: string}
@@ -4157,6 +4166,7 @@ components:
         endpoint: {type: string}
         region: {type: string}
         encrypted: {type: boolean}
+        agentOptions: {type: boolean, description: 'Whether it has settings that only the agent applies, such as Azure, a KMS key or a proxy.'}
         asOf: {type: string, description: 'A time with its zone. The store is a read-only view of a versioned bucket as it was then.'}
         protection: {type: string, description: The bucket's versioning and lock period. Absent if they are unknown.}
         problem: {type: string, description: 'Why the last test from a database''s Pod has failed, or what the store''s encryption lacks.'}

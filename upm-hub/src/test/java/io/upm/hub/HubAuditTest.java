@@ -13,8 +13,13 @@ import io.upm.hub.api.Caller;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -100,6 +105,34 @@ class HubAuditTest extends WithRunningHub {
                         + URLEncoder.encode("user:ada " + filter, StandardCharsets.UTF_8))
                 .each("summary"))
         .containsExactly("Ärger ends.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTC", "Asia/Kolkata", "America/New_York", "Australia/Sydney"})
+  void theSearchFindsATimeInTheReadersZone(String zone) {
+    record("orders", "timed");
+    ZonedDateTime time =
+        Instant.parse(admin.get("/audit?filter=timed").each("time").getFirst())
+            .atZone(ZoneId.of(zone));
+    String search = "/audit?zone=" + zone + "&filter=timed+";
+
+    for (String pattern :
+        List.of("uuuu-MM-dd", "HH:mm", "HH:mm:ss", "uuuu-MM-dd'T'HH:mm", "uuuu-MM-dd+HH:mm:ss")) {
+      var format = DateTimeFormatter.ofPattern(pattern, Locale.ROOT);
+      assertThat(admin.get(search + format.format(time)).items()).as(pattern).hasSize(1);
+      assertThat(admin.get(search + format.format(time.plusHours(26))).items()).isEmpty();
+    }
+    assertThat(admin.get(search + time.toInstant()).items()).hasSize(1);
+    assertThat(admin.get(search + "99:99").items()).isEmpty();
+  }
+
+  @Test
+  void theSearchFindsATimeThatAMessageStatesInUtc() {
+    record("orders", "Restore to 2020-03-01T23:30:15Z.");
+
+    assertThat(admin.get("/audit?zone=Asia/Shanghai&filter=2020-03-02T07:30:15").items())
+        .hasSize(1);
+    assertThat(admin.get("/audit?zone=Moon&filter=07:30").invalidField()).isEqualTo("zone");
   }
 
   @Test

@@ -9,7 +9,9 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.store.HubDatabase;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +76,7 @@ final class AuditSearch {
     filter.words().stream()
         .flatMap(word -> Stream.of(word.split("/", -1)))
         .filter(word -> !word.isEmpty())
-        .forEach(search::requireWord);
+        .forEach(word -> search.requireWord(word, SearchedTime.parse(word, () -> zone(call))));
     time(call, "from")
         .ifPresent(from -> search.require("i.logged_at >= ?", List.of(from.toEpochMilli())));
     time(call, "until")
@@ -166,7 +168,7 @@ final class AuditSearch {
   /**
    * The number matches as a whole and the hash by its start, or each digit would find most entries.
    */
-  private void requireWord(String word) {
+  private void requireWord(String word, Optional<SearchedTime> time) {
     // SQLite's LOWER knows only ASCII, so the word's other capitals are replaced one by one.
     String lowered = "%s";
     var ofColumn = new ArrayList<Object>();
@@ -177,16 +179,24 @@ final class AuditSearch {
             List.of(Character.toString(Character.toUpperCase(letter)), Character.toString(letter)));
       }
     }
-    ofColumn.add("%" + escape(word) + "%");
     var tests = new ArrayList<>(List.of("i.seq = ?", like("COALESCE(c.row_hash, i.row_hash)")));
     var values =
         new ArrayList<Object>(
             List.of(
                 word.matches("\\d{1,18}") ? Long.parseLong(word) : 0L,
                 word.matches("\\p{XDigit}{8,}") ? word + "%" : "-"));
-    for (String column : SEARCHED_COLUMNS) {
-      tests.add(like(lowered.formatted(column)));
-      values.addAll(ofColumn);
+    time.ifPresent(known -> {
+      tests.add(known.condition());
+      values.addAll(known.arguments());
+    });
+    var texts = new ArrayList<>(List.of(word));
+    time.flatMap(SearchedTime::inUtc).ifPresent(texts::add);
+    for (String text : texts) {
+      for (String column : SEARCHED_COLUMNS) {
+        tests.add(like(lowered.formatted(column)));
+        values.addAll(ofColumn);
+        values.add("%" + escape(text) + "%");
+      }
     }
     require(anyOf(tests), values);
   }
@@ -206,6 +216,15 @@ final class AuditSearch {
   private void require(String condition, List<?> values) {
     conditions.append(" AND ").append(condition);
     arguments.addAll(values);
+  }
+
+  private static ZoneId zone(ApiCall call) {
+    String name = call.query("zone").orElse("UTC");
+    try {
+      return ZoneId.of(name);
+    } catch (DateTimeException e) {
+      throw ApiProblem.notAllowed("zone", name, "a time zone such as Asia/Shanghai");
+    }
   }
 
   private static Optional<Instant> time(ApiCall call, String name) {
