@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { UnitSetDetail } from '../src/api';
+import type { Page } from 'playwright-core';
+import type { BackupStoreList, UnitSetDetail } from '../src/api';
 import { api, button, checkPage, field, openAs, reviewAndApply, see, uniqueName } from './browser';
 
 test('the wizard creates a project, a backup store and a database with a proxy', async () => {
@@ -96,4 +97,29 @@ test('a step with invalid input can be opened again after Back, and Standalone h
   await field(page, 'Units').fill('1');
   await page.getByRole('radio', { name: /^Standalone/ }).check();
   await see(page.getByRole('group', { name: 'YAML' }).getByText('value: standalone'));
+});
+
+test("an engine that can't encrypt its backups is offered no encrypted store", async () => {
+  const before = async (page: Page) => {
+    await page.route('**/projects/shop/backup-stores', async (route) => {
+      const { items } = (await (await route.fetch()).json()) as BackupStoreList;
+      await route.fulfill({ json: { items: items.map((store) => ({ ...store, encrypted: true })) } });
+    });
+    // All recorded engines can encrypt.
+    await page.route('**/api/**/engines', async (route) => {
+      const engines = await (await route.fetch()).text();
+      await route.fulfill({ contentType: 'application/json', body: engines.replaceAll('"encryption":', '"other":') });
+    });
+  };
+  const page = await openAs('olivia', '/databases/new', { before });
+  await page.getByRole('radio', { name: 'PostgreSQL' }).check();
+  await field(page, 'Name').fill('search');
+  await button(page, 'Backups').click();
+
+  await see(page.getByText("This database can't use any of the project's backup stores"));
+  const yaml = page.getByRole('group', { name: 'YAML' });
+  await see(yaml.getByText('name: search'));
+  expect(await yaml.innerText()).not.toContain('store:');
+  await button(page, 'Create backup store').click();
+  expect(await field(page, 'Backup encryption').locator('option').allInnerTexts()).toEqual(['None']);
 });

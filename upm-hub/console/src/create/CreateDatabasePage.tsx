@@ -27,7 +27,7 @@ import { Section } from '../shared/Section';
 import { ForbiddenPage } from '../shell/ErrorPages';
 import { BasicsStep } from './BasicsStep';
 import './create.css';
-import { EMPTY_DRAFT, firstIncompleteStep, STEPS, toRequest, type Step } from './draft';
+import { EMPTY_DRAFT, findStore, firstIncompleteStep, STEPS, toRequest, type Step } from './draft';
 import { useDryRun } from './dryRun';
 import { BackupStep, OptionsStep, PlacementStep, ReviewStep, SizeStep } from './steps';
 
@@ -106,22 +106,22 @@ function Preview({
 }
 
 /** Holds the draft. The project and the backup store start as the obvious choice, where there is one. */
-function useDraft(cluster: string, projects: string[]) {
+function useDraft(cluster: string, engines: Engine[], projects: string[]) {
   // The project in the URL may belong to the cluster that was selected before.
   const wanted = useSearchParams()[0].get('project');
   const form = useForm({ ...EMPTY_DRAFT, project: projects.find((name) => name === wanted) ?? '' });
   const project = form.values.project || (projects.length === 1 ? projects[0]! : '');
   const stores = useBackupStores(cluster, project);
-  const writable = stores.data?.items.find(({ asOf }) => !asOf);
-  const values = { ...form.values, project, store: form.values.store || (writable?.name ?? '') };
+  const engine = engines.find(({ type }) => type === form.values.engine);
+  const values = { ...form.values, project, store: findStore(stores.data?.items ?? [], engine, form.values) };
   const bind: typeof form.bind = (name) => ({ ...form.bind(name), value: values[name] });
-  return { form: { ...form, values, bind }, isLoading: stores.isLoading };
+  return { form: { ...form, values, bind }, engine, isLoading: stores.isLoading };
 }
 
 function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engine[]; projects: string[] }) {
   const { t } = useTranslation();
   const navigate = useNavigate();
-  const { form, isLoading } = useDraft(cluster, projects);
+  const { form, engine, isLoading } = useDraft(cluster, engines, projects);
   const [step, setStep] = useState<Step>('basics');
   const [typed, setTyped] = useState('');
   const justificationForm = useForm(NO_JUSTIFICATION);
@@ -129,7 +129,6 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
   const heading = useRef<HTMLDivElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), [step]);
 
-  const engine = engines.find(({ type }) => type === form.values.engine);
   const path = { cluster, project: form.values.project };
   const request = toRequest(form.values, engine);
   const dryRun = useDryRun(path, request);

@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Engine } from '../api';
 import { seriesOfEdition } from '../shared/editions';
-import { EMPTY_DRAFT, findMode, offeredEngines, selectEdition, selectEngine, selectMode, toRequest } from './draft';
+import {
+  EMPTY_DRAFT,
+  findMode,
+  findStore,
+  offeredEngines,
+  selectEdition,
+  selectEngine,
+  selectMode,
+  toRequest,
+} from './draft';
 
 const single = { name: 'single', minimumUnits: 1, description: '', archivesLogs: false };
 const quorum = {
@@ -89,4 +98,32 @@ test('a stateless engine asks for no volume', () => {
   const cache = { ...engine, stateless: true };
   expect(toRequest({ ...draft, ...selectEngine(cache) }, cache)).toHaveProperty('storageSize', undefined);
   expect(toRequest(draft, engine)).toHaveProperty('storageSize', '10Gi');
+});
+
+test('only a store that the backup action can write to is preselected or stays selected', () => {
+  const stores = [
+    { name: 'past', asOf: '2026-01-01T00:00:00Z' },
+    { name: 'secret', encrypted: true },
+    { name: 'azure', agentOptions: true },
+    { name: 'plain' },
+  ].map((store) => ({ bucket: 'b', encrypted: false, agentOptions: false, etag: '', tested: true, ...store }));
+  const withParameters = (...names: string[]): Engine => {
+    const schema = { type: 'object', properties: Object.fromEntries(names.map((name) => [name, { type: 'string' }])) };
+    const traits = { purpose: 'backup', destructive: false, engineState: 'running', cancellable: true } as const;
+    return { ...engine, actions: [{ name: 'copy', description: '', schema, ...traits }] };
+  };
+  const [encrypting, direct] = [withParameters('destination', 'encryption'), withParameters('destination')];
+  const picked = (store: string) => ({ ...draft, units: '3', store });
+
+  expect(findStore(stores, encrypting, picked(''))).toBe('secret');
+  expect(findStore(stores, direct, picked(''))).toBe('plain');
+  expect(findStore(stores, direct, picked('secret'))).toBe('plain');
+  expect(findStore(stores, direct, picked('just-created'))).toBe('just-created');
+  expect(findStore(stores.slice(0, 3), direct, picked('secret'))).toBe('');
+});
+
+test('a test restore is requested only in a mode that has one', () => {
+  const verifying = { ...draft, units: '3', verify: true };
+  expect(toRequest(verifying, engine)?.backup?.verify).toBeUndefined();
+  expect(toRequest(verifying, { ...engine, verifiableModes: ['quorum'] })?.backup?.verify).toBe(true);
 });

@@ -1,6 +1,7 @@
-import type { Engine, EngineMode, NewUnitSet } from '../api';
+import type { BackupStore, Engine, EngineMode, NewUnitSet } from '../api';
 import { findEdition } from '../shared/editions';
 import { optional, toMap, type Pair } from '../shared/form';
+import { canWriteTo } from '../shared/stores';
 
 /** What the user has typed into the wizard. */
 export const EMPTY_DRAFT = {
@@ -96,6 +97,19 @@ export function parseSpec(text: string): Record<string, unknown> | undefined {
 
 export const hasLogBackups = (mode?: EngineMode) => Boolean(mode && (mode.archivesLogs || mode.logAction));
 
+export const findBackupAction = (engine: Engine | undefined, draft: Draft) =>
+  engine?.actions.find(({ name }) => name === findMode(engine, draft)?.backupAction);
+
+export const canVerify = (engine: Engine, draft: Draft) =>
+  Boolean(engine.verifiableModes?.includes(findMode(engine, draft)?.name ?? ''));
+
+/** Returns the store that the user has picked, or else the first one that the engine can use. A new one may not be listed yet. */
+export function findStore(stores: BackupStore[], engine: Engine | undefined, draft: Draft): string {
+  const isUsable = (store: BackupStore) => canWriteTo(store, findBackupAction(engine, draft));
+  const picked = stores.filter(({ name }) => name === draft.store).every(isUsable) && draft.store;
+  return picked || (stores.find(isUsable)?.name ?? '');
+}
+
 export const requiredSettings = (engine: Engine, draft: Draft) =>
   (engine.requiredSettings ?? []).filter(({ mode }) => mode === (findMode(engine, draft)?.name ?? ''));
 
@@ -119,7 +133,7 @@ export function toRequest(draft: Draft, engine: Engine | undefined): NewUnitSet 
     timeZone: optional(draft.timeZone),
     keepFor: optional(draft.keepFor),
     archiveLogs: hasLogBackups(mode) && !draft.archiveLogs ? false : undefined,
-    verify: draft.verify || undefined,
+    verify: (draft.verify && canVerify(engine, draft)) || undefined,
   };
   return {
     name: draft.name.trim(),

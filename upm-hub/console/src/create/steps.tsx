@@ -13,8 +13,18 @@ import { findEdition } from '../shared/editions';
 import { useBackupStores, useEngine, useStorageClasses } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
 import { Facts } from '../shared/Section';
+import { bypassesAgent, canWriteTo } from '../shared/stores';
 import type { StepProps } from './BasicsStep';
-import { findMode, hasLogBackups, parseSpec, parseUnits, requiredSettings, selectMode } from './draft';
+import {
+  canVerify,
+  findBackupAction,
+  findMode,
+  hasLogBackups,
+  parseSpec,
+  parseUnits,
+  requiredSettings,
+  selectMode,
+} from './draft';
 import { localZone } from '../shared/format';
 import { SettingField } from './SettingField';
 
@@ -137,81 +147,90 @@ export function BackupStep({ cluster, form: { values, bind, update }, engine }: 
     );
   }
   const open = () => setCreatingStore(true);
+  const action = findBackupAction(engine, values);
   const noStore = (
     <Alert
       variant="warning"
       isInline
       component="p"
-      title={t('create.noStore', { project: values.project })}
+      title={t(stores.data?.items.length ? 'store.noneUsable' : 'create.noStore', { project: values.project })}
       actionLinks={
         <Button variant="secondary" onClick={open}>
           {t('store.create')}
         </Button>
       }
     >
+      {bypassesAgent(action) && `${t('store.needsPlain')} `}
       {t('create.noStoreHelp')}
     </Alert>
   );
   return (
     <>
       <QueryState query={stores} empty={noStore}>
-        {({ items }) => (
-          <>
-            <CheckField {...bind('backup')} label={t('create.backup')} help={t('create.backupHelp')} />
-            {values.backup && (
-              <>
-                <div className="upm-fields">
-                  <SelectField
-                    {...bind('store')}
-                    name="backup.store"
-                    label={t('create.store')}
-                    options={items
-                      .filter(({ asOf }) => !asOf)
-                      .map(({ name, bucket }) => ({ value: name, label: `${name} (${bucket})` }))}
-                    help={
-                      <Button variant="link" isInline onClick={open}>
-                        {t('store.create')}
-                      </Button>
-                    }
-                  />
-                  <TextField
-                    {...bind('keepFor')}
-                    name="backup.keepFor"
-                    label={t('create.keepFor')}
-                    help={t('create.keepForHelp')}
-                  />
-                  <TextField
-                    {...bind('schedule')}
-                    name="backup.schedule"
-                    label={t('create.schedule')}
-                    placeholder={t('create.daily')}
-                    help={t('create.scheduleHelp')}
-                  />
-                  <TextField
-                    {...bind('timeZone')}
-                    name="backup.timeZone"
-                    label={t('create.timeZone')}
-                    placeholder="Etc/UTC"
-                    help={t('create.timeZoneHelp', { zone: localZone() })}
-                  />
-                </div>
-                {hasLogBackups(mode) && (
-                  <CheckField
-                    {...bind('archiveLogs')}
-                    label={t('create.archiveLogs')}
-                    help={t('create.archiveLogsHelp')}
-                  />
-                )}
-                <CheckField {...bind('verify')} label={t('create.verify')} help={t('create.verifyHelp')} />
-              </>
-            )}
-          </>
-        )}
+        {({ items }) =>
+          !values.store ? (
+            noStore
+          ) : (
+            <>
+              <CheckField {...bind('backup')} label={t('create.backup')} help={t('create.backupHelp')} />
+              {values.backup && (
+                <>
+                  <div className="upm-fields">
+                    <SelectField
+                      {...bind('store')}
+                      name="backup.store"
+                      label={t('create.store')}
+                      options={items
+                        .filter((store) => canWriteTo(store, action))
+                        .map(({ name, bucket }) => ({ value: name, label: `${name} (${bucket})` }))}
+                      help={
+                        <Button variant="link" isInline onClick={open}>
+                          {t('store.create')}
+                        </Button>
+                      }
+                    />
+                    <TextField
+                      {...bind('keepFor')}
+                      name="backup.keepFor"
+                      label={t('create.keepFor')}
+                      help={t('create.keepForHelp')}
+                    />
+                    <TextField
+                      {...bind('schedule')}
+                      name="backup.schedule"
+                      label={t('create.schedule')}
+                      placeholder={t('create.daily')}
+                      help={t('create.scheduleHelp')}
+                    />
+                    <TextField
+                      {...bind('timeZone')}
+                      name="backup.timeZone"
+                      label={t('create.timeZone')}
+                      placeholder="Etc/UTC"
+                      help={t('create.timeZoneHelp', { zone: localZone() })}
+                    />
+                  </div>
+                  {hasLogBackups(mode) && (
+                    <CheckField
+                      {...bind('archiveLogs')}
+                      label={t('create.archiveLogs')}
+                      help={t('create.archiveLogsHelp')}
+                    />
+                  )}
+                  {canVerify(engine, values) && (
+                    <CheckField {...bind('verify')} label={t('create.verify')} help={t('create.verifyHelp')} />
+                  )}
+                </>
+              )}
+            </>
+          )
+        }
       </QueryState>
       {creatingStore && (
         <BackupStoreDialog
           cluster={cluster}
           project={values.project}
+          action={action}
           onCreated={(store) => update({ store, backup: true })}
           onClose={() => setCreatingStore(false)}
         />

@@ -1,12 +1,15 @@
 import { useTranslation } from 'react-i18next';
-import { createBackupStore } from '../api';
+import { createBackupStore, type EngineAction } from '../api';
 import { ChangeDialog } from './ChangeDialog';
 import { CheckField, SelectField, TextField } from './Field';
 import { optional, useForm } from './form';
+import { bypassesAgent } from './stores';
 
 interface Props {
   cluster: string;
   project: string;
+  /** The backup action that the store is for, if that is known. */
+  action?: EngineAction;
   /** Gets the name of the new BackupStore. */
   onCreated?: (name: string) => void;
   onClose: () => void;
@@ -35,8 +38,9 @@ export function StoreFields({
   );
 }
 
-export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Props) {
+export function BackupStoreDialog({ cluster, project, action, onCreated, onClose }: Props) {
   const { t } = useTranslation();
+  const canEncrypt = !bypassesAgent(action);
   const { values, bind } = useForm({
     name: '',
     bucket: '',
@@ -46,7 +50,7 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
     accessKey: '',
     secretKey: '',
     caCertificate: '',
-    encryption: 'AES256',
+    encryption: canEncrypt ? 'AES256' : 'none',
     encryptionKey: '',
     encryptionKeySaved: false,
     acceptsOlder: false,
@@ -85,8 +89,8 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
         <SelectField
           {...bind('encryption')}
           label={t('store.encryption')}
-          help={encrypts ? undefined : t('store.plainHelp')}
-          options={['AES256', { value: 'none', label: t('store.plain') }]}
+          help={encrypts ? undefined : t(canEncrypt ? 'store.plainHelp' : 'store.cannotEncrypt')}
+          options={[...(canEncrypt ? ['AES256'] : []), { value: 'none', label: t('store.plain') }]}
         />
         {encrypts && (
           <TextField

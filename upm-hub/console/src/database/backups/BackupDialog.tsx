@@ -21,12 +21,12 @@ export function BackupDialog({ actions, schedules, onClose }: Props) {
   const { path, detail } = useDatabase();
   const mode = useOwnEngine().data?.modes.find(({ name }) => name === detail.row.mode);
   const offered = withFirst(actions, schedules?.policy ? schedules.method : mode?.backupAction);
-  const { store, field, missing, creation } = useStoreChoice(schedules?.policy?.store);
   const [actionName, setActionName] = useState<string>();
   const [parameters, setParameters] = useState<Values>({});
   const [verify, setVerify] = useState(false);
   const [keep, setKeep] = useState(false);
   const action = offered.find(({ name }) => name === actionName) ?? offered[0];
+  const { store, field, missing, creation } = useStoreChoice(action, schedules?.policy?.store);
   const schema = remainingParameters(action);
   const incomplete = useIncomplete(schema, parameters);
   if (creation) return creation;

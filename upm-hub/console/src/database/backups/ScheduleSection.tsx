@@ -148,10 +148,13 @@ function PolicyDialog({ method, actions, onClose }: { method?: string; actions: 
   const offered = withFirst(actions, method).filter((one) => validate(remainingParameters(one), {}).length === 0);
   const { values, update, bind, edit } = useEditForm(detail, toValues);
   const policy = policyOf(edit.base);
-  const { store, field, missing, creation } = useStoreChoice(values.store);
+  const action = values.action || (offered[0]?.name ?? '');
+  const { store, field, missing, creation } = useStoreChoice(
+    actions.find(({ name }) => name === action),
+    values.store,
+  );
   const zones = useId();
   if (creation) return creation;
-  const action = values.action || (offered[0]?.name ?? '');
   // A field that has its default stays omitted, unless the spec already names it.
   const body: BackupPolicy = {
     store,

@@ -2,25 +2,28 @@ import { Alert, Button } from '@patternfly/react-core';
 import PlusCircleIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { EngineAction } from '../../api';
 import { BackupStoreDialog } from '../../shared/BackupStoreDialog';
 import { SelectField } from '../../shared/Field';
 import { useBackupStores } from '../../shared/queries';
 import { ProblemAlert } from '../../shared/QueryState';
+import { bypassesAgent, canWriteTo } from '../../shared/stores';
 import { useDatabase, useDenial } from '../context';
 
 /**
- * Lets a form choose a BackupStore, or create one. While `creation` is set, the caller shows it instead of its own
- * dialog, so that only one is open at a time.
+ * Lets a form choose a BackupStore for a backup action, or create one. While `creation` is set, the caller shows it
+ * instead of its own dialog, so that only one is open at a time.
  */
-export function useStoreChoice(preferred?: string) {
+export function useStoreChoice(action: EngineAction | undefined, preferred?: string) {
   const { t } = useTranslation('database');
   const { cluster, project } = useDatabase().path;
   const { data, error } = useBackupStores(cluster, project);
   const notOwner = useDenial('own');
   const [chosen, setChosen] = useState<string>();
   const [creating, setCreating] = useState(false);
-  const stores = data?.items.filter(({ asOf }) => !asOf) ?? [];
-  const store = chosen ?? preferred ?? stores[0]?.name ?? '';
+  const stores = data?.items.filter((one) => canWriteTo(one, action)) ?? [];
+  const store = chosen || preferred || (stores[0]?.name ?? '');
+  const hasOthers = Boolean(data?.items.length);
   const options = stores.map(({ name, bucket, prefix }) => ({
     value: name,
     label: `${name} (s3://${bucket}/${prefix ?? ''})`,
@@ -43,8 +46,10 @@ export function useStoreChoice(preferred?: string) {
             variant="info"
             isInline
             component="p"
-            title={t(notOwner ? 'backups.askForStore' : 'backups.noStore')}
-          />
+            title={t(hasOthers ? 'store.noneUsable' : notOwner ? 'backups.askForStore' : 'backups.noStore')}
+          >
+            {bypassesAgent(action) && t('store.needsPlain')}
+          </Alert>
         )
       )}
       {!notOwner && (
@@ -59,9 +64,9 @@ export function useStoreChoice(preferred?: string) {
   return {
     store,
     field,
-    missing: !store && t('backups.noStore'),
+    missing: !store && t(hasOthers ? 'store.noneUsable' : 'backups.noStore'),
     creation: creating && (
-      <BackupStoreDialog {...{ cluster, project }} onCreated={setChosen} onClose={() => setCreating(false)} />
+      <BackupStoreDialog {...{ cluster, project, action }} onCreated={setChosen} onClose={() => setCreating(false)} />
     ),
   };
 }

@@ -52,6 +52,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions,
       @Nullable String databaseTerm,
       @Nullable Boolean stateless,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> verifiableModes,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineTraits.Setting> requiredSettings) {}
 
   private record NodeItem(
@@ -230,6 +231,13 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
             .orElseThrow(() -> ApiProblem.notFound("Engine", call.path("engine"))));
   }
 
+  private static List<String> verifiableModes(EngineTraits traits) {
+    return traits.backupActions().entrySet().stream()
+        .filter(ofMode -> traits.verifiableBackups().contains(ofMode.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
     Optional<KnownEngine> known = engines.describe(cluster, spec.type(), spec.plugin().version());
     Optional<EngineTraits> traits = known.flatMap(KnownEngine::traits);
@@ -238,6 +246,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
         known.map(KnownEngine::editions).orElse(List.of()),
         traits.map(EngineTraits::databaseTerm).orElse(null),
         traits.map(EngineTraits::stateless).orElse(null),
+        traits.map(ClusterInfoRoutes::verifiableModes).orElse(List.of()),
         traits.map(EngineTraits::requiredSettings).orElse(List.of()));
   }
 }

@@ -55,6 +55,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
       @Nullable String endpoint,
       @Nullable String region,
       boolean encrypted,
+      boolean agentOptions,
       @Nullable String asOf,
       @Nullable String protection,
       boolean tested,
@@ -103,6 +104,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
         spec.endpoint(),
         spec.region(),
         spec.encrypts(),
+        spec.agentOptions().isPresent(),
         spec.asOf(),
         Stream.of(BackupStoreStatus.VERSIONED, BackupStoreStatus.LOCKED)
             .flatMap(type -> Conditions.find(status.conditions(), type).stream())
