@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an Engine object says in an annotation, because hubs of version 0.2.0 refuse unknown fields
@@ -17,6 +18,8 @@ import java.util.TreeMap;
  * @param stateless whether it has no accounts, topology or data, so that a new set needs no PVC
  * @param accounts the default user of each system account, by the variable that renames it
  * @param backupActions the action of a new set's scheduled backups, by mode
+ * @param databaseName the names that a Database may have; null for any
+ * @param userName the names that a DatabaseUser may have; null for any
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record EngineTraits(
@@ -26,7 +29,9 @@ public record EngineTraits(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stateless,
     Map<String, String> accounts,
     Map<String, String> backupActions,
-    List<Setting> requiredSettings) {
+    List<Setting> requiredSettings,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NameRule databaseName,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NameRule userName) {
   public static final String ANNOTATION = Names.GROUP + "/traits";
 
   public EngineTraits {
@@ -50,6 +55,15 @@ public record EngineTraits(
       List<String> relatedModes,
       boolean sharesAccounts,
       String listedIn) {}
+
+  /**
+   * The names that the engine accepts.
+   *
+   * @param pattern a regular expression of Java for the whole name
+   * @param allowed the same in words
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record NameRule(String pattern, String allowed) {}
 
   /**
    * The upgrade paths of a release series.

@@ -190,8 +190,10 @@ public final class CreateCommand implements Callable<Integer> {
     }
     Optional<String> ownerName =
         databaseName.map(one -> Objects.requireNonNullElse(owner, one).strip());
-    ownerName.ifPresent(user ->
-        databaseFacts.ifPresent(known -> CreatePlanner.refuseSystemAccount(user, setSpec, known)));
+    databaseFacts.ifPresent(known -> {
+      databaseName.ifPresent(one -> CreatePlanner.requireDatabaseName(one, known));
+      ownerName.ifPresent(user -> CreatePlanner.requireOwnerName(user, setSpec, known));
+    });
     Manifest set = Manifest.unitSet(setName, setSpec);
     Optional<Manifest> declared =
         databaseName.map(one -> Manifest.database(setName, one, ownerName.orElseThrow()));

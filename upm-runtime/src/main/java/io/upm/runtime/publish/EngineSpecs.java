@@ -6,6 +6,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.host.codec.RecordCodec;
+import io.upm.host.codec.RecordField;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.DetachedAgentContext;
@@ -14,6 +15,7 @@ import io.upm.runtime.engine.LoadedVersion;
 import io.upm.runtime.validation.StatelessEngines;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.BackupProfile;
+import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.engine.Account;
@@ -25,6 +27,7 @@ import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.topology.TopologyDescriptor;
 import io.upm.view.planner.KnownEngine;
+import jakarta.validation.constraints.Pattern;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.List;
@@ -133,7 +136,26 @@ public final class EngineSpecs {
             .collect(
                 Collectors.toMap(Account::variable, Account::defaultUser, (first, _) -> first)),
         backupActions(plugin),
-        requiredSettings(plugin));
+        requiredSettings(plugin),
+        nameRule(plugin, Subject.DATABASE).orElse(null),
+        nameRule(plugin, Subject.USER).orElse(null));
+  }
+
+  /** An action's schema omits the patterns that JavaScript can't read, and their messages. */
+  private static Optional<EngineTraits.NameRule> nameRule(EnginePlugin plugin, Subject subject) {
+    return plugin.actions(new DetachedAgentContext()).stream()
+        .filter(action -> action.provision().filter(one -> one.subject() == subject).isPresent())
+        .flatMap(action -> RecordField.of(action.descriptor().parameters()).stream())
+        .filter(field -> field.name().equals(ProvisionDescriptor.NAME))
+        .flatMap(field -> field.annotation(Pattern.class).stream())
+        .filter(pattern -> pattern.flags().length == 0)
+        .map(pattern ->
+            new EngineTraits.NameRule(
+                pattern.regexp(),
+                pattern.message().startsWith("{")
+                    ? "a name that matches " + pattern.regexp()
+                    : pattern.message()))
+        .findFirst();
   }
 
   private static Map<String, String> backupActions(EnginePlugin plugin) {

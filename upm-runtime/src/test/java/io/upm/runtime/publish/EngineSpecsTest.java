@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.EngineSpec;
+import io.upm.api.EngineTraits;
 import io.upm.host.codec.RecordCodec;
 import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.toy.ToyPlugin;
@@ -45,6 +46,15 @@ class EngineSpecsTest {
   private final RecordCodec codec = new RecordCodec(getClass().getClassLoader());
   private final EngineSpec spec =
       EngineSpecs.of(new Described(), codec, plugin("toy", "1.0.0"), DefaultVersions.NONE);
+
+  @Test
+  void publishesWhichNamesTheEngineAccepts() {
+    EngineTraits traits = EngineSpecs.traits(new Described());
+
+    assertThat(traits.userName())
+        .isEqualTo(new EngineTraits.NameRule("(?s).{1,8}", "up to 8 characters"));
+    assertThat(traits.databaseName()).isNull();
+  }
 
   @Test
   void givesEachActionItsPurpose() {
@@ -156,7 +166,11 @@ class EngineSpecsTest {
 
   record Options(@Pattern(regexp = "true|false") String locked) {}
 
-  record Fields(String name, List<Grant> grants, Options options, Duration timeout) {}
+  record Fields(
+      @Pattern(regexp = "(?s).{1,8}", message = "up to 8 characters") String name,
+      List<Grant> grants,
+      Options options,
+      Duration timeout) {}
 
   /** An action whose name determines its kind. */
   private record Named(String name) implements AgentAction<Fields> {

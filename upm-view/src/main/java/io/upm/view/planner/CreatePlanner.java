@@ -12,6 +12,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.spi.engine.SetGroup;
 import io.upm.view.ViewException;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import java.util.stream.IntStream;
 /** Plans a new UnitSet and its first database. Omitted choices stay out of the manifests. */
 public final class CreatePlanner {
   public static final String DEFAULT_STORAGE_SIZE = "10Gi";
+
+  /** It limits the input of a plugin's pattern, and is above that of any engine. */
+  private static final int MAX_NAME_LENGTH = 1024;
 
   private CreatePlanner() {}
 
@@ -103,20 +107,39 @@ public final class CreatePlanner {
         .findFirst();
   }
 
-  /** The webhook can't check a Database before its set exists. */
-  public static void refuseSystemAccount(String owner, JsonNode spec, KnownEngine engine) {
+  /** Checks the first database's name, which the webhook can't do before the set exists. */
+  public static String requireDatabaseName(String name, KnownEngine engine) {
     engine
         .traits()
-        .map(EngineTraits::accounts)
-        .orElse(Map.of())
-        .forEach((variable, defaultUser) -> {
-          if (owner.equals(variable(spec, variable).orElse(defaultUser))) {
-            throw new ViewException(
-                ViewException.Kind.INVALID,
-                "--owner: \"%s\" is a system account of %s. Choose another owner."
-                    .formatted(owner, engine.spec().displayName()));
-          }
-        });
+        .map(EngineTraits::databaseName)
+        .ifPresent(rule -> requireMatch("--database", name, rule));
+    return name;
+  }
+
+  /** Checks the name of the first database's owner, for the same reason. */
+  public static String requireOwnerName(String owner, JsonNode spec, KnownEngine engine) {
+    Map<String, String> accounts = engine.traits().map(EngineTraits::accounts).orElse(Map.of());
+    if (owner.equals(SetGroup.OPERATOR_NAME)
+        || accounts.entrySet().stream()
+            .anyMatch(one -> owner.equals(variable(spec, one.getKey()).orElse(one.getValue())))) {
+      throw new ViewException(
+          ViewException.Kind.INVALID,
+          "--owner: \"%s\" is a system account of %s. Choose another owner."
+              .formatted(owner, engine.spec().displayName()));
+    }
+    engine
+        .traits()
+        .map(EngineTraits::userName)
+        .ifPresent(rule -> requireMatch("--owner", owner, rule));
+    return owner;
+  }
+
+  private static void requireMatch(String option, String name, EngineTraits.NameRule rule) {
+    if (name.length() > MAX_NAME_LENGTH || !name.matches(rule.pattern())) {
+      throw new ViewException(
+          ViewException.Kind.INVALID,
+          "%s: \"%s\" is not a valid name. Allowed: %s.".formatted(option, name, rule.allowed()));
+    }
   }
 
   /** Plans the creation of these manifests. */

@@ -245,17 +245,20 @@ public final class NewSetRequest {
                     "database",
                     "%s has no declared databases. Omit this field."
                         .formatted(engine.displayName())));
-    ObjectNode manifest = ProvisionRoutes.manifest(Database.class, project, name, database.get());
+    ObjectNode manifest =
+        ProvisionRoutes.manifest(
+            Database.class,
+            project,
+            name,
+            KubernetesErrors.forField(
+                "database", () -> CreatePlanner.requireDatabaseName(database.get(), known)));
     fields
         .text("owner")
         .or(() -> database.filter(_ -> support.owner()))
-        .ifPresent(owner ->
+        .map(owner ->
             KubernetesErrors.forField(
-                "owner",
-                () -> {
-                  CreatePlanner.refuseSystemAccount(owner, spec, known);
-                  return manifest.withObjectProperty("spec").put("owner", owner);
-                }));
+                "owner", () -> CreatePlanner.requireOwnerName(owner, spec, known)))
+        .ifPresent(owner -> manifest.withObjectProperty("spec").put("owner", owner));
     command.option("--database", database).option("--owner", fields.text("owner"));
     return Optional.of(manifest);
   }
