@@ -9,6 +9,7 @@ import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.recorded.RecordedHub;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,47 @@ abstract class NewSetApiCases extends OnRecordedHub {
         "{'env':[{'name':'CACHE','value':'sessions'}]}");
     assertThat(owner.delete(SETS + "/sessions?dryRun=true").ok().path("warnings").toString())
         .contains("locks names sessions in CACHE");
+  }
+
+  @Test
+  void aDeletionRemovesItsUnitsFromTheTopologyThatListsThem() {
+    describe(
+        "etcd-1.0.0",
+        """
+        'requiredSettings':[{'mode':'cluster','variable':'CACHE','description':'The cache.',
+          'relatedEngine':'redis','relatedModes':[],'sharesAccounts':false,'listedIn':'sentinel'}]
+        """);
+    eventually(
+        () -> assertThat(owner.get(CLUSTER + "/engines/etcd").text()).contains("The cache."));
+    owner
+        .post(
+            SETS,
+            json(
+                "{'name':'watch','engine':'etcd','mode':'cluster','settings':{'CACHE':'sessions'}}"))
+        .ok();
+    String topology = "shop/redisreplications/sessions";
+    patch(topology, "{'spec':{'sentinel':['watch-0','watch-1','watch-too-0']}}");
+
+    assertThat(owner.delete(SETS + "/watch?dryRun=true").ok().path("warnings").toString())
+        .contains("The units of watch are removed from spec.sentinel of RedisReplication sessions");
+    owner.delete(SETS + "/watch?confirm=watch").ok();
+
+    assertThat(stored(topology).at("/spec/sentinel")).isEqualTo(tree("['watch-too-0']"));
+  }
+
+  @Test
+  void theFirstDatabaseAndItsOwnerNeedNamesThatTheEngineAccepts() {
+    describe(
+        "postgresql-0.2.0",
+        "'databaseName':{'pattern':'[a-z]+','allowed':'letters'},'userName':{'pattern':'[a-z]{1,5}','allowed':'up to 5 letters'}");
+    String request = json("{'name':'blog','engine':'postgresql',%s}");
+    UnaryOperator<String> refusedField =
+        fields -> owner.post(SETS + "?dryRun=true", request.formatted(json(fields))).invalidField();
+
+    eventually(() -> assertThat(refusedField.apply("'database':'a b'")).isEqualTo("database"));
+    assertThat(refusedField.apply("'database':'blog','owner':'writers'")).isEqualTo("owner");
+    assertThat(refusedField.apply("'database':'articles'")).isEqualTo("owner");
+    owner.post(SETS + "?dryRun=true", request.formatted(json("'database':'blog'"))).ok();
   }
 
   @Test

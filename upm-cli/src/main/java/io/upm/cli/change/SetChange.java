@@ -196,11 +196,11 @@ final class SetChange {
     return new SetPlanner(
         runner.cluster(),
         set,
-        () ->
+        one ->
             ClusterEngines.find(
                 ClusterEngines.list(client, command.getCommandSpec()),
-                set.getSpec().type(),
-                set.getSpec().pluginVersion()));
+                one.getSpec().type(),
+                one.getSpec().pluginVersion()));
   }
 
   void print(String line) {

@@ -40,6 +40,7 @@ public record SetDeletion(
   }
 
   /**
+   * @param others the namespace's other sets, apart from its proxy
    * @param claims the names of the set's PVCs, including those of units that were scaled in
    * @param deleteVolumes whether the user asked to delete them
    * @param obstacleToFlush why the set won't archive its newest logs first, and what the user can
@@ -48,6 +49,7 @@ public record SetDeletion(
    */
   public static SetDeletion of(
       Snapshot snapshot,
+      List<UnitSet> others,
       List<String> claims,
       boolean deleteVolumes,
       Optional<String> obstacleToFlush,
@@ -110,9 +112,16 @@ public record SetDeletion(
                       .formatted(name)));
     }
     SecretSpec secret = spec.secret();
+    Optional<String> passwords =
+        deleteVolumes ? generatedPasswords(set, secrets) : Optional.empty();
+    Optional<String> sharedWith = passwords.flatMap(used -> findSetWithSecret(others, used));
     if (secret != null) {
       boolean generated = set.getSpec().secret() == null;
-      (generated && losesData ? deleted : kept).add(describePasswords(secret.name()) + ".");
+      (generated && losesData && sharedWith.isEmpty() ? deleted : kept)
+          .add(
+              "The passwords, in Secret %s%s."
+                  .formatted(
+                      secret.name(), sharedWith.map(", which %s uses too"::formatted).orElse("")));
     }
     if (spec.takesFinalBackup()) {
       kept.add("A final backup, which is taken first.");
@@ -130,9 +139,17 @@ public record SetDeletion(
         deleted,
         kept,
         deleteVolumes ? claims : List.of(),
-        deleteVolumes ? generatedPasswords(set, secrets) : Optional.empty(),
+        passwords.filter(_ -> sharedWith.isEmpty()),
         losesData,
         flushesLogs);
+  }
+
+  private static Optional<String> findSetWithSecret(List<UnitSet> sets, String secret) {
+    return sets.stream()
+        .filter(
+            set -> set.getSpec().secret() != null && set.getSpec().secret().name().equals(secret))
+        .map(set -> set.getMetadata().getName())
+        .findFirst();
   }
 
   /** A user may have created a Secret of the default name, with other keys. */
@@ -158,38 +175,5 @@ public record SetDeletion(
     return objects.size() == 1
         ? "%s %s.".formatted(first.getKind(), first.getMetadata().getName())
         : "%d objects of kind %s.".formatted(objects.size(), first.getKind());
-  }
-
-  /** Keeps the Secret with the passwords if another of the namespace's sets has it too. */
-  public SetDeletion sparingSecretOf(UnitSet set, List<UnitSet> all) {
-    String secret = passwords.orElse("");
-    return all.stream()
-        .filter(other ->
-            !other.getMetadata().getName().equals(set.getMetadata().getName())
-                && !Owners.controls(set, other))
-        .filter(other ->
-            other.getSpec().secret() != null && other.getSpec().secret().name().equals(secret))
-        .findFirst()
-        .map(other ->
-            new SetDeletion(
-                deleted.stream()
-                    .filter(line -> !line.startsWith(describePasswords(secret)))
-                    .toList(),
-                Stream.concat(
-                        kept.stream(),
-                        Stream.of(
-                            "%s, which %s uses too."
-                                .formatted(
-                                    describePasswords(secret), other.getMetadata().getName())))
-                    .toList(),
-                pvcs,
-                Optional.empty(),
-                losesData,
-                flushesLogs))
-        .orElse(this);
-  }
-
-  private static String describePasswords(String secret) {
-    return "The passwords, in Secret " + secret;
   }
 }

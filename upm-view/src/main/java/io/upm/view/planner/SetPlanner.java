@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
+import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpdateStrategySpec;
@@ -23,12 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Plans a change of an existing UnitSet's spec, or its deletion. */
 public record SetPlanner(
-    NamespaceReader cluster, UnitSet set, Supplier<Optional<KnownEngine>> engine) {
+    NamespaceReader cluster, UnitSet set, Function<UnitSet, Optional<KnownEngine>> engines) {
   public OperationPlan edit(Consumer<SetEdit> change) {
     var edit = new SetEdit(set);
     change.accept(edit);
@@ -99,7 +99,7 @@ public record SetPlanner(
     }
     List<String> changed =
         parameters.propertyStream().map(Map.Entry::getKey).map(SetEdit::parameterKey).toList();
-    return engine.get().stream()
+    return engines.apply(set).stream()
         .flatMap(known -> known.parametersOf(set.effectiveSpec()).stream())
         .filter(one -> one.impact().equals("restart"))
         .map(EngineSpec.Parameter::name)
@@ -116,7 +116,7 @@ public record SetPlanner(
   }
 
   /**
-   * Plans the deletion. The Secret with the passwords goes last.
+   * Plans the deletion. Other sets are unlinked first, and the Secret with the passwords goes last.
    *
    * @param secrets finds a Secret of the set's namespace, if the user may read it
    * @param inventory receives the lists of what is deleted and kept
@@ -133,17 +133,24 @@ public record SetPlanner(
               "This removes spec.proxy from %s, and disconnects the proxy's clients. The database keeps its data."
                   .formatted(database.get()));
     }
-    var plan = new OperationPlan().write(ObjectWrite.delete(set));
+    List<UnitSet> others =
+        cluster.list(UnitSet.class, Map.of()).stream()
+            .filter(other ->
+                !other.getMetadata().getName().equals(name()) && !Owners.controls(set, other))
+            .toList();
+    var plan = new OperationPlan();
+    new RelatedSets(cluster, set, others, engines).planUnlinking(plan);
+    plan.write(ObjectWrite.delete(set));
     new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
     SetDeletion deletion =
         SetDeletion.of(
-                snapshot,
-                cluster.pvcsOf(name()),
-                deleteVolumes,
-                LogFlush.obstacleBeforeDeletion(set),
-                secrets)
-            .sparingSecretOf(set, cluster.list(UnitSet.class, Map.of()));
+            snapshot,
+            others,
+            cluster.pvcsOf(name()),
+            deleteVolumes,
+            LogFlush.obstacleBeforeDeletion(set),
+            secrets);
     inventory.accept(deletion);
     for (String pvc : deletion.pvcs()) {
       plan.write(ObjectWrite.delete(PersistentVolumeClaim.class, cluster.namespace(), pvc));

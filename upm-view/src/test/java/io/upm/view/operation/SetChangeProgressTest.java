@@ -80,6 +80,7 @@ class SetChangeProgressTest {
     SetDeletion keeping =
         SetDeletion.of(
             Snapshots.attached(),
+            /* others= */ List.of(),
             claims,
             /* deleteVolumes= */ false,
             /* obstacleToFlush= */ Optional.empty(),
@@ -92,6 +93,7 @@ class SetChangeProgressTest {
     SetDeletion losing =
         SetDeletion.of(
             Snapshots.attached(),
+            /* others= */ List.of(),
             claims,
             /* deleteVolumes= */ true,
             /* obstacleToFlush= */ Optional.empty(),

@@ -169,7 +169,6 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
                 ShellCommand.upm("delete", set.name())
                     .flag("--delete-volumes", deleteVolumes)
                     .in(set.project()));
-    RelatedSets.deletionWarnings(set).forEach(change::warn);
     Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), set.name());
     // The request of anyone but an owner must get as far as its audited refusal.
     return change.following(

@@ -192,7 +192,10 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   }
 
   public SetPlanner planner() {
-    return new SetPlanner(cluster.reader(project()), set, this::knownEngine);
+    return new SetPlanner(
+        cluster.reader(project()),
+        set,
+        one -> new RequestedSet(cluster, one, engines).knownEngine());
   }
 
   public boolean hasUnit(@Nullable String unit) {
