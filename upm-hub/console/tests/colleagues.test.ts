@@ -143,3 +143,24 @@ test('a refusal offers its remedy as a button', async () => {
   await dialog.getByRole('button', { name: /^Start/ }).click();
   await see(page.getByRole('dialog', { name: /Start/ }));
 });
+
+test('the Delete dialog of a database that a colleague has deleted does not open again for a new one', async () => {
+  const name = uniqueName('reborn');
+  const sets = '/clusters/local/projects/shop/unitsets';
+  const create = () => api('admin', 'POST', sets, { name, engine: 'redis' });
+  const remove = () => api<undefined>('admin', 'DELETE', `${sets}/${name}?confirm=${name}`);
+  await create();
+  const page = await openAs('olivia', `/databases/local/shop/${name}`);
+  const dialog = page.getByRole('dialog');
+  await button(page, 'More actions').click();
+  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await see(dialog);
+
+  await remove();
+  await see(page.getByText('Not found'));
+  await create();
+  onTestFinished(remove);
+
+  await see(button(page, 'More actions'));
+  expect(await dialog.count()).toBe(0);
+});

@@ -34,3 +34,15 @@ test('a database without backups has a warning, and can be declared disposable',
   await see(button(page, 'Disposable: Yes'));
   await api('olivia', 'POST', `${path}/operations`, { operation: 'disposable', parameters: { disposable: false } });
 });
+
+test('the warning about missing backups has a button for each remedy', async () => {
+  const page = await openAs('olivia', '/databases/local/shop/sessions');
+  const dialog = page.getByRole('dialog');
+  await see(page.getByText('To schedule backups, set spec.backup.'));
+
+  await button(page, 'Set whether it is disposable').click();
+  await see(dialog.getByLabel('Losing the data is acceptable'));
+  await button(dialog, 'Cancel').click();
+  await button(page, 'Show backups').click();
+  await page.waitForURL('/databases/local/shop/sessions/backups');
+});

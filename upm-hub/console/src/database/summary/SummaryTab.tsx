@@ -20,6 +20,8 @@ import { OpenTickets } from './OpenTickets';
 import { StandbySection } from './StandbySection';
 import { StartupProgress } from './StartupProgress';
 import { TopologySection } from './TopologySection';
+import { RemedyButton } from '../RemedyButton';
+import { remediesNamedIn } from './remedies';
 import './summary.css';
 import { Message } from '../../shared/Message';
 
@@ -28,6 +30,7 @@ export default function SummaryTab() {
   const { detail } = useDatabase();
   const isSingle = hasOneUnit(detail);
   const warnings = detail.status.warnings ?? [];
+  const units = detail.status.units.map(({ name }) => name);
   return (
     <>
       {isStarting(detail) ? (
@@ -62,9 +65,16 @@ export default function SummaryTab() {
       {warnings.length > 0 && (
         <Alert variant="info" isInline component="p" title={t('summary.warnings')}>
           {warnings.map((warning) => (
-            <p key={warning} className="upm-message">
-              <Message text={warning} />
-            </p>
+            <div key={warning} className="upm-stack upm-tight">
+              <p className="upm-message">
+                <Message text={warning} />
+              </p>
+              <div className="upm-row">
+                {remediesNamedIn(warning, units).map((remedy, index) => (
+                  <RemedyButton key={index} remedy={remedy} />
+                ))}
+              </div>
+            </div>
           ))}
         </Alert>
       )}

@@ -19,16 +19,21 @@ const FIELDS: [RegExp, string][] = [
   [/spec\.(deletionProtection|finalBackup)/, 'deletion-protection'],
 ];
 
-/**
- * Returns the console's equivalents of the commands in a problem's hint. Only commands and names are read, because their syntax
- * is released, while the sentences around them may change. Every problem gets at least one remedy.
- */
+/** Returns the remedies of a problem, which gets at least one. */
 export function remediesOf(
   concern: { about: string; advice: string; message?: string; node?: string },
   units: string[],
 ): Remedy[] {
   // A plugin's warning has its advice in the message.
-  const advice = `${concern.advice}\n${concern.message ?? ''}`;
+  const named = remediesNamedIn(`${concern.advice}\n${concern.message ?? ''}`, units);
+  return named.length > 0 ? named : [placeToLook(concern, units)];
+}
+
+/**
+ * Returns the console's equivalents of the commands in a hint or a warning. Only commands and names are read, because their
+ * syntax is released, while the sentences around them may change.
+ */
+export function remediesNamedIn(advice: string, units: string[]): Remedy[] {
   const remedies: Remedy[] = [...advice.matchAll(OPERATIONS)].map(([, operation = '', rest = '']) => ({
     kind: 'operation',
     operation,
@@ -49,8 +54,7 @@ export function remediesOf(
   else if (/spec\.(storages|resources)/.test(advice))
     remedies.push({ kind: 'operation', operation: 'resize', values: {} });
   if (/\bedit unitset\b/.test(advice)) remedies.push({ kind: 'edit' });
-  const distinct = [...new Map(remedies.map((remedy) => [JSON.stringify(remedy), remedy])).values()];
-  return distinct.length > 0 ? distinct : [placeToLook(concern, units)];
+  return [...new Map(remedies.map((remedy) => [JSON.stringify(remedy), remedy])).values()];
 }
 
 function valuesOf(operation: string, words: string[], units: string[]): Record<string, unknown> {
