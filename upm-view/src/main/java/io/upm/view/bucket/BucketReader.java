@@ -132,39 +132,8 @@ public final class BucketReader implements AutoCloseable {
     return url.substring(location("").length());
   }
 
-  /** Why a folder can't be listed. With {@code certain}, no other client could list it either. */
-  public record Obstacle(String message, Optional<Certain> certain) {}
-
-  /** What the object store has called wrong. */
-  public enum Certain {
-    BUCKET,
-    ACCESS_KEY,
-    SECRET_KEY
-  }
-
-  /** Lists at most one object of the store's folder. */
-  public Optional<Obstacle> tryListing() {
-    String prefix = store.keyPrefix();
-    String query =
-        store.usesAzure() ? "comp=list&maxresults=1&restype=container" : "list-type=2&max-keys=1";
-    HttpResponse<byte[]> response =
-        send(
-            "GET",
-            "?" + query + (prefix.isEmpty() ? "" : "&prefix=" + RequestSigner.escape(prefix)));
-    if (listing(response, store.usesAzure() ? "EnumerationResults" : "ListBucketResult")
-        .isPresent()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Obstacle(
-            String.valueOf(refusal(prefix, response).getMessage()),
-            switch (errorCode(response)) {
-              case "NoSuchBucket", "ContainerNotFound" -> Optional.of(Certain.BUCKET);
-              case "InvalidAccessKeyId" -> Optional.of(Certain.ACCESS_KEY);
-              case "SignatureDoesNotMatch", "AuthenticationFailed" ->
-                  Optional.of(Certain.SECRET_KEY);
-              default -> Optional.empty();
-            }));
+  BackupStoreSpec store() {
+    return store;
   }
 
   /** Returns the names of the folders directly below a prefix. */
@@ -294,7 +263,7 @@ public final class BucketReader implements AutoCloseable {
     return listing(response, rootElement).orElseThrow(() -> refusal(prefix, response));
   }
 
-  private static Optional<Document> listing(HttpResponse<byte[]> response, String rootElement) {
+  static Optional<Document> listing(HttpResponse<byte[]> response, String rootElement) {
     return parse(response.body())
         .filter(xml -> response.statusCode() == OK && !texts(xml, rootElement).isEmpty());
   }
@@ -340,7 +309,7 @@ public final class BucketReader implements AutoCloseable {
     };
   }
 
-  private HttpResponse<byte[]> send(String method, String path) {
+  HttpResponse<byte[]> send(String method, String path) {
     return send(method, path, Optional.empty());
   }
 
@@ -458,14 +427,14 @@ public final class BucketReader implements AutoCloseable {
                 .formatted(server));
   }
 
-  private static String errorCode(HttpResponse<byte[]> response) {
+  static String errorCode(HttpResponse<byte[]> response) {
     return parse(response.body())
         .flatMap(xml -> texts(xml, "Code").stream().findFirst())
         .filter(text -> text.matches("\\w{1,100}"))
         .orElse("");
   }
 
-  private ViewException refusal(String key, HttpResponse<byte[]> response) {
+  ViewException refusal(String key, HttpResponse<byte[]> response) {
     String code = errorCode(response);
     String verb = response.request().method().equals("GET") ? "read" : "delete";
     String advice =

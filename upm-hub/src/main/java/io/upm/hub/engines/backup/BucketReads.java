@@ -5,6 +5,7 @@ import io.upm.api.http.ProxyRules;
 import io.upm.hub.api.OutboundAddresses;
 import io.upm.view.ViewException;
 import io.upm.view.bucket.BackupCatalog;
+import io.upm.view.bucket.BucketAccess;
 import io.upm.view.bucket.BucketReader;
 import io.upm.view.catalog.StoredSet;
 import java.io.PrintWriter;
@@ -70,16 +71,16 @@ public final class BucketReads {
   }
 
   /** Returns why the store's folder can't be listed. It doesn't wait for other reads. */
-  Optional<BucketReader.Obstacle> test(BackupStoreSpec store, Map<String, String> keys) {
+  Optional<BucketAccess.Obstacle> test(BackupStoreSpec store, Map<String, String> keys) {
     if (!tests.tryAcquire()) {
       return Optional.of(
-          new BucketReader.Obstacle("other tests are still running.", Optional.empty()));
+          new BucketAccess.Obstacle("other tests are still running.", Optional.empty()));
     }
     try {
-      return open(store, keys, TEST_TIMEOUT, BucketReader::tryListing);
+      return open(store, keys, TEST_TIMEOUT, BucketAccess::findObstacle);
     } catch (ViewException e) {
       return Optional.of(
-          new BucketReader.Obstacle(
+          new BucketAccess.Obstacle(
               String.valueOf(e.getMessage()).replace(StoreBucket.USE_THE_TOOL, "").strip(),
               Optional.empty()));
     } finally {

@@ -6,7 +6,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.view.bucket.BucketReader;
+import io.upm.view.bucket.BucketAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ record StoreCheck(BucketReads buckets) {
       return change.warn(
           "The store was not tested, because the hub can't use the Pods' identity. " + LATER);
     }
-    Optional<BucketReader.Obstacle> obstacle =
+    Optional<BucketAccess.Obstacle> obstacle =
         buckets.test(UserCluster.convert(spec, BackupStoreSpec.class), keys);
     if (obstacle.isEmpty()) {
       return change.explain(List.of("The hub has listed the bucket with these settings."));
