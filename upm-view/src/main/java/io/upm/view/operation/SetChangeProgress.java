@@ -79,30 +79,47 @@ public final class SetChangeProgress {
         && !awaitsReplicatedMode(set);
   }
 
-  /** Returns why a change of the set is not rolled out by itself; empty if it is. */
-  public static Optional<String> holdsChanges(UnitSet set, List<Unit> units) {
-    String name = set.getMetadata().getName();
-    String where = name + " -n " + set.getMetadata().getNamespace();
-    UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(set.getSpec().updateStrategy());
+  /** What keeps a change of a set from being rolled out. */
+  enum Hold {
+    PAUSED,
+    MOVED,
+    HIBERNATED,
+    STOPPED,
+    UPDATE_STRATEGY
+  }
+
+  static Optional<Hold> findHold(UnitSet set, List<Unit> units) {
     if (set.getSpec().pause()) {
-      return Optional.of(
-          "%s is paused. To apply the change, run: upm resume %s".formatted(name, where));
+      return Optional.of(Hold.PAUSED);
     }
     if (set.getSpec().hibernate() || units.stream().anyMatch(unit -> !unit.getSpec().running())) {
-      return Optional.of(
-          MoveMark.of(set)
-              .map(mark ->
-                  "%s was stopped in order to move it to %s. Check the database there."
-                      .formatted(name, mark.target()))
-              .orElse(
-                  "%s has stopped units. To complete the change, run: upm start %s"
-                      .formatted(name, where)));
+      Hold unlessMoved = set.getSpec().hibernate() ? Hold.HIBERNATED : Hold.STOPPED;
+      return Optional.of(MoveMark.of(set).isPresent() ? Hold.MOVED : unlessMoved);
     }
-    return strategy.onDelete() || strategy.partition() > 0
-        ? Optional.of(
-            "The updateStrategy of %s may hold back some units. To follow the change, run: upm status %s"
-                .formatted(name, where))
-        : Optional.empty();
+    UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(set.getSpec().updateStrategy());
+    return Optional.of(Hold.UPDATE_STRATEGY)
+        .filter(_ -> strategy.onDelete() || strategy.partition() > 0);
+  }
+
+  /** Returns why a change of the set is not rolled out by itself; empty if it is. */
+  public static Optional<String> holdsChanges(UnitSet set, List<Unit> units) {
+    return findHold(set, units).map(hold -> advice(hold, set));
+  }
+
+  static String advice(Hold hold, UnitSet set) {
+    String name = set.getMetadata().getName();
+    String where = name + " -n " + set.getMetadata().getNamespace();
+    return switch (hold) {
+      case PAUSED -> "%s is paused. To apply the change, run: upm resume %s".formatted(name, where);
+      case MOVED ->
+          "%s was stopped in order to move it to %s. Check the database there."
+              .formatted(name, MoveMark.of(set).orElseThrow().target());
+      case HIBERNATED, STOPPED ->
+          "%s has stopped units. To complete the change, run: upm start %s".formatted(name, where);
+      case UPDATE_STRATEGY ->
+          "The updateStrategy of %s may hold back some units. To follow the change, run: upm status %s"
+              .formatted(name, where);
+    };
   }
 
   /** Names the backup that the runtime has taken before the upgrade to the spec's version. */

@@ -43,7 +43,8 @@ public record SetRollout(
   public static SetRollout of(Snapshot snapshot) {
     UnitSet set = snapshot.set().orElseThrow();
     Optional<String> held =
-        SetChangeProgress.holdsChanges(set, snapshot.units())
+        SetChangeProgress.findHold(set, snapshot.units())
+            .map(hold -> describe(hold, set))
             .or(() -> WaitingRollout.message(set).filter(_ -> WaitingRollout.isDeferred(set)));
     Optional<String> failure = failure(snapshot);
     Optional<String> awaited = failure.or(() -> awaited(snapshot, set));
@@ -52,7 +53,6 @@ public record SetRollout(
         failure.isPresent(),
         held.isPresent(),
         awaited
-            .or(() -> restingState(snapshot, set))
             .or(() -> held)
             .or(() -> SetChangeProgress.restartNotice(snapshot))
             .orElse("%s matches its spec.".formatted(set.getMetadata().getName())),
@@ -61,16 +61,14 @@ public record SetRollout(
   }
 
   /** The advice to start the set would undo a hibernation or a stop that has just succeeded. */
-  private static Optional<String> restingState(Snapshot snapshot, UnitSet set) {
-    boolean hibernates = set.getSpec().hibernate();
-    boolean rests =
-        hibernates || snapshot.units().stream().anyMatch(unit -> !unit.getSpec().running());
-    return Optional.of(
-            "%s %s. Changes of its spec take effect at the next start."
-                .formatted(
-                    set.getMetadata().getName(),
-                    hibernates ? "is hibernated" : "has stopped units"))
-        .filter(_ -> rests && !set.getSpec().pause() && MoveMark.of(set).isEmpty());
+  private static String describe(SetChangeProgress.Hold hold, UnitSet set) {
+    String name = set.getMetadata().getName();
+    String untilStart = "Changes of its spec take effect at the next start.";
+    return switch (hold) {
+      case HIBERNATED -> "%s is hibernated. %s".formatted(name, untilStart);
+      case STOPPED -> "%s has stopped units. %s".formatted(name, untilStart);
+      case PAUSED, MOVED, UPDATE_STRATEGY -> SetChangeProgress.advice(hold, set);
+    };
   }
 
   private static Optional<String> failure(Snapshot snapshot) {
