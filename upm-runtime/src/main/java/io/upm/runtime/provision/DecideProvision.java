@@ -67,9 +67,6 @@ final class DecideProvision {
   /** How long clients have to switch to a changed password. */
   static final Duration PASSWORD_OVERLAP = Duration.ofMinutes(15);
 
-  /** A tool that renames an object may delete the old one before it creates the new one. */
-  static final Duration DROP_DELAY = ProvisionSpec.DROP_DELAY;
-
   /** Between two checks of whether a set has a ready primary again. */
   private static final Duration PRIMARY_POLL_INTERVAL = Duration.ofSeconds(15);
 
@@ -341,7 +338,8 @@ final class DecideProvision {
       return notReady(DROPPING, "It is not dropped, because another object declares it.")
           .withFinalizer(FinalizerChange.REMOVE);
     }
-    Instant dropAt = Instant.parse(declared.meta().getDeletionTimestamp()).plus(DROP_DELAY);
+    Instant dropAt =
+        Instant.parse(declared.meta().getDeletionTimestamp()).plus(ProvisionSpec.DROP_DELAY);
     if (view.now().isBefore(dropAt)) {
       return notReady(
               DROPPING,

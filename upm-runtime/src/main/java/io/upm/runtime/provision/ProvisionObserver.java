@@ -26,6 +26,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.runtime.unit.UnitIndex;
+import io.upm.runtime.validation.AccountUsers;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ProvisionDescriptor;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -83,15 +83,10 @@ final class ProvisionObserver {
                 set,
                 units.stream().map(ProvisionObserver::candidate).toList(),
                 topology.map(TopologyState::source));
-    Map<String, String> settings =
-        any.flatMap(EngineContainer::of)
-            .<Map<String, String>>map(EngineContainer::settings)
-            .orElse(Map.of());
     List<String> systemUsers =
-        engine.stream()
-            .flatMap(one -> one.descriptor().accounts().stream())
-            .map(account -> settings.getOrDefault(account.variable(), account.defaultUser()))
-            .toList();
+        any.flatMap(EngineContainer::of)
+            .flatMap(container -> engine.map(one -> AccountUsers.all(one.descriptor(), container)))
+            .orElse(List.of());
     return new ProvisionView(
         engine.map(declared::withOwnerOptions).orElse(declared),
         declared.isBeingDeleted()

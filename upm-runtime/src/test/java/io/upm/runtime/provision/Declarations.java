@@ -8,6 +8,7 @@ import io.upm.api.DatabaseUserSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
+import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.TestManifests;
 import io.upm.runtime.engine.Provision;
@@ -65,7 +66,7 @@ final class Declarations {
 
   /** Marks the user as deleted long enough ago for it to be dropped. */
   static DatabaseUser leaving(DatabaseUser user) {
-    user.getMetadata().setDeletionTimestamp(NOW.minus(DecideProvision.DROP_DELAY).toString());
+    user.getMetadata().setDeletionTimestamp(NOW.minus(ProvisionSpec.DROP_DELAY).toString());
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
     return user;
   }

@@ -8,6 +8,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.api.Names;
+import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.ProvisionStatus.UnitProvision;
 import io.upm.api.UnitSet;
@@ -144,7 +145,7 @@ class ProvisionPlanTest {
             known.binding(),
             known.conditions()));
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
+    user.getMetadata().setDeletionTimestamp(now.minus(ProvisionSpec.DROP_DELAY).toString());
 
     reconcile();
     reconcile();
@@ -158,7 +159,7 @@ class ProvisionPlanTest {
     settle();
     engines.put("orders-1", Optional.empty());
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
+    user.getMetadata().setDeletionTimestamp(now.minus(ProvisionSpec.DROP_DELAY).toString());
     reconcile();
     reconcile();
     assertThat(open()).containsExactly("orders-0");
@@ -188,7 +189,7 @@ class ProvisionPlanTest {
     engines.remove("orders-1");
     reconcile();
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
+    user.getMetadata().setDeletionTimestamp(now.minus(ProvisionSpec.DROP_DELAY).toString());
     reconcile();
     reconcile();
     finish("orders-0", Map.of());
@@ -312,8 +313,9 @@ class ProvisionPlanTest {
             .toList(),
         now,
         /* declaredByOther= */ false,
-        engines.keySet().stream()
-            .filter(unit -> replicated && engines.get(unit).isPresent())
+        engines.entrySet().stream()
+            .filter(one -> replicated && one.getValue().isPresent())
+            .map(Map.Entry::getKey)
             .toList(),
         ProvisionView.Timing.NONE);
   }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.ProvisionSpec;
 import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionView.Timing;
 import java.util.List;
@@ -38,7 +39,7 @@ class ProvisionRenameTest {
 
     assertThat(decision.order()).isEmpty();
     assertThat(decision.finalizer()).isEqualTo(FinalizerChange.NONE);
-    assertThat(decision.recheck()).contains(DecideProvision.DROP_DELAY);
+    assertThat(decision.recheck()).contains(ProvisionSpec.DROP_DELAY);
   }
 
   @Test
