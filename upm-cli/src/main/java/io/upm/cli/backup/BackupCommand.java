@@ -17,6 +17,7 @@ import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.SizeText;
 import io.upm.view.ViewException;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.BackupPlanner;
 import java.time.Duration;
@@ -46,7 +47,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"  upm backup demo", "  upm backup demo --name before-upgrade --keep --verify"})
 public final class BackupCommand extends BaseCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -125,7 +125,7 @@ public final class BackupCommand extends BaseCommand {
     BackupStatus status =
         runner
             .await(
-                () -> Thread.sleep(POLL_INTERVAL),
+                new GrowingPause(),
                 waiting.timeout(),
                 "kubectl get backup.upm.syntropycloud.io " + backup,
                 () -> progress(runner.cluster().find(Backup.class, backup).orElseThrow(deleted)))

@@ -31,6 +31,7 @@ import io.upm.view.backup.RecoveryChoice;
 import io.upm.view.backup.RecoveryScope;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.KnownEngine;
 import io.upm.view.planner.NamespaceReader;
@@ -73,7 +74,6 @@ import picocli.CommandLine.ParseResult;
       "  upm recover demo --database shop --until 2026-11-22T14:03:59Z"
     })
 public final class RecoverCommand extends BaseCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final List<String> TARGET_OPTIONS =
       List.of("--accident", "--before", "--restore-point", "--until");
   private static final List<String> SELECTING_OPTIONS =
@@ -311,7 +311,7 @@ public final class RecoverCommand extends BaseCommand {
     progress().println(SuggestedCommands.inContext(spec.commandLine(), started));
     Recovery ended =
         runner.await(
-            () -> Thread.sleep(POLL_INTERVAL),
+            new GrowingPause(),
             waiting.timeout(),
             "upm recover " + name,
             () -> checkProgress(runner.cluster(), created.getMetadata().getName()));

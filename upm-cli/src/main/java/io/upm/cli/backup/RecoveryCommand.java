@@ -18,6 +18,7 @@ import io.upm.cli.text.RecoveryText;
 import io.upm.records.recovery.AccidentList;
 import io.upm.view.backup.AccidentChooser;
 import io.upm.view.backup.AccidentSearch;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.InspectionPlanner;
 import io.upm.view.planner.NamespaceReader;
@@ -56,7 +57,6 @@ import picocli.CommandLine.Parameters;
       "  upm recovery demo-x7k2p --load"
     })
 public final class RecoveryCommand extends BaseCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -184,7 +184,7 @@ public final class RecoveryCommand extends BaseCommand {
   private Optional<Recovery> await(PlanRunner runner, Recovery previous, Predicate<Recovery> isDone)
       throws InterruptedException {
     return runner.await(
-        () -> Thread.sleep(POLL_INTERVAL),
+        new GrowingPause(),
         waiting.timeout(),
         "upm recovery " + name,
         () -> {

@@ -11,6 +11,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Printable;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.planner.KnownEngine;
 import io.upm.view.planner.OperationPlan;
@@ -40,7 +41,6 @@ import picocli.CommandLine.Parameters;
       "  upm recover demo --restore-point before-v42"
     })
 public final class RestorePointCommand extends BaseCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(70);
 
   @Mixin private final Connection connection = new Connection();
@@ -69,7 +69,7 @@ public final class RestorePointCommand extends BaseCommand {
       GrpcCallStatus status =
           runner
               .await(
-                  () -> Thread.sleep(POLL_INTERVAL),
+                  new GrowingPause(),
                   TIMEOUT,
                   "upm recover " + setName,
                   () ->

@@ -14,6 +14,7 @@ import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.UserTerminal;
 import io.upm.view.DurationText;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -48,7 +49,6 @@ import picocli.CommandLine.Parameters;
       "  upm cluster join https://upm.example.com --name east --context east"
     })
 final class ClusterJoinCommand extends BaseCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
   @Parameters(
       paramLabel = "URL",
@@ -176,7 +176,7 @@ final class ClusterJoinCommand extends BaseCommand {
   /** Returns the Secret as it was last read, or nothing if somebody has deleted it. */
   private Optional<LinkSecret> awaitReport(InstalledLink link, URI hub)
       throws InterruptedException {
-    return new Poller(() -> Thread.sleep(POLL_INTERVAL), spec.commandLine().getErr())
+    return new Poller(new GrowingPause(), spec.commandLine().getErr())
         .pollUntilDone(
             timeout,
             () -> {

@@ -19,6 +19,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.DurationText;
 import io.upm.view.Fields;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.Target;
@@ -34,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 final class ImportCalls {
   private static final String LABEL = "upm.io/import";
   private static final String FILE = "file";
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** The calls that change something are kept for a day, as a record. */
   private static final int RECORD_TTL_SECONDS = 86_400;
@@ -110,7 +110,7 @@ final class ImportCalls {
 
   GrpcCallStatus await(GrpcCall call) throws InterruptedException {
     Poller.Result<GrpcCall> result =
-        new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+        new Poller(new GrowingPause(), progress)
             .pollUntilDone(remaining(), () -> checkProgress(client.resource(call).require()));
     if (!result.done()) {
       throw new CliException(

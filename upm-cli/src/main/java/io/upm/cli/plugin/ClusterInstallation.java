@@ -11,6 +11,7 @@ import io.upm.api.Plugin;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
 import io.upm.view.plugin.PluginInstallProgress;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * Changes one Plugin object for the plugin commands, and waits for the runtime to apply the change.
  */
 public final class ClusterInstallation {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private final String id;
   private final Resource<Plugin> resource;
@@ -91,7 +91,7 @@ public final class ClusterInstallation {
       return ExitCodes.OK;
     }
     Poller.Result<Integer> result =
-        new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+        new Poller(new GrowingPause(), progress)
             .pollUntilDone(waiting.timeout(), () -> checkProgress(desired));
     if (!result.done()) {
       progress.printf(

@@ -15,6 +15,7 @@ import io.upm.records.recovery.RecoveryCodec;
 import io.upm.records.recovery.TableName;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.view.ViewException;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -31,7 +32,6 @@ public record AccidentSearch(
   private static final Duration DEADLINE = Duration.ofSeconds(120);
   private static final PrimaryCall SEARCH =
       new PrimaryCall(RecoveryActions.LIST_ACCIDENTS, "accidents", DEADLINE, /* retries= */ 1);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   public static AccidentSearch forAll(UnitSet set) {
     return new AccidentSearch(set, Optional.empty(), List.of(), Optional.empty());
@@ -101,7 +101,7 @@ public record AccidentSearch(
     GrpcCall created = client.resource(call()).create();
     String searching = set.getMetadata().getName() + " is searching its logs";
     return resultOf(
-        new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+        new Poller(new GrowingPause(), progress)
             .pollUntilDone(
                 DEADLINE.plusSeconds(5),
                 () -> {

@@ -20,6 +20,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -48,7 +49,6 @@ public record LogFlush(
           "flush",
           Duration.ofSeconds(DEADLINE_SECONDS),
           /* retries= */ null);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   /**
    * Flushes the logs if the set runs and archives them in this store.
@@ -237,7 +237,7 @@ public record LogFlush(
   }
 
   private void await(Supplier<Poller.Result<Optional<String>>> check) throws InterruptedException {
-    new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+    new Poller(new GrowingPause(), progress)
         .pollUntilDone(Duration.ofSeconds(DEADLINE_SECONDS), check)
         .value()
         .ifPresent(this::warn);
