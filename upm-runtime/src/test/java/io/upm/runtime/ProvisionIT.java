@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,14 @@ class ProvisionIT {
     scene.cluster().apply(SET, "spec/units=1");
     scene.cluster().secret("keys", "app");
     scene.awaitReady(SET, 1);
+  }
+
+  /** Nothing would finish their later calls, which would block the calls of other tests. */
+  @AfterEach
+  void deleteDeclarations() {
+    for (var kind : List.of(Database.class, DatabaseUser.class)) {
+      scene.cluster().client().resources(kind).inNamespace(scene.cluster().namespace()).delete();
+    }
   }
 
   @AfterAll
@@ -229,9 +238,6 @@ class ProvisionIT {
     assertThatThrownBy(() -> patch(Database.class, "first", "{\"spec\":{\"name\":null}}"))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("can't be changed: create another Database");
-    // Nothing would finish their periodic calls, which would block the calls of other tests.
-    object(Database.class, "second").delete();
-    object(Database.class, "first").delete();
   }
 
   @Test
