@@ -70,16 +70,7 @@ public record BackupScheduleSpec(
       @Size(min = 1, max = 32)
           @JsonPropertyDescription(
               "How long each backup is kept, in hours, days or weeks, such as 14d.")
-          @Nullable String keepFor) {
-    /** Returns {@code keepFor} as a duration. An invalid one keeps all backups. */
-    public Optional<Duration> keepDuration() {
-      return Optional.ofNullable(keepFor)
-          .map(text ->
-              TypedDuration.parse(SetBackupSpec.normalPeriod(text))
-                  .filter(_ -> SetBackupSpec.isPeriod(text))
-                  .orElse(TypedDuration.MAXIMUM));
-    }
-  }
+          @Nullable String keepFor) {}
 
   /** Whether new backups are suspended. */
   public boolean suspended() {

@@ -6,7 +6,6 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
-import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "!has(self.pause) || (self.pause.matches('[1-9]') && self.pause.matches('"
-            + TypedDuration.SCHEMA_PATTERN
+            + RolloutSpec.PAUSE_PATTERN
             + "'))",
     message = "spec.rollout.pause must be a duration such as 90s, 30m, 1h30m or 2d",
     fieldPath = ".pause")
@@ -57,7 +56,11 @@ public record RolloutSpec(
   /** The default rollout. */
   public static final RolloutSpec NONE = new RolloutSpec(null, null, Map.of(), null, null);
 
-  private static final Duration DEFAULT_PAUSE = Duration.ofMinutes(10);
+  /** Matches the usual forms of a duration, because only the CRD validates the pause. */
+  public static final String PAUSE_PATTERN =
+      "(?i)^(?:[0-9]{1,6}(?:[.][0-9]{1,3})? ?(?:s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)(?:,? )?)+$";
+
+  private static final String DEFAULT_PAUSE = "10m";
   private static final int DEFAULT_ERROR_BUDGET = 1;
 
   public RolloutSpec {
@@ -74,9 +77,9 @@ public record RolloutSpec(
     return percent != null || !selector.isEmpty();
   }
 
-  /** Returns the duration of the canary phase. The CRD allows more weeks than the parser. */
-  public Duration pauseOrDefault() {
-    return pause == null ? DEFAULT_PAUSE : TypedDuration.parse(pause).orElse(TypedDuration.MAXIMUM);
+  /** Returns the duration of the canary phase, as it was written. */
+  public String pauseOrDefault() {
+    return pause == null ? DEFAULT_PAUSE : pause;
   }
 
   /** Returns the percentage of calls that may fail. */

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
-import java.time.Duration;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled backups and the log archiving of a UnitSet. */
@@ -63,26 +61,5 @@ public record SetBackupSpec(
 
   public boolean archivesLogs() {
     return !Boolean.FALSE.equals(archiveLogs);
-  }
-
-  /**
-   * Returns a period of whole hours as a number with h, d or w, such as {@code 36h} for {@code 1d
-   * 12h}. Any other text stays invalid, and so does {@code 60m}, which may mean months.
-   */
-  public static String normalPeriod(String text) {
-    String compact = text.replace(" ", "").toLowerCase(Locale.ROOT);
-    if (compact.matches("\\d+[hdw]")) {
-      return compact;
-    }
-    return TypedDuration.parse(text)
-        .filter(period ->
-            !compact.matches("\\d+m") && period.equals(Duration.ofHours(period.toHours())))
-        .map(period -> period.toHoursPart() == 0 ? period.toDays() + "d" : period.toHours() + "h")
-        .orElse(text);
-  }
-
-  /** Whether a text is a positive number of whole hours. */
-  public static boolean isPeriod(String text) {
-    return normalPeriod(text).matches("[1-9][0-9]{0,4}[hdw]");
   }
 }

@@ -1,6 +1,6 @@
 package io.upm.cli.support;
 
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,6 +1,6 @@
 package io.upm.cli.ticket;
 
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import io.upm.records.time.TypedTime;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,5 @@
 package io.upm.hub.identity;
 
-import io.upm.api.TypedDuration;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -8,6 +7,7 @@ import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.store.StoreKeys;
+import io.upm.records.time.TypedDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** Reads the times that users type, for the tools, the runtime and the plugins. */
+/** Reads the times and durations that users type, for the tools, the runtime and the plugins. */
 @NullMarked
 package io.upm.records.time;
 

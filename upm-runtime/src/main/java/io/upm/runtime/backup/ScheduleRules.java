@@ -1,7 +1,7 @@
 package io.upm.runtime.backup;
 
 import io.upm.api.BackupScheduleSpec;
-import io.upm.api.SetBackupSpec;
+import io.upm.records.time.TypedPeriod;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.validation.CronTimes;
 import io.upm.spi.Problem;
@@ -38,7 +38,7 @@ public final class ScheduleRules {
     var problems = new ArrayList<Problem>();
     Optional.ofNullable(spec.retention())
         .map(BackupScheduleSpec.RetentionSpec::keepFor)
-        .filter(keepFor -> !SetBackupSpec.isPeriod(keepFor))
+        .filter(keepFor -> !TypedPeriod.isValid(keepFor))
         .ifPresent(keepFor ->
             problems.add(
                 new Problem(

@@ -18,6 +18,7 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.host.document.BackupStoreSettings;
+import io.upm.records.time.TypedPeriod;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.standby.StandbyRole;
@@ -108,12 +109,12 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
   }
 
   String keepFor() {
-    return SetBackupSpec.normalPeriod(
+    return TypedPeriod.normalize(
         Objects.requireNonNullElse(backup.keepFor(), SetBackupSpec.DEFAULT_KEEP_FOR));
   }
 
   Optional<String> fullEvery() {
-    return Optional.ofNullable(backup.fullEvery()).map(SetBackupSpec::normalPeriod);
+    return Optional.ofNullable(backup.fullEvery()).map(TypedPeriod::normalize);
   }
 
   /** Returns the spec with the variables and the Secret that the agents need to archive logs. */

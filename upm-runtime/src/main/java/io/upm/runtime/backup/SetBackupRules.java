@@ -1,8 +1,8 @@
 package io.upm.runtime.backup;
 
 import io.upm.api.BackupStoreSpec;
-import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSetSpec;
+import io.upm.records.time.TypedPeriod;
 import io.upm.runtime.call.StoreCalls;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
@@ -66,7 +66,7 @@ public final class SetBackupRules {
     if (plan.fullEvery().isPresent()) {
       boolean isOffered =
           plan.engine().actionParameters(plan.action()).contains(BackupProfile.FULL_EVERY);
-      if (!isOffered || !SetBackupSpec.isPeriod(plan.fullEvery().get())) {
+      if (!isOffered || !TypedPeriod.isValid(plan.fullEvery().get())) {
         return List.of(
             new Problem(
                 "spec.backup.fullEvery",

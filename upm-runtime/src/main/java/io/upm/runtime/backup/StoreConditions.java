@@ -13,8 +13,9 @@ import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleSpec.RetentionSpec;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
-import io.upm.api.SetBackupSpec;
+import io.upm.records.time.TypedPeriod;
 import io.upm.spi.action.BackupProfile;
+import io.upm.view.backup.Retention;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -124,13 +125,12 @@ record StoreConditions(String unit, Map<String, String> outcomes) {
     long pause = longestPauseInMinutes(spec);
     long kept =
         Math.max(
-            retention.keepDuration().orElse(Duration.ZERO).toMinutes() + pause,
+            Retention.keepDuration(retention).orElse(Duration.ZERO).toMinutes() + pause,
             Objects.requireNonNullElse(retention.keepLast(), 0) * pause);
     Duration fullEvery =
         Optional.ofNullable(spec.backup().parameters())
             .map(parameters -> parameters.path(BackupProfile.FULL_EVERY).asText())
-            .filter(SetBackupSpec::isPeriod)
-            .flatMap(period -> new RetentionSpec(null, period).keepDuration())
+            .flatMap(TypedPeriod::parse)
             .orElse(Duration.ZERO);
     return Math.ceilDiv(kept + fullEvery.toMinutes(), Duration.ofDays(1).toMinutes());
   }

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import io.upm.runtime.kube.SecretData;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,6 +7,7 @@ import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
+import io.upm.records.time.TypedDuration;
 import io.upm.runtime.engine.CanaryRule;
 import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.SetRef;
@@ -80,7 +81,7 @@ final class DecideCanary {
       return Duration.ZERO;
     }
     Duration remaining =
-        Duration.between(view.now(), canaryStart(view, rollout).plus(spec(view).pauseOrDefault()));
+        Duration.between(view.now(), canaryStart(view, rollout).plus(pause(spec(view))));
     return remaining.isNegative() ? Duration.ZERO : remaining;
   }
 
@@ -148,7 +149,7 @@ final class DecideCanary {
 
   private static Optional<PluginDecision> waitOrPromote(
       PluginView view, Instant since, RolloutProgress agents) {
-    Instant end = since.plus(spec(view).pauseOrDefault());
+    Instant end = since.plus(pause(spec(view)));
     int sets = countCanarySets(view);
     boolean pauseOver = !view.now().isBefore(end);
     if (pauseOver && sets > 0) {
@@ -184,5 +185,10 @@ final class DecideCanary {
 
   private static String version(PluginView view) {
     return view.plugin().getSpec().version();
+  }
+
+  /** The CRD allows more weeks than the parser. */
+  private static Duration pause(RolloutSpec spec) {
+    return TypedDuration.parse(spec.pauseOrDefault()).orElse(TypedDuration.MAXIMUM);
   }
 }

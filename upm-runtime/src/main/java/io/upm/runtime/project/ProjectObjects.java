@@ -15,7 +15,7 @@ import io.upm.api.Project;
 import io.upm.api.ProjectSpec.Algorithm;
 import io.upm.api.ProjectSpec.AuthoritySpec;
 import io.upm.api.ProjectSpec.KeySpec;
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import io.upm.runtime.addon.AddOnKind;
 import io.upm.runtime.kube.PropagatedLabels;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.upm.api.ProjectSpec;
 import io.upm.api.ProjectSpec.Algorithm;
 import io.upm.api.ProjectSpec.AuthoritySpec;
 import io.upm.api.ProjectSpec.KeySpec;
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import io.upm.spi.Problem;
 import java.math.BigDecimal;
 import java.time.Duration;

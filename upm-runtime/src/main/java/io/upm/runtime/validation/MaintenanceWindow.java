@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
 import io.upm.api.MaintenanceWindowSpec;
-import io.upm.api.TypedDuration;
 import io.upm.api.UnitSetSpec;
+import io.upm.records.time.TypedDuration;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.upm.runtime.validation;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.ResourceSpec;
-import io.upm.api.TypedSize;
+import io.upm.records.size.TypedSize;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Limits;
 import java.math.BigDecimal;

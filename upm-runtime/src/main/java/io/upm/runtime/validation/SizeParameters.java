@@ -1,6 +1,6 @@
 package io.upm.runtime.validation;
 
-import io.upm.api.TypedSize;
+import io.upm.records.size.TypedSize;
 import io.upm.spi.config.Parameter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,9 +1,9 @@
 package io.upm.runtime.validation;
 
 import io.upm.api.StandbyOfSpec;
-import io.upm.api.TypedDuration;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
+import io.upm.records.time.TypedDuration;
 import io.upm.view.status.UnitSetRole;
 import java.time.Duration;
 import java.time.Instant;

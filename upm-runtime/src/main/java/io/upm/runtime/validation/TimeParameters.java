@@ -2,7 +2,7 @@ package io.upm.runtime.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;

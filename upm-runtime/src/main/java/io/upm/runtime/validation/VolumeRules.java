@@ -6,7 +6,7 @@ import io.upm.api.ExtraVolumeSpec;
 import io.upm.api.SetTopologySpec;
 import io.upm.api.StoragePolicySpec;
 import io.upm.api.StorageSpec;
-import io.upm.api.TypedSize;
+import io.upm.records.size.TypedSize;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.validation.SetSubject.ExistingVolume;
 import io.upm.spi.Problem;

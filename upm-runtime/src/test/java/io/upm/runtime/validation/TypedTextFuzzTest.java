@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.upm.api.SetBackupSpec;
-import io.upm.api.TypedDuration;
-import io.upm.api.TypedSize;
 import io.upm.records.log.LogLiterals;
 import io.upm.records.log.QuotedErrors;
+import io.upm.records.size.TypedSize;
+import io.upm.records.time.TypedDuration;
+import io.upm.records.time.TypedPeriod;
 import io.upm.records.time.TypedTime;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterType;
@@ -30,9 +30,9 @@ class TypedTextFuzzTest {
           TypedDuration.parse(text)
               .ifPresent(length -> assertThat(length.toNanos()).isNotNegative());
           TypedDuration.parse(text)
-              .filter(_ -> SetBackupSpec.isPeriod(text))
+              .filter(_ -> TypedPeriod.isValid(text))
               .ifPresent(length ->
-                  assertThat(TypedDuration.parse(SetBackupSpec.normalPeriod(text)))
+                  assertThat(TypedDuration.parse(TypedPeriod.normalize(text)))
                       .contains(length));
         });
   }

@@ -7,8 +7,9 @@ import io.upm.api.BackupScheduleSpec.RetentionSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.Names;
-import io.upm.api.SetBackupSpec;
 import io.upm.api.TrialStatus;
+import io.upm.records.time.TypedDuration;
+import io.upm.records.time.TypedPeriod;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,11 +48,17 @@ public final class Retention {
 
   private Retention() {}
 
+  /** Returns {@code keepFor} as a duration. An invalid one keeps all backups. */
+  public static Optional<Duration> keepDuration(RetentionSpec rule) {
+    return Optional.ofNullable(rule.keepFor())
+        .map(text -> TypedPeriod.parse(text).orElse(TypedDuration.MAXIMUM));
+  }
+
   /** Returns the retention that the backup's own set had; empty if it is unknown. */
   public static Optional<String> recordedPeriod(Backup backup) {
     return Optional.ofNullable(backup.getMetadata().getAnnotations().get(Names.ANNOTATION_KEEP_FOR))
-        .map(SetBackupSpec::normalPeriod)
-        .filter(SetBackupSpec::isPeriod);
+        .map(TypedPeriod::normalize)
+        .filter(TypedPeriod::isValid);
   }
 
   public static boolean isSuperseded(BackupSchedule schedule) {
@@ -63,7 +70,7 @@ public final class Retention {
       List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     Instant since =
         Optional.ofNullable(spec.retention())
-            .flatMap(RetentionSpec::keepDuration)
+            .flatMap(Retention::keepDuration)
             .map(now::minus)
             .orElse(Instant.MIN);
     return inPhase(backups, Phase.SUCCEEDED).stream()
@@ -95,7 +102,7 @@ public final class Retention {
       List<Backup> newestFirst, RetentionSpec rule, Instant now) {
     long byCount = Math.max(1, Objects.requireNonNullElse(rule.keepLast(), 1));
     long byAge =
-        rule.keepDuration()
+        keepDuration(rule)
             .map(now::minus)
             .map(since ->
                 1 + newestFirst.stream().filter(one -> completionTime(one).isAfter(since)).count())
@@ -157,7 +164,7 @@ public final class Retention {
     RetentionSpec rule = spec.retention();
     return rule == null
         ? Optional.empty()
-        : rule.keepDuration()
+        : keepDuration(rule)
             .flatMap(span ->
                 inPhase(backups, Phase.SUCCEEDED).stream()
                     .map(backup -> Duration.between(now, completionTime(backup).plus(span)))

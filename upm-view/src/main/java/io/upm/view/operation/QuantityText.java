@@ -1,6 +1,6 @@
 package io.upm.view.operation;
 
-import io.upm.api.TypedSize;
+import io.upm.records.size.TypedSize;
 import io.upm.view.ViewException;
 import java.util.Locale;
 import java.util.Optional;

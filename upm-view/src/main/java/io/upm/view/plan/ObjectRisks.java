@@ -10,7 +10,8 @@ import io.upm.api.Backup;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
+import io.upm.records.time.TypedPeriod;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.view.backup.Retention;
 import java.time.Duration;
@@ -233,7 +234,7 @@ public final class ObjectRisks {
   }
 
   private static String retention(JsonNode spec) {
-    return SetBackupSpec.normalPeriod(
+    return TypedPeriod.normalize(
         spec.at("/backup/keepFor").asText(SetBackupSpec.DEFAULT_KEEP_FOR));
   }
 

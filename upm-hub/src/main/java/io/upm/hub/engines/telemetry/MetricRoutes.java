@@ -1,6 +1,5 @@
 package io.upm.hub.engines.telemetry;
 
-import io.upm.api.TypedDuration;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -8,6 +7,7 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
+import io.upm.records.time.TypedDuration;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

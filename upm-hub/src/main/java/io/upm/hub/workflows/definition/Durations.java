@@ -1,7 +1,7 @@
 package io.upm.hub.workflows.definition;
 
-import io.upm.api.TypedDuration;
 import io.upm.hub.api.ApiProblem;
+import io.upm.records.time.TypedDuration;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

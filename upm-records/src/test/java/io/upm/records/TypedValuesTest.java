@@ -1,10 +1,11 @@
-package io.upm.api;
+package io.upm.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.api.BackupScheduleSpec.RetentionSpec;
+import io.upm.records.size.TypedSize;
+import io.upm.records.time.TypedDuration;
+import io.upm.records.time.TypedPeriod;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +58,7 @@ class TypedValuesTest {
     "2 months, 2 months"
   })
   void normalizesAPeriodOfWholeHours(String text, String period) {
-    assertThat(SetBackupSpec.normalPeriod(text)).isEqualTo(period);
+    assertThat(TypedPeriod.normalize(text)).isEqualTo(period);
   }
 
   @ParameterizedTest
@@ -70,26 +71,7 @@ class TypedValuesTest {
     "2y, false"
   })
   void aPeriodIsAtLeastAnHourAndNeverMonths(String text, boolean isValid) {
-    assertThat(SetBackupSpec.isPeriod(text)).isEqualTo(isValid);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"14 days, 336", "1d12h, 36", "336h0m0s, 336"})
-  void aScheduleKeepsBackupsForATypedPeriod(String keepFor, long hours) {
-    assertThat(new RetentionSpec(null, keepFor).keepDuration()).contains(Duration.ofHours(hours));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"6m", "120m", "0h", "1 year"})
-  void anInvalidRetentionDeletesNothing(String keepFor) {
-    assertThat(new RetentionSpec(null, keepFor).keepDuration()).contains(TypedDuration.MAXIMUM);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"90m", "1h30m0s", "1.5 hours", "1 hour, 30 minutes", "5400 SEC"})
-  void theSchemaAcceptsAPauseThatTheParserReads(String text) {
-    assertThat(text).matches(TypedDuration.SCHEMA_PATTERN);
-    assertThat(new RolloutSpec(null, 10, Map.of(), text, null).pauseOrDefault()).hasMinutes(90);
+    assertThat(TypedPeriod.isValid(text)).isEqualTo(isValid);
   }
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package io.upm.api;
+package io.upm.records.time;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -14,12 +14,11 @@ import java.util.regex.Pattern;
  * a minute. Months and years are refused, because their length varies. So is more than 292 years.
  */
 public final class TypedDuration {
-  /** For a field that only its CRD validates. It matches the usual forms. */
-  static final String SCHEMA_PATTERN =
-      "(?i)^(?:[0-9]{1,6}(?:[.][0-9]{1,3})? ?(?:s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)(?:,? )?)+$";
-
   private static final int MAX_LENGTH = 100;
-  static final Duration MAXIMUM = Duration.ofNanos(Long.MAX_VALUE);
+  
+  /** The longest duration that is read. */
+  public static final Duration MAXIMUM = Duration.ofNanos(Long.MAX_VALUE);
+
   private static final Pattern PART =
       Pattern.compile("\\G *(?:, *)?(\\d{1,12}(?:\\.\\d{1,9})?) *([a-zµμ]+)");
 

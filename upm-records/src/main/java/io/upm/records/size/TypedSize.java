@@ -1,4 +1,4 @@
-package io.upm.api;
+package io.upm.records.size;
 
 import java.math.BigDecimal;
 import java.util.Locale;
