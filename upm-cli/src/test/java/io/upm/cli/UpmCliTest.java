@@ -30,7 +30,8 @@ class UpmCliTest {
       quoteCharacter = '"',
       value = {
         "status            | Missing required parameter: 'NAME'",
-        "status x --wait 7 | '7' is not a duration such as 90s, 5m, 1h or 7d",
+        "status x --wait 7 | '7' is not a valid duration: a number has no unit; use one such as 90s",
+        "status x --wait 1month | months and years vary in length",
         "status x -o xml   | expected one of [TEXT, WIDE, JSON, YAML]",
         "stauts x          | Did you mean: upm start or upm status",
         "restart           | Missing required parameter: 'NAME'",

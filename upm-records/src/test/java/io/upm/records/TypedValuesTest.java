@@ -98,9 +98,9 @@ class TypedValuesTest {
     "10, write 10Gi",
     "512, write 512Mi or 512Gi",
     "500m, write 500Mi",
-    "'1,5Gi', such as 512Mi",
-    "0Gi, such as 512Mi",
-    "-1Gi, such as 512Mi",
+    "'1,5Gi', a comma may separate decimals or thousands",
+    "0Gi, must be more than 0",
+    "-1Gi, must be more than 0",
     "'', such as 512Mi"
   })
   void guessesNoSize(String text, String advice) {

@@ -12,6 +12,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
     return TypedDuration.parse(text)
         .orElseThrow(() ->
             new TypeConversionException(
-                "'%s' is not a duration such as 90s, 5m, 1h or 7d".formatted(text)));
+                "'%s' is not a valid duration: %s"
+                    .formatted(text, TypedDuration.advice(text, "one such as 90s, 5m, 1h or 7d"))));
   }
 }

@@ -20,7 +20,7 @@ final class StartTime implements ITypeConverter<Instant> {
         .or(() -> TypedTime.parse(text))
         .orElseThrow(() ->
             new TypeConversionException(
-                "'%s' is not a time with a zone, such as 2027-03-01T22:00Z or '2027-03-01 23:00 +01:00', or a delay such as 90m, 2h or 1d"
-                    .formatted(text)));
+                "'%s' is not a valid start: %s, or a delay such as 90m, 2h or 1d"
+                    .formatted(text, TypedTime.advice(text))));
   }
 }

@@ -99,6 +99,6 @@ class TicketInputTest {
   @ValueSource(strings = {"2027-03-01 22:00", "2027-02-30T22:00Z", "tonight", "2", ""})
   void guessesNoStartTime(String text) {
     assertThatThrownBy(() -> StartTime.parse(text, Instant.EPOCH))
-        .hasMessageContaining("is not a time with a zone");
+        .hasMessageContaining("use a time with its zone");
   }
 }

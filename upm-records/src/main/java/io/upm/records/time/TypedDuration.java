@@ -4,9 +4,11 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads a duration as people and tools write it: {@code 90s}, {@code 1h30m}, {@code 336h0m0s},
@@ -15,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class TypedDuration {
   private static final int MAX_LENGTH = 100;
-  
+
   /** The longest duration that is read. */
   public static final Duration MAXIMUM = Duration.ofNanos(Long.MAX_VALUE);
 
@@ -38,6 +40,31 @@ public final class TypedDuration {
     } catch (DateTimeParseException malformed) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Returns why a text is refused, if the reason is its form, and what to type.
+   *
+   * @param forms what the field takes, such as "a duration from 1s to 30d, such as 90s"
+   */
+  public static String advice(String text, String forms) {
+    return whyMalformed(text).map(reason -> reason + "; ").orElse("") + "use " + forms;
+  }
+
+  private static Optional<String> whyMalformed(String text) {
+    if (text.length() > MAX_LENGTH || parse(text).isPresent()) {
+      return Optional.empty();
+    }
+    String clean = text.strip().toLowerCase(Locale.ROOT);
+    return Stream.of(
+            Map.entry("-.*", "it is negative"),
+            Map.entry(".*\\d,\\d.*", "a comma may separate decimals or thousands"),
+            Map.entry(
+                ".*\\d *(mos?|months?|y|yrs?|years?)\\b.*", "months and years vary in length"),
+            Map.entry("(\\d.*)?\\d", "a number has no unit"))
+        .filter(rule -> clean.matches(rule.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 
   private static Optional<Duration> sumParts(String text) {

@@ -18,6 +18,14 @@ public final class TypedPeriod {
         .map(normal -> TypedDuration.parse(normal).orElse(TypedDuration.MAXIMUM));
   }
 
+  /** Returns why a text is not a period, and what to type. */
+  public static String advice(String text) {
+    String forms = "whole hours, days or weeks, such as 36h, 14d or 8w";
+    return text.matches("(?i) *\\d+ *m *")
+        ? "m may mean minutes or months; use " + forms
+        : TypedDuration.advice(text, forms);
+  }
+
   public static boolean isValid(String text) {
     return parse(text).isPresent();
   }

@@ -61,17 +61,13 @@ public final class TypedTime {
     if (text.length() > MAX_LENGTH) {
       return Optional.empty();
     }
-    String clean =
-        text.replaceAll("[\"']", "")
-            .replaceAll("[\\p{Pd}−]", "-")
-            .replaceAll("[\\s\\p{Z}]+", " ")
-            .strip();
+    String clean = clean(text);
     Matcher parts = TIME.matcher(clean);
     try {
       if (!parts.matches()) {
         return Optional.of(LocalDateTime.parse(clean, DATE_COMMAND).toInstant(ZoneOffset.UTC));
       }
-      var local = LocalDateTime.parse(parts.group(1) + "T" + parts.group(2).replace(',', '.'));
+      LocalDateTime local = localTime(parts);
       List<ZoneOffset> offsets =
           zoneOf(parts).map(zone -> zone.getRules().getValidOffsets(local)).orElse(List.of());
       return offsets.size() == 1
@@ -80,6 +76,75 @@ public final class TypedTime {
     } catch (DateTimeException malformed) {
       return Optional.empty();
     }
+  }
+
+  /** Returns why a text is not a time, and what to type. */
+  public static String advice(String text) {
+    return advice(
+        text,
+        "a time with its zone, such as 2026-11-22T14:03:59Z or \"2026-11-22 15:03:59 Europe/Berlin\"");
+  }
+
+  /**
+   * Returns why a text that resembles a time is refused, and what to type.
+   *
+   * @param forms what the field takes
+   */
+  public static String advice(String text, String forms) {
+    return whyRefused(text.length() > MAX_LENGTH ? "" : clean(text))
+            .map(reason -> reason + "; ")
+            .orElse("")
+        + "use "
+        + forms;
+  }
+
+  private static Optional<String> whyRefused(String clean) {
+    Matcher parts = TIME.matcher(clean);
+    if (!parts.matches()) {
+      return Stream.of(
+              Map.entry("\\d{4}-\\d\\d-\\d\\d", "it has no time of day"),
+              Map.entry("\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:[\\d:.,]+", "it has no time zone"),
+              Map.entry(
+                  "(?i).*(UTC|GMT) ?[-+][\\d:]+",
+                  "programs read such a zone as either ahead of UTC or behind it, unlike an offset such as +01:00"))
+          .filter(rule -> clean.matches(rule.getKey()))
+          .map(Map.Entry::getValue)
+          .findFirst();
+    }
+    try {
+      return whyZoneIsRefused(parts, localTime(parts));
+    } catch (DateTimeException malformed) {
+      return Optional.of("there is no such date or time");
+    }
+  }
+
+  private static Optional<String> whyZoneIsRefused(Matcher parts, LocalDateTime local) {
+    Optional<ZoneId> zone;
+    try {
+      zone = zoneOf(parts);
+    } catch (DateTimeException unknown) {
+      return Optional.of("there is no time zone " + parts.group().substring(parts.end(2)).strip());
+    }
+    if (zone.isEmpty()) {
+      return Optional.of("the zone %s is ambiguous or unknown".formatted(parts.group(3)));
+    }
+    return Optional.ofNullable(zone.get().getRules().getTransition(local))
+        .map(change ->
+            change.isGap()
+                ? "daylight saving time skips it"
+                : "it occurs twice, at %s and at %s, because daylight saving time repeats that hour"
+                    .formatted(change.getOffsetBefore(), change.getOffsetAfter()));
+  }
+
+  private static String clean(String text) {
+    return text.replaceAll("[\"']", "")
+        .replaceAll("[\\p{Pd}−]", "-")
+        .replaceAll("[\\s\\p{Z}]+", " ")
+        .strip();
+  }
+
+  private static LocalDateTime localTime(Matcher parts) {
+    return LocalDateTime.parse(parts.group(1) + "T" + parts.group(2).replace(',', '.'));
   }
 
   private static Optional<ZoneId> zoneOf(Matcher parts) {

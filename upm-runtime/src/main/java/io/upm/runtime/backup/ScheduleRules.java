@@ -41,10 +41,7 @@ public final class ScheduleRules {
         .filter(keepFor -> !TypedPeriod.isValid(keepFor))
         .ifPresent(keepFor ->
             problems.add(
-                new Problem(
-                    "spec.retention.keepFor",
-                    keepFor,
-                    "use hours, days or weeks, such as 36h, 14d or 8w")));
+                new Problem("spec.retention.keepFor", keepFor, TypedPeriod.advice(keepFor))));
     parseSchedule(spec, now, problems);
     return problems;
   }

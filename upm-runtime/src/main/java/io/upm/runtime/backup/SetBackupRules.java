@@ -72,7 +72,7 @@ public final class SetBackupRules {
                 "spec.backup.fullEvery",
                 String.valueOf(plan.backup().fullEvery()),
                 isOffered
-                    ? "use hours, days or weeks, such as 7d"
+                    ? TypedPeriod.advice(plan.fullEvery().get())
                     : "remove it, because this backup action of %s has no choice between full and incremental backups"
                         .formatted(type)));
       }

@@ -6,6 +6,8 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.records.standby.AllowedStandbys;
+import io.upm.records.time.TypedDuration;
+import io.upm.records.time.TypedTime;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.Problem;
@@ -54,10 +56,7 @@ public final class StandbyRules {
     }
     if (field.until() != null && new StandbyValues(field).until().isEmpty()) {
       problems.add(
-          new Problem(
-              "spec.standbyOf.until",
-              field.until(),
-              "use a date and a time with a zone, such as 2027-01-02T15:04:05Z"));
+          new Problem("spec.standbyOf.until", field.until(), TypedTime.advice(field.until())));
     }
     Optional<Duration> delay =
         new StandbyValues(field).delay().filter(time -> time.compareTo(MAX_DELAY) <= 0);
@@ -67,7 +66,8 @@ public final class StandbyRules {
               "spec.standbyOf.delay",
               String.valueOf(field.delay()),
               delay.isEmpty()
-                  ? "use minutes, hours or days up to 7d, such as 30m"
+                  ? TypedDuration.advice(
+                      String.valueOf(field.delay()), "minutes, hours or days up to 7d, such as 30m")
                   : "remove it or address, because a delayed standby leaves its logs in the bucket until they are due"));
     }
     return problems;

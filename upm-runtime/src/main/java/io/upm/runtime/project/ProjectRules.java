@@ -105,7 +105,8 @@ public final class ProjectRules {
       return null;
     }
     if (TypedDuration.parse(text).isEmpty()) {
-      problems.add(new Problem(field, text, "a duration such as 365d or 8760h"));
+      problems.add(
+          new Problem(field, text, TypedDuration.advice(text, "a duration such as 365d or 8760h")));
       return null;
     }
     BigDecimal seconds = seconds(text);

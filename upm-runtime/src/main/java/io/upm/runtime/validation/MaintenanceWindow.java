@@ -52,7 +52,9 @@ public record MaintenanceWindow(CronTimes starts, Duration length) {
     if (length.isEmpty()) {
       problems.add(
           new Problem(
-              FIELD + "duration", spec.duration(), "use a time from 5m to 7d, such as 90m or 4h"));
+              FIELD + "duration",
+              spec.duration(),
+              TypedDuration.advice(spec.duration(), "a time from 5m to 7d, such as 90m or 4h")));
     }
     Optional<CronTimes> starts = parseSchedule(spec.schedule(), zone.orElse(ZoneOffset.UTC));
     if (starts.isEmpty()) {

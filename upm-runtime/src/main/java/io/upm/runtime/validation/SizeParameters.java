@@ -2,8 +2,7 @@ package io.upm.runtime.validation;
 
 import io.upm.records.size.TypedSize;
 import io.upm.spi.config.Parameter;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.math.BigInteger;
 import java.util.Map;
 
 /**
@@ -24,24 +23,20 @@ final class SizeParameters {
           case INTEGER -> BYTES_BY_UNIT.get(parameter.unit());
           default -> null;
         };
-    // For such an engine, one letter is a factor of 1000.
-    boolean isAmbiguous =
-        parameter.unit().equals(Parameter.THOUSANDS)
-            && !value.strip().matches("(?is).*(i|b|bytes?)");
     if (unit == null
-        || isAmbiguous
         || parameter.check(value).isEmpty()
         || TimeParameters.hasFactor(parameter, value)) {
       return value;
     }
-    return TypedSize.parse(value)
-        .map(size ->
-            size.asBinary()
-                .bytes()
-                .setScale(0, RoundingMode.DOWN)
-                .divideAndRemainder(BigDecimal.valueOf(unit)))
+    // For such an engine 1G is a billion bytes, so 1.5G is one and a half.
+    boolean isDecimal =
+        parameter.unit().equals(Parameter.THOUSANDS)
+            && !value.strip().matches("(?is).*(i|b|bytes?)");
+    return TypedSize.parseSetting(value)
+        .map(size -> isDecimal ? size.asDecimal() : size)
+        .map(size -> size.wholeBytes().divideAndRemainder(BigInteger.valueOf(unit)))
         .filter(parts -> parts[1].signum() == 0)
-        .map(parts -> parts[0].toPlainString())
+        .map(parts -> parts[0].toString())
         .filter(number -> parameter.check(number).isEmpty())
         .orElse(value);
   }

@@ -103,7 +103,7 @@ class SetBackupPlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "backup: {store: s3, keepFor: 2y} | spec.backup.keepFor: \"2y\" is not allowed: use hours, days or weeks",
+        "backup: {store: s3, keepFor: 2y} | spec.backup.keepFor: \"2y\" is not allowed: months and years vary in length; use whole hours",
         "backup: {store: s3, schedule: nightly} | spec.backup.schedule: \"nightly\" is not allowed: five fields",
         "backup: {store: s3, logSchedule: 5m} | spec.backup.logSchedule: \"5m\" is not allowed: five fields",
         "backup: {store: s3, timeZone: Mars} | spec.backup.timeZone: \"Mars\" is not allowed",

@@ -16,7 +16,7 @@ final class BadVolumes {
         bad("spec.storages.data.size", "0", "10Gi", first + "/size='0'"),
         bad("spec.storages.data.size", "-1Gi", "10Gi", first + "/size=-1Gi"),
         bad("spec.storages.data.size", "ten", "10Gi", first + "/size=ten"),
-        bad("spec.storages.data.size", "10K", "write 10Ki", first + "/size=10K"),
+        bad("spec.storages.data.size", "10K", "write 10Mi or 10Gi", first + "/size=10K"),
         bad("spec.storages.data.size", "500m", "write 500Mi", first + "/size=500m"),
         bad(
             "spec.storages.data.size",

@@ -32,8 +32,7 @@ class TypedTextFuzzTest {
           TypedDuration.parse(text)
               .filter(_ -> TypedPeriod.isValid(text))
               .ifPresent(length ->
-                  assertThat(TypedDuration.parse(TypedPeriod.normalize(text)))
-                      .contains(length));
+                  assertThat(TypedDuration.parse(TypedPeriod.normalize(text))).contains(length));
         });
   }
 
@@ -57,7 +56,10 @@ class TypedTextFuzzTest {
             "2027-01-02 15:04 Etc/GMT+1",
             "2027-01-02 15:04 CET",
             "Sat Jan  2 15:04:00 UTC 2027")
-        .runWithText(TypedTime::parse);
+        .runWithText(text -> {
+          var _ = TypedTime.parse(text);
+          assertThat(TypedTime.advice(text)).isNotEmpty();
+        });
   }
 
   @Test

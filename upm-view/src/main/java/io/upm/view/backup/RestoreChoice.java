@@ -52,9 +52,8 @@ public record RestoreChoice(StoredBackup base, String until) {
     if (id.isBlank() || target.matches("\\d{4}-\\d\\d-.*")) {
       throw new ViewException(
           ViewException.Kind.INVALID,
-          ("--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or"
-                  + " \"2026-11-22 15:03:59 Europe/Berlin\", or latest. Some abbreviations, such as CST, are ambiguous. A log position also needs --backup.")
-              .formatted(target));
+          "--until: \"%s\" is not allowed: %s, or latest. A log position also needs --backup."
+              .formatted(target, TypedTime.advice(target)));
     }
     return new RestoreChoice(bases.getLast(), target);
   }

@@ -3,25 +3,20 @@ package io.upm.view.operation;
 import io.upm.records.size.TypedSize;
 import io.upm.view.ViewException;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Reads sizes and CPU amounts as people type them, and returns Kubernetes quantities. */
 public final class QuantityText {
-  /** No volume and no memory is smaller. */
-  private static final int MEGA = 2;
-
   private QuantityText() {}
 
   /** Reads a {@link TypedSize} of memory or of a volume, and Docker's {@code 512m}. */
   public static String size(String text) {
-    Optional<TypedSize> size = TypedSize.parse(text.strip().replaceFirst("m$", "Mi"));
-    if (size.isEmpty() || size.get().power() < MEGA) {
-      throw new ViewException(
-          ViewException.Kind.INVALID,
-          "'%s' is not a valid size: %s"
-              .formatted(text, size.isEmpty() ? TypedSize.advice(text) : "use at least 1Mi"));
-    }
-    return size.get().quantity();
+    return TypedSize.parse(text.strip().replaceFirst("m$", "Mi"))
+        .filter(size -> size.bytes().compareTo(TypedSize.MIN_CAPACITY) >= 0)
+        .map(TypedSize::quantity)
+        .orElseThrow(() ->
+            new ViewException(
+                ViewException.Kind.INVALID,
+                "'%s' is not a valid size: %s".formatted(text, TypedSize.advice(text))));
   }
 
   /** Reads a number of cores or millicores. */

@@ -234,8 +234,7 @@ public final class ObjectRisks {
   }
 
   private static String retention(JsonNode spec) {
-    return TypedPeriod.normalize(
-        spec.at("/backup/keepFor").asText(SetBackupSpec.DEFAULT_KEEP_FOR));
+    return TypedPeriod.normalize(spec.at("/backup/keepFor").asText(SetBackupSpec.DEFAULT_KEEP_FOR));
   }
 
   private static long hours(String period) {

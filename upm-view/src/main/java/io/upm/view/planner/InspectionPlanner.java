@@ -76,8 +76,8 @@ public final class InspectionPlanner {
             .orElseThrow(() ->
                 new ViewException(
                     ViewException.Kind.INVALID,
-                    "--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z."
-                        .formatted(typed)));
+                    "--until: \"%s\" is not allowed: %s."
+                        .formatted(typed, TypedTime.advice(typed))));
     if (time.isAfter(now)) {
       throw refusal("--until: %s is in the future. Check the time zone.".formatted(time));
     }

@@ -209,8 +209,8 @@ public final class RecoveryPlanner {
             .orElseThrow(() ->
                 new ViewException(
                     ViewException.Kind.INVALID,
-                    "--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or \"2026-11-22 15:03:59 Europe/Berlin\"."
-                        .formatted(until)));
+                    "--until: \"%s\" is not allowed: %s."
+                        .formatted(until, TypedTime.advice(until))));
     if (time.isAfter(now)) {
       throw refusal("--until: %s is in the future. Check the time zone.".formatted(time));
     }

@@ -28,8 +28,7 @@ public record StandbyControlPlanner(StandbyObservation standby) {
             .orElseThrow(() ->
                 new ViewException(
                     ViewException.Kind.INVALID,
-                    "--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or \"2026-11-22 15:03:59 Europe/Berlin\". Some abbreviations, such as CST, are ambiguous."
-                        .formatted(text)));
+                    "--until: \"%s\" is not allowed: %s.".formatted(text, TypedTime.advice(text))));
     if (time.isAfter(now)) {
       throw new ViewException(
           ViewException.Kind.INVALID,

@@ -14,13 +14,15 @@ class SpecDurationsTest {
   @ParameterizedTest
   @CsvSource({"14 days, 336", "1d12h, 36", "336h0m0s, 336"})
   void aScheduleKeepsBackupsForATypedPeriod(String keepFor, long hours) {
-    assertThat(Retention.keepDuration(new RetentionSpec(null, keepFor))).contains(Duration.ofHours(hours));
+    assertThat(Retention.keepDuration(new RetentionSpec(null, keepFor)))
+        .contains(Duration.ofHours(hours));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"6m", "120m", "0h", "1 year"})
   void anInvalidRetentionDeletesNothing(String keepFor) {
-    assertThat(Retention.keepDuration(new RetentionSpec(null, keepFor))).contains(TypedDuration.MAXIMUM);
+    assertThat(Retention.keepDuration(new RetentionSpec(null, keepFor)))
+        .contains(TypedDuration.MAXIMUM);
   }
 
   @ParameterizedTest

@@ -68,12 +68,7 @@ record RecoveryTarget(String text, Map<String, String> settings) {
 
   private static Instant parseTime(String text) {
     return TypedTime.parse(text)
-        .orElseThrow(() ->
-            Place.wrong(
-                "until",
-                text,
-                FORMS
-                    + ". Give an offset such as +08:00 for an ambiguous zone such as CST, and in an hour that daylight saving time repeats"));
+        .orElseThrow(() -> Place.wrong("until", text, TypedTime.advice(text, FORMS)));
   }
 
   private static void require(boolean condition, String text, String allowed) {

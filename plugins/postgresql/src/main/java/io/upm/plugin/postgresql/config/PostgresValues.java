@@ -104,7 +104,7 @@ public final class PostgresValues {
     String otherUnits =
         SIZES.containsKey(parameter.unit()) ? "kB, MB, GB or TB" : "ms, s, min, h or d";
     return Optional.of(
-        "from %s in units of %s, or the equivalent in %s"
+        "use a number from %s in units of %s, or the equivalent in %s"
             .formatted(range, parameter.unit(), otherUnits));
   }
 

@@ -38,7 +38,7 @@ class RecoveryTargetTest {
   @ParameterizedTest
   @CsvSource({
     "2026-11-22T14:03:59, a time with its zone",
-    "2026-11-22 22:03:59 CST, an ambiguous zone such as CST",
+    "2026-11-22 22:03:59 CST, the zone CST is ambiguous",
     "2027-10-31 02:30:00 Europe/Berlin, daylight saving time repeats",
     "2026-11-22 15:03:59 UTC+1, a time with its zone",
     "2026-13-22 15:03:59Z, a time with its zone",
