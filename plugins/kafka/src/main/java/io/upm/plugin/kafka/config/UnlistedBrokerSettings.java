@@ -1,9 +1,8 @@
 package io.upm.plugin.kafka.config;
 
 import io.upm.plugin.kit.config.OpenParameters;
+import io.upm.records.size.TypedSize;
 import io.upm.spi.Problem;
-import io.upm.spi.config.Parameter;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,8 +95,8 @@ public final class UnlistedBrokerSettings {
   /** Converts a size such as 200Mi to bytes, because Kafka accepts no units. */
   public static String kafkaValue(String name, String value) {
     return name.matches(".*\\.(bytes|buffer\\.size)(\\..*)?")
-        ? Parameter.bytes(value.strip().replaceFirst("(?<=[KMGT])i$", ""))
-            .map(BigDecimal::toPlainString)
+        ? TypedSize.parseSetting(value)
+            .map(size -> size.wholeBytes().toString())
             .orElse(value.strip())
         : value.strip();
   }

@@ -6,6 +6,7 @@ import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.ScramUsers;
 import io.upm.plugin.kit.action.DeclaredUsers;
+import io.upm.records.size.TypedSize;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -17,6 +18,7 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +31,6 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
       "cluster:|(group|transactionalId):[^\\s]+|[A-Za-z0-9._-]+\\*?|\\*";
   private static final String RESOURCE_REQUIREMENT =
       "a topic, group:NAME, transactionalId:NAME or cluster:, where a name may end with *";
-  private static final String RATE = " *[1-9][0-9]{0,14} *[KMG]?i?B? *";
-  private static final String RATE_REQUIREMENT =
-      "a whole number above 0, which may end with K, M or G";
 
   /** Parameters of the action. */
   public record DeclaredClient(
@@ -73,21 +72,39 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
 
   /** The Kafka-specific options of a declared user. */
   public record ClientQuotas(
-      @JsonPropertyDescription("Bytes per second that the user may produce.")
-          @Pattern(regexp = RATE, message = RATE_REQUIREMENT)
+      @JsonPropertyDescription("Bytes per second that the user may produce, such as 10Mi.")
           @Nullable String producerByteRate,
-      @JsonPropertyDescription("Bytes per second that the user may consume.")
-          @Pattern(regexp = RATE, message = RATE_REQUIREMENT)
+      @JsonPropertyDescription("Bytes per second that the user may consume, such as 10Mi.")
           @Nullable String consumerByteRate,
       @JsonPropertyDescription("Percentage of one thread's time that the user's requests may take.")
-          @Pattern(regexp = RATE, message = RATE_REQUIREMENT)
           @FormField(advanced = true)
           @Nullable String requestPercentage,
       @JsonPropertyDescription("Partitions per second that the user may create or delete.")
-          @Pattern(regexp = RATE, message = RATE_REQUIREMENT)
           @FormField(advanced = true)
           @Nullable String controllerMutationRate) {
     static final ClientQuotas NONE = new ClientQuotas(null, null, null, null);
+
+    public ClientQuotas {
+      requireRate("producerByteRate", producerByteRate, "500000 or 10Mi");
+      requireRate("consumerByteRate", consumerByteRate, "500000 or 10Mi");
+      requireRate("requestPercentage", requestPercentage, "50");
+      requireRate("controllerMutationRate", controllerMutationRate, "10");
+    }
+
+    private static void requireRate(String option, @Nullable String text, String examples) {
+      if (text != null && parseRate(text).isEmpty()) {
+        throw new IllegalArgumentException(
+            "%s is not a whole number or a size above 0; write one such as %s"
+                .formatted(option, examples));
+      }
+    }
+
+    /** Reads a whole number or a size. Returns empty for zero, and for any other text. */
+    static Optional<BigInteger> parseRate(String text) {
+      return text.matches(" *[1-9]\\d{0,14} *i?B? *")
+          ? Optional.of(new BigInteger(text.replaceAll("\\D", "")))
+          : TypedSize.parseSetting(text).map(TypedSize::wholeBytes).filter(n -> n.signum() > 0);
+    }
   }
 
   @Override

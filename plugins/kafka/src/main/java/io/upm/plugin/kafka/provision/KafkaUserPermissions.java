@@ -3,7 +3,6 @@ package io.upm.plugin.kafka.provision;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
-import io.upm.spi.config.Parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -101,11 +100,10 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
     wire.send(new AlterClientQuotasRequestData().setEntries(List.of(entry)));
   }
 
-  private static OpData quota(String key, @Nullable String value) {
+  static OpData quota(String key, @Nullable String value) {
     var change = new OpData().setKey(key).setRemove(value == null);
     return value == null
         ? change
-        : change.setValue(
-            Parameter.bytes(value.replaceAll("[ iB]", "")).orElseThrow().doubleValue());
+        : change.setValue(ApplyKafkaUser.ClientQuotas.parseRate(value).orElseThrow().doubleValue());
   }
 }

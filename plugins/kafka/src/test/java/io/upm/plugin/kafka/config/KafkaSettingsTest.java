@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KafkaSettingsTest {
@@ -150,5 +151,19 @@ class KafkaSettingsTest {
             Map.of(),
             List.of()),
         parameters);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.5Gi, 1610612736",
+    "2 gigabytes, 2147483648",
+    "10G, 10737418240",
+    "500m, 524288000",
+    "0Mi, 0",
+    "-1, -1",
+    "1000, 1000"
+  })
+  void aSizeReachesKafkaInBytes(String typed, String sent) {
+    assertThat(UnlistedBrokerSettings.kafkaValue("retention.bytes", typed)).isEqualTo(sent);
   }
 }

@@ -24,6 +24,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.records.manifest.SignedManifests;
+import io.upm.records.time.TypedPeriod;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -123,23 +124,24 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
           @Nullable String backupType,
       @JsonPropertyDescription(
               "Takes an incremental backup unless the last full one is this old, such as 7d. Before PostgreSQL 17, every backup is a full one.")
-          @Pattern(regexp = "([1-9][0-9]{0,4}[hdw])?", message = "hours, days or weeks, such as 7d")
           @FormField(advanced = true)
           @Nullable String fullEvery) {
+    public Parameters {
+      if (fullEvery != null && !fullEvery.isEmpty() && !TypedPeriod.isValid(fullEvery)) {
+        throw new IllegalArgumentException(
+            "fullEvery is \"%s\": %s".formatted(fullEvery, TypedPeriod.advice(fullEvery)));
+      }
+    }
+
     /**
      * Returns after which time a full backup must have begun to be the base; empty for a full
      * backup.
      */
-    private Optional<Instant> oldestBase(Instant now) {
+    Optional<Instant> oldestBase(Instant now) {
       if (fullEvery == null || fullEvery.isEmpty() || "full".equals(backupType)) {
         return Optional.of(Instant.MIN).filter(_ -> "incremental".equals(backupType));
       }
-      int hours = fullEvery.endsWith("h") ? 1 : fullEvery.endsWith("d") ? 24 : 7 * 24;
-      return Optional.of(
-          now.minus(
-                  Duration.ofHours(
-                      hours * Long.parseLong(fullEvery, 0, fullEvery.length() - 1, 10)))
-              .plus(START_JITTER));
+      return TypedPeriod.parse(fullEvery).map(period -> now.minus(period).plus(START_JITTER));
     }
 
     /** Manifests for unit-operator give the compression as true or false. */
