@@ -2,7 +2,9 @@ package io.upm.plugin.redis.provision;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Validates a declared user's ACL rules. Administrative commands are always removed, because UPM's
@@ -55,6 +57,11 @@ final class AclRules {
           ("+@connection -@dangerous -select -client|tracking +@transaction +info +cluster|info"
                   + " +cluster|keyslot +cluster|myid +cluster|nodes +cluster|shards +cluster|slots")
               .split(" ", -1));
+
+  private static final Pattern CHANNELS = Pattern.compile("(?i)&.+|allchannels");
+  private static final Pattern MESSAGING =
+      Pattern.compile(
+          "(?i)\\+(@pubsub|@connection|ping|pubsub(\\|.+)?|s?publish|[ps]?(un)?subscribe)");
 
   private static final Pattern PASSWORD = Pattern.compile("(^|\\s|\\()[><#!]");
 
@@ -113,6 +120,30 @@ final class AclRules {
     var all = new ArrayList<>(rules);
     all.addAll(start, CONNECTION_RULES);
     return all;
+  }
+
+  /** Whether valid rules give no keys. A user that only publishes and subscribes needs none. */
+  static boolean lacksKeys(String text) {
+    Map<Boolean, List<String>> bySelector =
+        parse(text).stream().collect(Collectors.partitioningBy(word -> word.startsWith("(")));
+    var groups = new ArrayList<List<String>>();
+    groups.add(bySelector.getOrDefault(false, List.of()));
+    for (String selector : bySelector.getOrDefault(true, List.of())) {
+      groups.add(List.of(selector.substring(1, selector.length() - 1).split(" ", -1)));
+    }
+    List<String> all = groups.stream().flatMap(List::stream).toList();
+    boolean onlyMessages =
+        all.stream().anyMatch(CHANNELS.asMatchPredicate())
+            && all.stream()
+                .filter(rule -> rule.matches("(?i)\\+.+|allcommands"))
+                .allMatch(MESSAGING.asMatchPredicate());
+    return !onlyMessages && groups.stream().noneMatch(AclRules::givesKeys);
+  }
+
+  private static boolean givesKeys(List<String> rules) {
+    return rules.reversed().stream()
+        .takeWhile(rule -> !rule.equalsIgnoreCase("resetkeys"))
+        .anyMatch(rule -> rule.matches("(?i)[~%].+|allkeys"));
   }
 
   private static String checked(String rule) {

@@ -52,6 +52,14 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Parameters> 
       return AclRules.withConnectionCommands(AclRules.parse(options.rules()));
     }
 
+    /** Returns a warning to append to the action's message, or an empty string. */
+    String warning() {
+      return AclRules.lacksKeys(options.rules())
+          ? ". Warning: its rules give it no keys, so each command on a key fails with NOPERM."
+              + " Add a pattern such as ~%s:* or ~* to options.rules".formatted(name)
+          : "";
+    }
+
     boolean discardsPrevious() {
       return Boolean.TRUE.equals(discardFormer);
     }

@@ -63,7 +63,8 @@ final class ServerUsers {
             before.isEmpty()
                 ? "was created"
                 : before.get().equals(after) ? "is unchanged" : "was updated";
-        return new ActionResult("user %s %s".formatted(user, outcome), values);
+        return new ActionResult(
+            "user %s %s%s".formatted(user, outcome, parameters.warning()), values);
       } catch (RedisFailure e) {
         throw failure(e);
       }

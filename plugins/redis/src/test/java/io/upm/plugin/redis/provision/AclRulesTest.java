@@ -55,4 +55,21 @@ class AclRulesTest {
   void aMinusNeedsNoPermission() {
     assertThat(AclRules.parse("+@all -config -acl|setuser")).contains("-config");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "+@all, true",
+    "&* +@read +@write, true",
+    "~* resetkeys +get, true",
+    "(+get), true",
+    "~orders:* +get, false",
+    "ALLKEYS +get, false",
+    "+get (%R~stock:* +get), false",
+    "&news -@all +@pubsub +ping, false"
+  })
+  void rulesWithoutKeysGetAWarning(String rules, boolean warns) {
+    var user = new ApplyAclUser.Parameters("shop", "key", new ApplyAclUser.Options(rules), null);
+
+    assertThat(user.warning().contains("no keys")).isEqualTo(warns);
+  }
 }
