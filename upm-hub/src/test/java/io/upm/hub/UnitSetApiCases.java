@@ -241,6 +241,16 @@ abstract class UnitSetApiCases extends OnRecordedHub {
   }
 
   @Test
+  void takesAParameterThatIsAsLongAsInAManifest() {
+    String script = "SELECT 1;".repeat(11_000);
+
+    owner.patch(ORDERS + "/parameters", json("{'parameters':{'init_sql':'" + script + "'}}")).ok();
+
+    assertThat(stored("shop/unitsets/orders").at("/spec/parameters/init_sql").asText())
+        .isEqualTo(script);
+  }
+
+  @Test
   void showsAndChangesParameters() {
     Answer before = viewer.get(ORDERS + "/parameters");
     assertHas(

@@ -81,6 +81,13 @@ public final class ApiProblem extends RuntimeException {
     return invalid(field, "%s is not allowed. Use %s.".formatted(quote(value), allowed));
   }
 
+  /**
+   * @param advice a parser's reason, and what to use instead
+   */
+  public static ApiProblem refused(String field, String value, String advice) {
+    return invalid(field, "%s is not allowed: %s.".formatted(quote(value), advice));
+  }
+
   public static ApiProblem notFound(String what, String name) {
     return new ApiProblem(Reason.NOT_FOUND, "%s %s was not found.".formatted(what, quote(name)));
   }

@@ -2,6 +2,7 @@ package io.upm.hub.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.SizeLimits;
 import io.upm.records.time.TypedTime;
 import java.time.Instant;
 import java.util.List;
@@ -26,10 +27,12 @@ public final class RequestFields {
 
   private final ObjectNode values;
   private final String prefix;
+  private final int maxTextLength;
 
-  private RequestFields(ObjectNode values, String prefix) {
+  private RequestFields(ObjectNode values, String prefix, int maxTextLength) {
     this.values = values;
     this.prefix = prefix;
+    this.maxTextLength = maxTextLength;
   }
 
   /**
@@ -42,7 +45,12 @@ public final class RequestFields {
     if (!(value instanceof ObjectNode object)) {
       throw ApiProblem.invalid(path.isEmpty() ? "body" : path, "It must be a JSON object.");
     }
-    return new RequestFields(object, path.isEmpty() ? "" : path + ".");
+    return new RequestFields(object, path.isEmpty() ? "" : path + ".", MAX_TEXT_LENGTH);
+  }
+
+  /** Returns the same fields with the limit of a manifest, for values that go into a spec. */
+  public RequestFields forSpec() {
+    return new RequestFields(values, prefix, SizeLimits.MAX_SPEC_BYTES);
   }
 
   /** Refuses all other fields, so that a misspelled one is not ignored. */
@@ -117,8 +125,10 @@ public final class RequestFields {
         .map(text ->
             parseTime(text)
                 .orElseThrow(() ->
-                    ApiProblem.notAllowed(
-                        path(name), text, "a time such as 2027-03-01T22:00:00Z")));
+                    ApiProblem.refused(
+                        path(name),
+                        text,
+                        TypedTime.advice(text, "a time such as 2027-03-01T22:00:00Z"))));
   }
 
   public Optional<Boolean> flag(String name) {
@@ -150,15 +160,12 @@ public final class RequestFields {
         .toList();
   }
 
+  /** Returns a map of parameters, options or the like, with the limit of a manifest. */
   public Map<String, String> textMap(String name) {
     var map = new TreeMap<String, String>();
-    object(name)
-        .values
-        .properties()
-        .forEach(entry ->
-            map.put(
-                entry.getKey().strip(),
-                scalar(entry.getValue(), path(name) + "." + entry.getKey()).strip()));
+    RequestFields entries = object(name).forSpec();
+    entries.values.forEachEntry(
+        (key, value) -> map.put(key.strip(), entries.scalar(value, entries.path(key)).strip()));
     return map;
   }
 
@@ -201,15 +208,17 @@ public final class RequestFields {
     return values.path(name);
   }
 
-  private static String scalar(JsonNode value, String field) {
+  private String scalar(JsonNode value, String field) {
     if (!value.isValueNode() || value.isNull()) {
       throw ApiProblem.invalid(field, "It must be a string, a number or a boolean.");
     }
     String text = value.asText();
-    if (text.length() > MAX_TEXT_LENGTH || text.indexOf('\0') >= 0) {
+    if (text.length() > maxTextLength) {
       throw ApiProblem.invalid(
-          field,
-          "Use at most %d characters, without the character NUL.".formatted(MAX_TEXT_LENGTH));
+          field, "It has %d characters. Use at most %d.".formatted(text.length(), maxTextLength));
+    }
+    if (text.indexOf('\0') >= 0) {
+      throw ApiProblem.invalid(field, "It has the character NUL. Remove that.");
     }
     return text;
   }

@@ -97,8 +97,10 @@ final class TokenRoutes {
     Duration lifetime =
         TypedDuration.parse(text.replaceFirst("(?i)^1 ?y(ears?)?$", "365d")).orElse(Duration.ZERO);
     if (lifetime.toSeconds() == 0 || lifetime.compareTo(MAX_LIFETIME) > 0) {
-      throw ApiProblem.notAllowed(
-          "expiresIn", text, "a duration such as 30m, 12h or 90d, of at most 366d");
+      throw ApiProblem.refused(
+          "expiresIn",
+          text,
+          TypedDuration.advice(text, "a duration such as 30m, 12h or 90d, of at most 366d"));
     }
     return lifetime;
   }

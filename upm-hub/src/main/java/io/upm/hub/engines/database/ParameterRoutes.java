@@ -169,7 +169,7 @@ public record ParameterRoutes(RequestedSet.Finder sets) {
   }
 
   private PlannedChange change(ApiCall call) {
-    RequestFields fields = call.fields("parameters").object("parameters");
+    RequestFields fields = call.fields("parameters").object("parameters").forSpec();
     if (fields.tree().isEmpty()) {
       throw ApiProblem.invalid("parameters", "Name at least one parameter.");
     }

@@ -98,6 +98,9 @@ public record MetricRoutes(
     return TypedDuration.parse(text)
         .filter(range -> range.toMinutes() > 0 && range.compareTo(MAX_RANGE) <= 0)
         .orElseThrow(() ->
-            ApiProblem.notAllowed("range", text, "a duration from 1m to 31d, such as 15m or 24h"));
+            ApiProblem.refused(
+                "range",
+                text,
+                TypedDuration.advice(text, "a duration from 1m to 31d, such as 15m or 24h")));
   }
 }

@@ -15,7 +15,10 @@ public final class Durations {
   static Duration parse(String field, String text) {
     Duration duration = TypedDuration.parse(text).orElse(Duration.ZERO);
     if (duration.toSeconds() == 0 || duration.compareTo(MAXIMUM) > 0) {
-      throw ApiProblem.notAllowed(field, text, "a duration from 1s to 30d, such as 90s or 1h30m");
+      throw ApiProblem.refused(
+          field,
+          text,
+          TypedDuration.advice(text, "a duration from 1s to 30d, such as 90s or 1h30m"));
     }
     return duration;
   }

@@ -239,7 +239,7 @@ public record ParameterSchema(ObjectNode json) {
       return values.time(name).map(Instant::toString);
     }
     Optional<String> value =
-        (isPassword(schema) ? values.verbatim(name) : values.text(name))
+        (isPassword(schema) ? values.verbatim(name) : values.forSpec().text(name))
             .map(text -> schema.has("x-picker") ? text.toLowerCase(Locale.ROOT) : text);
     value.ifPresent(text -> {
       String shown = isPassword(schema) ? "(hidden)" : text;

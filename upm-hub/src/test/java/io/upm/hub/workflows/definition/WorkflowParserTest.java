@@ -102,7 +102,7 @@ class WorkflowParserTest {
           kind: notify, message: "${1 + 1}" | message: "${1 + 1}" is not allowed. Use a reference
           kind: notify, message: "${run.number" | message: "${run.number" is not allowed.
           kind: await, effectOf: last | effectOf: "last" is not allowed. Use one of change.
-          kind: await, effectOf: change, timeout: 5 | timeout: "5" is not allowed. Use a duration from 1s to 30d
+          kind: await, effectOf: change, timeout: 5 | timeout: "5" is not allowed: a number has no unit; use a duration from 1s to 30d
           kind: await, effectOf: change, timeout: 31d | timeout: "31d" is not allowed.
           kind: await, get: /a | until: This field is required.
           kind: check, get: /unknown | get: A step can't call GET /unknown.
@@ -111,7 +111,7 @@ class WorkflowParserTest {
           kind: check, get: /a, require: [{in: y}] | require[0].in: It must be a list.
           kind: approve, when: [{at: /a, exists: true}] | when[0].at: Use either at
           kind: approve, remainsUntil: change | remainsUntil: "change" is not allowed.
-          kind: waitUntil, time: tonight | time: "tonight" is not allowed. Use a time
+          kind: waitUntil, time: tonight | time: "tonight" is not allowed: use a time
           kind: plan | kind: The order is
           kind: apply, method: GET, path: /a | method: "GET" is not allowed.
           kind: apply, method: POST, path: /a, body: {x: "${run.number}"} | body: ${run.number} is not known when the plan is made.

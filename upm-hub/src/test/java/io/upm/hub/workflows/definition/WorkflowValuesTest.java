@@ -192,4 +192,14 @@ class WorkflowValuesTest {
     assertThatThrownBy(() -> yaml("? %s\n: [%s]".formatted(text, "1, ".repeat(9000))))
         .hasMessageContaining("1024 KiB");
   }
+
+  @Test
+  void aValueForASpecMayBeAsLongAsInAManifest() {
+    String script = "x".repeat(100_000);
+    ObjectNode body = HubJson.object();
+    body.putObject("labels").put("init_sql", script);
+
+    assertThat(RequestFields.of(body, "").textMap("labels")).containsValue(script);
+    assertThat(FORM.read(body.put("name", "a")).at("/labels/init_sql").asText()).isEqualTo(script);
+  }
 }
