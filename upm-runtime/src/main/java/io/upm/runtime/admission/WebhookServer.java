@@ -22,10 +22,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,6 +56,9 @@ public final class WebhookServer implements AutoCloseable {
 
   /** After its own timeout of 5 s, the API server would store the object without validation. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+
+  /** The API server has given up by then, and a stalled sender must not keep its permit. */
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(5);
 
   /** The API server sends the request's UID first. */
   private static final Pattern UID = Pattern.compile("\"uid\"\\s*:\\s*\"([^\"]*)\"");
@@ -118,25 +125,49 @@ public final class WebhookServer implements AutoCloseable {
 
   private ObjectNode review(InputStream body, BiConsumer<JsonNode, ObjectNode> handler)
       throws IOException {
-    byte[] head = body.readNBytes(SMALL_REQUEST_BYTES);
+    long deadline = System.nanoTime() + BODY_TIMEOUT.toNanos();
+    byte[] head = readBefore(deadline, () -> body.readNBytes(SMALL_REQUEST_BYTES));
     if (head.length < SMALL_REQUEST_BYTES) {
       return answer(MAPPER.readTree(head).path("request"), handler);
     }
     if (!awaitPermit()) {
-      body.transferTo(OutputStream.nullOutputStream());
+      readBefore(deadline, () -> body.transferTo(OutputStream.nullOutputStream()));
       Matcher uid = UID.matcher(new String(head, StandardCharsets.ISO_8859_1));
       return answer(
           MAPPER.createObjectNode().put("uid", uid.find() ? uid.group(1) : ""),
           (_, response) -> refuseAsBusy(response));
     }
     try {
+      byte[] rest = readBefore(deadline, () -> body.readNBytes(MAX_REQUEST_BYTES));
       var whole =
-          new SequenceInputStream(
-              new ByteArrayInputStream(head),
-              new ByteArrayInputStream(body.readNBytes(MAX_REQUEST_BYTES)));
+          new SequenceInputStream(new ByteArrayInputStream(head), new ByteArrayInputStream(rest));
       return answer(MAPPER.readTree(whole).path("request"), handler);
     } finally {
       largeRequests.release();
+    }
+  }
+
+  /**
+   * The JDK's server has no timeout for one read. Interrupting the reader closes its connection.
+   *
+   * @param deadline a value of {@link System#nanoTime}
+   */
+  private <T> T readBefore(long deadline, Callable<T> read) throws IOException {
+    Future<T> reader = threads.submit(read);
+    try {
+      return reader.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      LOG.warn(
+          "An admission request wasn't complete after {} s, so its connection is closed",
+          BODY_TIMEOUT.toSeconds());
+      throw new IOException("the request's body has stalled", e);
+    } catch (ExecutionException e) {
+      throw new IOException("the request's body can't be read", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("reading the request's body was interrupted", e);
+    } finally {
+      reader.cancel(/* mayInterruptIfRunning= */ true);
     }
   }
 
