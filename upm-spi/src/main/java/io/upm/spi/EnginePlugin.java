@@ -71,6 +71,19 @@ public interface EnginePlugin {
   }
 
   /**
+   * Returns the values that the engine reads differently from how people mean them, such as an
+   * octal {@code 0100}. The host refuses a new one. A UnitSet that has one keeps running with it,
+   * and its status reports it, so {@link ConfigRenderer#check} must accept it.
+   *
+   * @param values the parameters, by the user's spelling of their names; they may be invalid
+   * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
+   * @return problems that say how the engine reads the value, and what to write instead
+   */
+  default List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return List.of();
+  }
+
+  /**
    * Returns the replicas of a unit: the other units of its set that hold the same data. They should
    * run on other nodes, so that the loss of one node loses no data. By default these are all other
    * units of a set whose mode has a topology. An engine with shards returns the units of the same

@@ -33,6 +33,7 @@ import io.upm.runtime.plugin.PluginRules;
 import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
 import io.upm.runtime.unit.UnitRules;
+import io.upm.runtime.unitset.AmbiguousValues;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.PodRules;
 import io.upm.runtime.validation.SetSubject.Surroundings;
@@ -274,6 +275,15 @@ public final class AdmissionValidator {
   /** An existing backup can always be discarded, even if its plugin has changed or is gone. */
   private List<Problem> checkBackup(JsonNode request, JsonNode object, JsonNode old) {
     BackupSpec spec = serialization.convertValue(object, Backup.class).getSpec();
+    List<Problem> sizes =
+        newProblems(
+            object,
+            old,
+            Backup.class,
+            one -> AmbiguousValues.inTestRestore("spec.verify", one.getSpec().verify()));
+    if (!sizes.isEmpty() && !isCreatedBySchedule(object, old)) {
+      return sizes;
+    }
     return old.isObject()
         ? BackupRules.checkChange(
             serialization.convertValue(old, Backup.class).getSpec(), spec, engines)
@@ -281,9 +291,25 @@ public final class AdmissionValidator {
             BackupRules.check(spec, engines), request, "spec", BackupRules.call(spec));
   }
 
+  /** An existing schedule keeps taking backups, whatever the sizes of their test restores. */
+  private static boolean isCreatedBySchedule(JsonNode backup, JsonNode old) {
+    return !old.isObject() && backup.at("/metadata/labels").has(Names.LABEL_BACKUP_SCHEDULE);
+  }
+
   /** An existing schedule can always be suspended, even if its plugin has changed or is gone. */
   private List<Problem> checkSchedule(JsonNode request, JsonNode object, JsonNode old) {
     BackupScheduleSpec spec = serialization.convertValue(object, BackupSchedule.class).getSpec();
+    List<Problem> sizes =
+        newProblems(
+            object,
+            old,
+            BackupSchedule.class,
+            one ->
+                AmbiguousValues.inTestRestore(
+                    "spec.backup.verify", one.getSpec().backup().verify()));
+    if (!sizes.isEmpty()) {
+      return sizes;
+    }
     return object.path("spec").path("backup").equals(old.path("spec").path("backup"))
         ? ScheduleRules.checkTimes(spec, Instant.now())
         : orUnstatedEncryption(

@@ -149,11 +149,7 @@ final class UnitSetAdmission {
     if (excess.isPresent()) {
       return List.of(excess.get());
     }
-    List<Problem> ambiguous =
-        AmbiguousValues.added(
-            set,
-            old.isObject() ? Optional.of(effective(request, old)) : Optional.empty(),
-            plan.engine());
+    List<Problem> ambiguous = checkAmbiguousValues(request, set, plan);
     if (!ambiguous.isEmpty()) {
       return ambiguous;
     }
@@ -175,6 +171,24 @@ final class UnitSetAdmission {
                 SetValidation.problemsOfNewSet(plan).stream(),
                 joining(set).flatMap(this::joinProblem).stream())
             .toList();
+  }
+
+  private List<Problem> checkAmbiguousValues(JsonNode request, UnitSet set, SetPlan plan) {
+    JsonNode old = request.path("oldObject");
+    Optional<UnitSet> previous =
+        old.isObject() ? Optional.of(effective(request, old)) : Optional.empty();
+    var problems = new ArrayList<>(AmbiguousValues.added(set, previous, plan.engine()));
+    if (set.getSpec().proxy() != null
+        && !request.at("/object/spec/proxy/parameters").equals(old.at("/spec/proxy/parameters"))
+        && ProxyPlan.plan(set, engines, findProxy(set))
+            instanceof SetValidation.Verdict.Valid proxy) {
+      problems.addAll(AmbiguousValues.addedToProxy(set, previous, proxy.plan()));
+    }
+    return problems;
+  }
+
+  private Optional<UnitSet> findProxy(UnitSet set) {
+    return sets.find(new SetRef(set.getMetadata().getNamespace(), ProxyPlan.nameFor(set)));
   }
 
   /**

@@ -197,6 +197,11 @@ public interface Engine {
     return Optional.empty();
   }
 
+  /** Returns the values that the engine reads differently from how people mean them. */
+  default List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return List.of();
+  }
+
   /**
    * Returns what is allowed instead, if data of one version cannot be used by another. Returns
    * empty if the change may be attempted.

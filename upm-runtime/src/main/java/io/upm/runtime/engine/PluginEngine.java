@@ -290,6 +290,12 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return callPlugin(
+        "parameters", plugin -> List.copyOf(plugin.misreadParameters(values, version)));
+  }
+
+  @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return callPlugin(
         "versionObstacle", plugin -> Objects.requireNonNull(plugin.versionObstacle(from, to)));

@@ -3,21 +3,25 @@ package io.upm.runtime.unitset;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.upm.api.ProxySpec;
 import io.upm.api.ResourceSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.api.VerifySpec;
 import io.upm.records.size.TypedSize;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.Sizes;
 import io.upm.runtime.validation.TimeParameters;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ParameterCatalog;
-import java.math.BigDecimal;
+import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * effects.
  */
 public final class AmbiguousValues {
-  private static final BigDecimal MIN_BYTES = BigDecimal.valueOf(1 << 20);
-
   private AmbiguousValues() {}
 
   /**
@@ -51,17 +53,50 @@ public final class AmbiguousValues {
 
   /** Returns the problems that a set has, and that its previous state hadn't. */
   public static List<Problem> added(UnitSet set, Optional<UnitSet> previous, Engine engine) {
-    // A copy and its proxy must be possible with the values of its original.
-    if (previous.isEmpty()
-        && (set.getSpec().restoreFrom() != null
-            || set.getSpec().standbyOf() != null
-            || set.getMetadata().getOwnerReferences().stream()
-                .anyMatch(owner -> owner.getKind().equals(set.getKind())))) {
+    if (previous.isEmpty() && isCopyOrProxy(set)) {
       return List.of();
     }
     var problems = new ArrayList<>(of(set, Optional.of(engine), List.of()));
     previous.ifPresent(old -> problems.removeAll(of(old, Optional.of(engine), List.of())));
     return problems;
+  }
+
+  /**
+   * Returns the problems of the parameters that were added to {@code spec.proxy}.
+   *
+   * @param proxy the plan of the set's proxy
+   */
+  public static List<Problem> addedToProxy(UnitSet set, Optional<UnitSet> previous, SetPlan proxy) {
+    if (previous.isEmpty() && isCopyOrProxy(set)) {
+      return List.of();
+    }
+    Map<String, JsonNode> before =
+        previous.map(old -> old.getSpec().proxy()).map(ProxySpec::parameters).orElse(Map.of());
+    var changed = new TreeMap<>(proxy.spec().parameters());
+    changed.entrySet().removeAll(before.entrySet());
+    return checkParameters(changed, proxy.engine(), proxy.version())
+        .map(ProxyPlan::inDatabaseSpec)
+        .toList();
+  }
+
+  /** A copy and its proxy must be possible with the values of its original. */
+  private static boolean isCopyOrProxy(UnitSet set) {
+    return set.getSpec().restoreFrom() != null
+        || set.getSpec().standbyOf() != null
+        || set.getMetadata().getOwnerReferences().stream()
+            .anyMatch(owner -> owner.getKind().equals(set.getKind()));
+  }
+
+  /** Returns the problems of the sizes for a backup's test restore. */
+  public static Stream<Problem> inTestRestore(String field, @Nullable VerifySpec verify) {
+    return verify == null
+        ? Stream.of()
+        : Stream.concat(
+            verify.storages().stream()
+                .flatMap(storage ->
+                    checkSize(
+                        "%s.storages.%s.size".formatted(field, storage.name()), storage.size())),
+            checkResources(field + ".resources", verify.resources()));
   }
 
   /** Returns the notes for a set's status. */
@@ -75,8 +110,10 @@ public final class AmbiguousValues {
   private static List<Problem> of(UnitSet set, Optional<Engine> engine, List<Unit> units) {
     UnitSetSpec spec = withMinutes(set, engine, units).getSpec();
     return Stream.of(
-            catalog(spec, engine).stream()
-                .flatMap(catalog -> TimeParameters.misread(spec.parameters(), catalog).stream()),
+            engine.stream()
+                .flatMap(found ->
+                    found.supportedVersion(spec).stream()
+                        .flatMap(version -> checkParameters(spec.parameters(), found, version))),
             spec.storages().stream()
                 .flatMap(storage ->
                     checkSize("spec.storages.%s.size".formatted(storage.name()), storage.size())),
@@ -91,6 +128,14 @@ public final class AmbiguousValues {
             spec.extraContainers().stream().flatMap(AmbiguousValues::checkContainer))
         .flatMap(each -> each)
         .toList();
+  }
+
+  private static Stream<Problem> checkParameters(
+      Map<String, JsonNode> values, Engine engine, EngineVersion version) {
+    ParameterCatalog catalog = engine.parameters(version);
+    return Stream.concat(
+        TimeParameters.misread(values, catalog).stream(),
+        engine.misreadParameters(ParameterValues.text(values, catalog), version).stream());
   }
 
   private static Stream<Problem> checkContainer(Container container) {
@@ -116,13 +161,13 @@ public final class AmbiguousValues {
                 .flatMap(amount -> checkSize(prefix + name, Sizes.text(amount))));
   }
 
-  /** A number of bytes that is large enough to be meant is fine. */
+  /** A size below the minimum has a wrong unit, or none. */
   private static Stream<Problem> checkSize(String field, @Nullable String size) {
-    if (size == null || TypedSize.parse(size).isPresent()) {
+    if (size == null) {
       return Stream.of();
     }
     return Sizes.parse(size).stream()
-        .filter(bytes -> bytes.signum() > 0 && bytes.compareTo(MIN_BYTES) < 0)
+        .filter(bytes -> bytes.signum() > 0 && bytes.compareTo(TypedSize.MIN_CAPACITY) < 0)
         .map(_ -> new Problem(field, size, TypedSize.advice(size)));
   }
 

@@ -154,7 +154,7 @@ public final class ProxyPlan {
         : verdict;
   }
 
-  private static Problem inDatabaseSpec(Problem problem) {
+  static Problem inDatabaseSpec(Problem problem) {
     String field =
         problem
             .field()

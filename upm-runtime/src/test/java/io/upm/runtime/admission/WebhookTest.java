@@ -18,6 +18,9 @@ import io.upm.runtime.validation.UnitData;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -174,6 +177,49 @@ class WebhookTest {
         finish.complete(Set.of());
       }
     }
+  }
+
+  @Test
+  void disconnectsSendersThatStallAndServesTheNext() throws Exception {
+    try (Socket first = stallAfter(140_000);
+        Socket second = stallAfter(140_000);
+        Socket small = stallAfter(10)) {
+      for (Socket sender : List.of(first, second, small)) {
+        assertThat(isDisconnected(sender)).isTrue();
+      }
+
+      assertThat(ask("UnitSet", withMotd(100_001), withMotd(100_000)).path("allowed").asBoolean())
+          .isTrue();
+    }
+  }
+
+  private Socket stallAfter(int bytes) throws Exception {
+    Socket sender = clientTls().getSocketFactory().createSocket("localhost", server.port());
+    sender.setSoTimeout(20_000);
+    String head = "POST /validate HTTP/1.1\r\nHost: localhost\r\nContent-Length: 900000\r\n\r\n";
+    sender.getOutputStream().write((head + " ".repeat(bytes)).getBytes(StandardCharsets.US_ASCII));
+    return sender;
+  }
+
+  private static boolean isDisconnected(Socket sender) {
+    try {
+      return sender.getInputStream().read() < 0;
+    } catch (IOException e) {
+      return !(e instanceof SocketTimeoutException);
+    }
+  }
+
+  @Test
+  void refusesANewVolumeForATestRestoreThatIsTooSmall() throws Exception {
+    String verify = ", verify: {storages: [{name: data, size: 10k}]}";
+    ObjectNode backup = backup("copy", verify);
+    ObjectNode schedule = schedule("copy" + verify, "schedule: 0 2 * * *");
+
+    assertThat(message("Backup", backup, null)).contains("spec.verify.storages.data.size", "10Gi");
+    assertThat(message("BackupSchedule", schedule, null))
+        .contains("spec.backup.verify.storages.data.size", "10Gi");
+    assertThat(ask("Backup", backup("copy", verify + ", discard: true"), backup).path("allowed"))
+        .hasToString("true");
   }
 
   private ObjectNode withMotd(int length) {
@@ -548,6 +594,10 @@ class WebhookTest {
 
   /** Returns a client that trusts only the CA, and verifies the host name. */
   private HttpClient client() throws Exception {
+    return HttpClient.newBuilder().sslContext(clientTls()).build();
+  }
+
+  private SSLContext clientTls() throws Exception {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
     trusted.setCertificateEntry(
@@ -560,6 +610,6 @@ class WebhookTest {
     managers.init(trusted);
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(null, managers.getTrustManagers(), null);
-    return HttpClient.newBuilder().sslContext(tls).build();
+    return tls;
   }
 }

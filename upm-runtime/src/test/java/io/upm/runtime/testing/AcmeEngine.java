@@ -377,6 +377,13 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return "0100".equals(values.get("idle"))
+        ? List.of(new Problem("spec.parameters.idle", "0100", "it is 64; write 100"))
+        : List.of();
+  }
+
+  @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     if (from.atLeast("2.0") && !from.qualifier().equals(to.qualifier())) {
       return Optional.of("the current edition");

@@ -11,6 +11,7 @@ import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,12 @@ class AmbiguousValuesTest {
       strings = {
         "spec/parameters={idle: 10k}",
         "spec/parameters={idle: 30M}",
+        "spec/parameters={idle: '0100'}",
+        "spec/storages/0/size=10k",
+        "spec/storages/0/size=0.5Mi",
+        "spec/storagePolicy={growUpTo: 500Ki}",
+        "spec/emptyDir=[{name: scratch, mountPath: /scratch, size: 10k}]",
+        "spec/resources={requests: {memory: 512Ki}}",
         "spec/storagePolicy={growUpTo: \"100\"}",
         "spec/storages/0/size='10'",
         "spec/emptyDir=[{name: scratch, mountPath: /scratch, size: '10'}]",
@@ -113,5 +120,29 @@ class AmbiguousValuesTest {
     return catalog
         .normalize(ParameterValues.text(unit.getSpec().parameters(), catalog))
         .getOrDefault("idle", "");
+  }
+
+  @Test
+  void aSetKeepsAValueThatItsEngineMisreadsAndIsReported() {
+    world.edit("spec/parameters={idle: '0100'}", "spec/storages/0/size=10k").run();
+
+    assertThat(world.units.values()).hasSize(3).extracting(this::idle).containsOnly("0100");
+    assertThat(AmbiguousValues.notes(world.view()))
+        .containsExactly(
+            "spec.parameters.idle is 0100: it is 64; write 100",
+            "spec.storages.data.size is 10k: it is only 10000 bytes, and the minimum is 1Mi; write 10Mi or 10Gi");
+  }
+
+  @Test
+  void aProxysParameterIsRefusedInItsDatabasesSpecWhenItIsNew() {
+    UnitSet before = world.view().set();
+    UnitSet after = world.edit("spec/proxy={parameters: {idle: '0100'}}").view().set();
+    UnitSet proxy = world.edit("spec/parameters={idle: '0100'}").view().set();
+    var plan = new SetPlan(proxy, world.engine, EngineVersion.parse("1.2.3"), new TreeMap<>());
+
+    assertThat(AmbiguousValues.addedToProxy(after, Optional.of(before), plan))
+        .extracting(Problem::field)
+        .containsExactly("spec.proxy.parameters.idle");
+    assertThat(AmbiguousValues.addedToProxy(after, Optional.of(after), plan)).isEmpty();
   }
 }

@@ -2,6 +2,7 @@ package io.upm.plugin.pgbouncer;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
+import io.upm.plugin.kit.config.OctalNumbers;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.config.PlainSettings;
 import io.upm.spi.Problem;
@@ -198,6 +199,13 @@ final class PgbouncerConfig implements ConfigRenderer {
       }
     }
     return settings;
+  }
+
+  /** Only listed numbers lose their leading zeros, because an unlisted value may be text. */
+  static List<Problem> misread(Map<String, String> values, EngineVersion version) {
+    return OpenParameters.unlisted(catalog(version), values).entrySet().stream()
+        .flatMap(entry -> OctalNumbers.possiblyMisread(entry.getKey(), entry.getValue()).stream())
+        .toList();
   }
 
   private static String spellUnlisted(String value) {

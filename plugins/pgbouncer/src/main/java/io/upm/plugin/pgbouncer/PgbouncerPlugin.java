@@ -1,6 +1,7 @@
 package io.upm.plugin.pgbouncer;
 
 import io.upm.spi.EnginePlugin;
+import io.upm.spi.Problem;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
@@ -22,6 +23,7 @@ import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** PgBouncer 1.24 to 1.26. */
@@ -84,6 +86,11 @@ public final class PgbouncerPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return PgbouncerConfig.insteadOf(name, version);
+  }
+
+  @Override
+  public List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return PgbouncerConfig.misread(values, version);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.upm.plugin.pgbouncer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.Password;
+import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
@@ -160,5 +161,14 @@ class PgbouncerConfigTest {
                 ""));
     assertThat(admin.entries()).containsEntry("jdbc-url", "jdbc:postgresql://pool:6432/pgbouncer");
     assertThat(admin.requiresTls()).isFalse();
+  }
+
+  @Test
+  void aLeadingZeroIsMisreadInAnUnlistedSetting() {
+    var values = Map.of("max_client_conn", "0100", "future_limit", "0200");
+
+    assertThat(new PgbouncerPlugin().misreadParameters(values, EngineVersion.parse("1.24.1")))
+        .extracting(Problem::value)
+        .containsExactly("0200");
   }
 }

@@ -27,6 +27,7 @@ import io.upm.plugin.postgresql.backup.DumpRestore;
 import io.upm.plugin.postgresql.backup.FlushWal;
 import io.upm.plugin.postgresql.backup.PostgresRestore;
 import io.upm.plugin.postgresql.backup.VerifyBase;
+import io.upm.plugin.postgresql.config.MisreadSettings;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
@@ -50,6 +51,7 @@ import io.upm.plugin.postgresql.upgrade.PrimaryDataCheck;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
 import io.upm.spi.EnginePlugin;
+import io.upm.spi.Problem;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
@@ -94,6 +96,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return PostgresParameters.insteadOf(name, version);
+  }
+
+  @Override
+  public List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return MisreadSettings.find(values, version);
   }
 
   @Override

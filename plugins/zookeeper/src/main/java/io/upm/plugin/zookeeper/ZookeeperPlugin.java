@@ -17,6 +17,7 @@ import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.plugin.zookeeper.config.ZookeeperRevisedDefaults;
 import io.upm.plugin.zookeeper.engine.ZookeeperLifecycle;
 import io.upm.spi.EnginePlugin;
+import io.upm.spi.Problem;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
@@ -55,6 +56,11 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return ZookeeperConfig.insteadOf(name);
+  }
+
+  @Override
+  public List<Problem> misreadParameters(Map<String, String> values, EngineVersion version) {
+    return ZookeeperConfig.misread(values);
   }
 
   @Override

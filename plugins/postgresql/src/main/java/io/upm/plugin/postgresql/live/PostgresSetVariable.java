@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.live;
 import io.upm.plugin.kit.action.VariableParameters;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.metric.CustomMetrics;
+import io.upm.plugin.postgresql.config.MisreadSettings;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.config.PostgresValues;
@@ -44,6 +45,7 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
         new ArrayList<>(new PostgresConfig().check(new ConfigInput(instance, requested)));
     // The check saw the default instead of the UnitSet's value, which is higher in a large set.
     problems.removeIf(item -> item.field().endsWith(".max_replication_slots"));
+    problems.addAll(MisreadSettings.find(requested, instance.version()));
     List<String> needRestart =
         requested.keySet().stream().filter(name -> needsRestart(catalog, name)).toList();
     if (needRestart.size() == requested.size()) {

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.ConfigTemplates;
 import io.upm.plugin.kit.config.NormalValues;
+import io.upm.plugin.kit.config.OctalNumbers;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -51,6 +52,11 @@ public final class ZookeeperConfig implements ConfigRenderer {
       "off, unless the set has a certificate: set spec.tls.enabled, spec.certificateSecret or spec.certificateProfile";
   private static final long HEAP_WITHOUT_LIMIT_MIB = 1024;
 
+  /** The numbers that {@code zoo.cfg} has itself, instead of passing them on as properties. */
+  private static final String ALWAYS_DECIMAL =
+      "tick_time|(init|sync)_limit|autopurge_.*|max_client_cnxns|(min|max)_session_timeout"
+          + "|clientPortListenBacklog|connectToLearnerMasterLimit";
+
   /** A session id contains the server id in one byte, and the two highest values are reserved. */
   private static final int MAX_UNITS = 254;
 
@@ -59,6 +65,19 @@ public final class ZookeeperConfig implements ConfigRenderer {
   /** Advises what to write instead of a name from {@code zoo.cfg}. */
   public static Optional<String> insteadOf(String name) {
     return ZookeeperReservedSettings.hint(PARAMETERS, name);
+  }
+
+  /** ZooKeeper reads most of its system properties with {@code Integer.getInteger}. */
+  public static List<Problem> misread(Map<String, String> values) {
+    return new TreeMap<>(values)
+        .entrySet().stream()
+            .filter(entry -> entry.getValue().strip().matches("-?\\d+"))
+            .filter(entry ->
+                PARAMETERS.find(entry.getKey()).stream()
+                    .noneMatch(parameter -> parameter.name().matches(ALWAYS_DECIMAL)))
+            .flatMap(
+                entry -> OctalNumbers.possiblyMisread(entry.getKey(), entry.getValue()).stream())
+            .toList();
   }
 
   /** Returns the folder on the server's class path for classes that the plugin supplies. */

@@ -2,6 +2,7 @@ package io.upm.plugin.zookeeper.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.zookeeper.ZookeeperPlugin;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -107,5 +108,14 @@ class ZookeeperConfigTest {
         .singleElement()
         .asString()
         .contains("change the ensemble's members");
+  }
+
+  @Test
+  void aLeadingZeroIsMisreadInASystemProperty() {
+    var values = Map.of("jute_maxbuffer", "04000000", "snapCount2", "010", "tick_time", "02000");
+
+    assertThat(new ZookeeperPlugin().misreadParameters(values, EngineVersion.parse("3.9.3")))
+        .extracting(Problem::value)
+        .containsExactlyInAnyOrder("04000000", "010");
   }
 }
