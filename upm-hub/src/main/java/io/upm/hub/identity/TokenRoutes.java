@@ -1,6 +1,5 @@
 package io.upm.hub.identity;
 
-import io.upm.api.TypedDuration;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -8,6 +7,7 @@ import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.store.StoreKeys;
+import io.upm.records.time.TypedDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -97,8 +97,10 @@ final class TokenRoutes {
     Duration lifetime =
         TypedDuration.parse(text.replaceFirst("(?i)^1 ?y(ears?)?$", "365d")).orElse(Duration.ZERO);
     if (lifetime.toSeconds() == 0 || lifetime.compareTo(MAX_LIFETIME) > 0) {
-      throw ApiProblem.notAllowed(
-          "expiresIn", text, "a duration such as 30m, 12h or 90d, of at most 366d");
+      throw ApiProblem.refused(
+          "expiresIn",
+          text,
+          TypedDuration.advice(text, "a duration such as 30m, 12h or 90d, of at most 366d"));
     }
     return lifetime;
   }

@@ -1,7 +1,7 @@
 package io.upm.runtime.backup;
 
 import io.upm.api.BackupScheduleSpec;
-import io.upm.api.SetBackupSpec;
+import io.upm.records.time.TypedPeriod;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.validation.CronTimes;
 import io.upm.spi.Problem;
@@ -38,13 +38,10 @@ public final class ScheduleRules {
     var problems = new ArrayList<Problem>();
     Optional.ofNullable(spec.retention())
         .map(BackupScheduleSpec.RetentionSpec::keepFor)
-        .filter(keepFor -> !SetBackupSpec.isPeriod(keepFor))
+        .filter(keepFor -> !TypedPeriod.isValid(keepFor))
         .ifPresent(keepFor ->
             problems.add(
-                new Problem(
-                    "spec.retention.keepFor",
-                    keepFor,
-                    "use hours, days or weeks, such as 36h, 14d or 8w")));
+                new Problem("spec.retention.keepFor", keepFor, TypedPeriod.advice(keepFor))));
     parseSchedule(spec, now, problems);
     return problems;
   }

@@ -5,7 +5,7 @@ import io.upm.api.ProjectSpec;
 import io.upm.api.ProjectSpec.Algorithm;
 import io.upm.api.ProjectSpec.AuthoritySpec;
 import io.upm.api.ProjectSpec.KeySpec;
-import io.upm.api.TypedDuration;
+import io.upm.records.time.TypedDuration;
 import io.upm.spi.Problem;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -105,7 +105,8 @@ public final class ProjectRules {
       return null;
     }
     if (TypedDuration.parse(text).isEmpty()) {
-      problems.add(new Problem(field, text, "a duration such as 365d or 8760h"));
+      problems.add(
+          new Problem(field, text, TypedDuration.advice(text, "a duration such as 365d or 8760h")));
       return null;
     }
     BigDecimal seconds = seconds(text);

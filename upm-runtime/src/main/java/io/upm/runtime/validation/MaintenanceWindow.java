@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
 import io.upm.api.MaintenanceWindowSpec;
-import io.upm.api.TypedDuration;
 import io.upm.api.UnitSetSpec;
+import io.upm.records.time.TypedDuration;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +52,9 @@ public record MaintenanceWindow(CronTimes starts, Duration length) {
     if (length.isEmpty()) {
       problems.add(
           new Problem(
-              FIELD + "duration", spec.duration(), "use a time from 5m to 7d, such as 90m or 4h"));
+              FIELD + "duration",
+              spec.duration(),
+              TypedDuration.advice(spec.duration(), "a time from 5m to 7d, such as 90m or 4h")));
     }
     Optional<CronTimes> starts = parseSchedule(spec.schedule(), zone.orElse(ZoneOffset.UTC));
     if (starts.isEmpty()) {

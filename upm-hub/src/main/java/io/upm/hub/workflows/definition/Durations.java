@@ -1,7 +1,7 @@
 package io.upm.hub.workflows.definition;
 
-import io.upm.api.TypedDuration;
 import io.upm.hub.api.ApiProblem;
+import io.upm.records.time.TypedDuration;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,7 +15,10 @@ public final class Durations {
   static Duration parse(String field, String text) {
     Duration duration = TypedDuration.parse(text).orElse(Duration.ZERO);
     if (duration.toSeconds() == 0 || duration.compareTo(MAXIMUM) > 0) {
-      throw ApiProblem.notAllowed(field, text, "a duration from 1s to 30d, such as 90s or 1h30m");
+      throw ApiProblem.refused(
+          field,
+          text,
+          TypedDuration.advice(text, "a duration from 1s to 30d, such as 90s or 1h30m"));
     }
     return duration;
   }
