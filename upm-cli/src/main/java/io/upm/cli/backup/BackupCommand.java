@@ -20,7 +20,6 @@ import io.upm.view.ViewException;
 import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
 import io.upm.view.planner.BackupPlanner;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;

@@ -38,7 +38,6 @@ import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.RecoveryPlanner;
 import io.upm.view.planner.RecoveryPlanner.Load;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

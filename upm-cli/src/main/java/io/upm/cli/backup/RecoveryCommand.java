@@ -25,7 +25,6 @@ import io.upm.view.planner.NamespaceReader;
 import io.upm.view.planner.ObjectWrite;
 import io.upm.view.planner.RecoveryPlanner;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

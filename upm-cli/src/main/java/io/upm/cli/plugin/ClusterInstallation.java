@@ -17,7 +17,6 @@ import io.upm.view.operation.Poller;
 import io.upm.view.plugin.PluginInstallProgress;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
