@@ -257,8 +257,22 @@ class ElasticsearchVersionsIT {
     second.send("GET /shop-1/_doc/1");
     awaitRefused(set, first);
     onlyTheAdministratorGrantsControl(set, second, openSearch);
+    var logins = openSearch ? List.of(second) : List.of(second, createApiKey(set, second));
     cluster.delete("DatabaseUser", "shop");
-    awaitRefused(set, second);
+    logins.forEach(login -> awaitRefused(set, login));
+  }
+
+  private static ElasticsearchSession.Login createApiKey(
+      ElasticsearchSet set, ElasticsearchSession.Login user) {
+    String grants =
+        "grants: [{database: 'cluster:', privileges: [manage_own_api_key]}, {database: 'shop-*', privileges: [read]}]";
+    assertThat(applyUser(set, "keys", grants)).contains("is as declared");
+    String key = user.send("POST /_security/api_key {'name': 'job'}").path("encoded").asText();
+    var login =
+        new ElasticsearchSession.Login(
+            user.host(), user.address(), user.authority(), "ApiKey " + key);
+    login.send("GET /shop-1/_doc/1");
+    return login;
   }
 
   private static void onlyTheAdministratorGrantsControl(

@@ -33,7 +33,7 @@ public final class DropElasticsearchUser implements AgentAction<DropElasticsearc
 
   @Override
   public String description() {
-    return "Removes a user and its own role.";
+    return "Removes a user, its own role and its API keys.";
   }
 
   @Override

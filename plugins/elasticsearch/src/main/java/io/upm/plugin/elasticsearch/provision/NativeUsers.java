@@ -12,6 +12,7 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -87,6 +88,22 @@ public record NativeUsers(RestApi api, SharedSecrets shared) {
     shared.remove(SharedSecrets.USER, key(user));
     api.deleteIfExists(path(user));
     api.deleteIfExists(ROLES + RestApi.encodeSegment(ElasticsearchUser.ownRole(user)));
+    invalidateApiKeys(user);
+  }
+
+  /** A key keeps a copy of its owner's privileges. A namesake in another realm keeps its keys. */
+  private void invalidateApiKeys(String user) {
+    for (String realm : List.of("default_native", "default_file")) {
+      RestResponse response =
+          api.send("DELETE", "/_security/api_key", Map.of("username", user, "realm_name", realm));
+      // Version 7 answers "not found" if there is no key, and a disabled service accepts none.
+      if (!response.isNotFound()
+          && !response.body().contains("feature_not_enabled_exception")
+          && response.requireSuccess().number("error_count") > 0) {
+        throw PluginException.retryable(
+            "Some API keys of user %s are still valid.".formatted(user), null);
+      }
+    }
   }
 
   private void putHash(ElasticsearchUser user, String hash) {
