@@ -103,7 +103,7 @@ class WorkflowParserTest {
           kind: notify, message: "${run.number" | message: "${run.number" is not allowed.
           kind: await, effectOf: last | effectOf: "last" is not allowed. Use one of change.
           kind: await, effectOf: change, timeout: 5 | timeout: "5" is not allowed: a number has no unit; use a duration from 1s to 30d
-          kind: await, effectOf: change, timeout: 31d | timeout: "31d" is not allowed.
+          kind: await, effectOf: change, timeout: 31d | timeout: "31d" is not allowed: use a duration from 1s to 30d
           kind: await, get: /a | until: This field is required.
           kind: check, get: /unknown | get: A step can't call GET /unknown.
           kind: check, get: /a, require: [{at: phase, equals: x}] | require[0].at: "phase" is not allowed. Use a JSON pointer
