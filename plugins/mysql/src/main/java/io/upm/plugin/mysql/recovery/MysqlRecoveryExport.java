@@ -63,17 +63,14 @@ final class MysqlRecoveryExport {
     this.schema = transfer.schemaEncoder();
   }
 
-  RecoveryEngine.Export storeIn(NewBackup dump) throws SQLException {
+  RecoveryEngine.Export storeIn(NewBackup dump, RecoveryProgress progress) throws SQLException {
     server.run("SET sql_log_bin = 0, information_schema_stats_expiry = 0");
+    server.run(SchemaCatalog.COUNT_IN_ONE_THREAD);
     String collation = catalog.collation(database).orElseThrow();
     schema.addCollation(collation);
     RecoveryTransfer.PARTS.forEach(
         part -> transfer.addToScript(part, DumpScripts.startOfRowsScript()));
-    for (String table : catalog.tables(database)) {
-      if (includes(table)) {
-        addTable(table);
-      }
-    }
+    progress.forEach("reading definitions", catalog.tables(database).stream().filter(this::includes).toList(), this::addTable);
     if (tables.isEmpty() && !subject.isDatabase()) {
       throw PluginException.user(String.join(" ", MysqlRecoveryNote.condense(notes)));
     }

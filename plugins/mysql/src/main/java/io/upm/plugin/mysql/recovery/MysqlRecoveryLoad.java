@@ -68,9 +68,9 @@ final class MysqlRecoveryLoad {
       journal.discard();
       RecoveryDestination destination = RecoveryDestination.choose(subject, schema, catalog);
       journal.create();
-      for (ExportedSchema.Table table : schema.tables()) {
-        createStagedTable(table, destination);
-      }
+      session
+          .progress()
+          .forEach("creating tables", schema.tables(), table -> createStagedTable(table, destination));
       fillStagedTables(loadRows);
       moveStagedTables(destination);
       newNotes.addAll(
@@ -139,23 +139,28 @@ final class MysqlRecoveryLoad {
       session.run("DO 0");
       throw e;
     }
-    for (ExportedSchema.Table table : schema.tables()) {
-      long rows = catalog.countRows(staging, table.stagedName());
-      if (rows != table.rows()) {
-        throw PluginException.user(
-            "Table %s had %d rows, but %d were loaded. Nothing was recovered."
-                .formatted(table.name(), table.rows(), rows));
-      }
+    session.progress().forEach("counting rows", schema.tables(), this::requireAllRows);
+    runForAllTables("analyzing tables", "ANALYZE TABLE", table -> Sql.quoted(staging, table.stagedName()));
+  }
+
+  private void requireAllRows(ExportedSchema.Table table) throws SQLException {
+    long rows = catalog.countRows(staging, table.stagedName());
+    if (rows != table.rows()) {
+      throw PluginException.user(
+          "Table %s had %d rows, but %d were loaded. Nothing was recovered."
+              .formatted(table.name(), table.rows(), rows));
     }
-    runForAllTables("ANALYZE TABLE", table -> Sql.quoted(staging, table.stagedName()));
   }
 
   /** One statement waits for the disk and the replicas only once. */
-  private void runForAllTables(String statement, Function<ExportedSchema.Table, String> clause)
+  private void runForAllTables(String activity, String statement, Function<ExportedSchema.Table, String> clause)
       throws SQLException {
-    for (List<String> clauses : schema.tables().map(clause).batches(journal.tablesPerStatement())) {
-      session.run(statement + " " + String.join(", ", clauses));
-    }
+    session
+        .progress()
+        .forEach(
+            activity,
+            schema.tables().map(clause).batches(journal.tablesPerStatement()),
+            clauses -> session.run(statement + " " + String.join(", ", clauses)));
   }
 
   private void moveStagedTables(RecoveryDestination destination) throws SQLException {
@@ -174,6 +179,7 @@ final class MysqlRecoveryLoad {
               .formatted(Sql.quoted(database), Sql.quoted(schema.collation())));
     }
     runForAllTables(
+        "moving tables",
         "RENAME TABLE",
         table ->
             Sql.quoted(staging, table.stagedName())

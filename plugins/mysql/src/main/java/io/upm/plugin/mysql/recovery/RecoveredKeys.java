@@ -28,21 +28,23 @@ record RecoveredKeys(
    */
   List<MysqlRecoveryNote> addToStagedTables() throws SQLException {
     var notes = new ArrayList<MysqlRecoveryNote>();
-    for (MysqlForeignKey key : schema.keys()) {
-      Optional<ExportedSchema.Table> child = recovered(key.child());
-      if (child.isPresent() && !destination.omits(key, schema)) {
-        add(
-                key,
-                staged(key.child()),
-                staged(key.parent()),
-                child.get().definition(),
-                name ->
-                    destination.isTaken(
-                        SchemaCatalog.Namespace.FOREIGN_KEY, name, session.catalog()))
-            .ifPresent(notes::add);
-      }
-    }
+    session
+        .progress()
+        .forEach("adding foreign keys", schema.keys(), key -> addToStagedTable(key).ifPresent(notes::add));
     return notes;
+  }
+
+  private Optional<MysqlRecoveryNote> addToStagedTable(MysqlForeignKey key) throws SQLException {
+    Optional<ExportedSchema.Table> child = recovered(key.child());
+    if (child.isEmpty() || destination.omits(key, schema)) {
+      return Optional.empty();
+    }
+    return add(
+        key,
+        staged(key.child()),
+        staged(key.parent()),
+        child.get().definition(),
+        name -> destination.isTaken(SchemaCatalog.Namespace.FOREIGN_KEY, name, session.catalog()));
   }
 
   /** Adds the keys that live tables have lost, and returns the notes. It can be repeated. */
@@ -61,11 +63,9 @@ record RecoveredKeys(
     }
     Set<String> tables =
         schema.tables().stream().map(destination::nameOf).collect(Collectors.toSet());
-    MysqlForeignKey.forEachTouching(
-        destination.database(),
-        tables::contains,
-        session.catalog(),
-        key -> describeOrphans(key).ifPresent(notes::add));
+    var keys = new ArrayList<MysqlForeignKey>();
+    MysqlForeignKey.forEachTouching(destination.database(), tables::contains, session.catalog(), keys::add);
+    session.progress().forEach("checking foreign keys", keys, key -> describeOrphans(key).ifPresent(notes::add));
     return notes;
   }
 

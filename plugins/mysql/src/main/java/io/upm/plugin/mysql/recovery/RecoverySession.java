@@ -82,6 +82,7 @@ final class RecoverySession implements AutoCloseable {
     }
     reader.within(TOTAL_TIMEOUT);
     reader.run("SET lock_wait_timeout = 60, wait_timeout = " + TOTAL_TIMEOUT.toSeconds());
+    reader.run(SchemaCatalog.COUNT_IN_ONE_THREAD);
     writer.setTimeout(STATEMENT_TIMEOUT);
     send(LoadRules.initCommand(context.instance()));
     send(
@@ -106,6 +107,10 @@ final class RecoverySession implements AutoCloseable {
 
   StagingDatabase staging() {
     return staging;
+  }
+
+  RecoveryProgress progress() {
+    return new RecoveryProgress(context);
   }
 
   SchemaCatalog catalog() {

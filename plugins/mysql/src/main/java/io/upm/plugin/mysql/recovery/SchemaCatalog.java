@@ -33,6 +33,9 @@ record SchemaCatalog(MysqlSession server) {
     }
   }
 
+  /** Starting the threads of a parallel count costs more than counting a small table. */
+  static final String COUNT_IN_ONE_THREAD = "SET innodb_parallel_read_threads = 1";
+
   /** Has one row for each privilege on a table, a column or a routine. */
   private static final String PRIVILEGES =
       """

@@ -161,22 +161,28 @@ final class StagingJournal {
   void publishRemaining() throws SQLException {
     String database = read(EntryKind.DATABASE).getFirst();
     var staged = new HashSet<>(stagedTablesIn(database));
-    for (List<Rename> renames :
-        LazyList.of(read(EntryKind.RENAME))
-            .map(entry -> entry.split(NAME_SEPARATOR, 2))
-            .map(names -> new Rename(names[0], names[1]))
-            .filter(one -> staged.contains(one.from()))
-            .batches(tablesPerStatement)) {
-      try {
-        rename(database, renames);
-      } catch (SQLException e) {
-        if (e.getErrorCode() != TABLE_EXISTS) {
-          throw e;
-        }
-        Set<String> reserved = new HashSet<>(readPairs(EntryKind.RENAME).values());
-        for (Rename one : renames) {
-          renameToFreeName(database, one, reserved);
-        }
+    session
+        .progress()
+        .forEach(
+            "renaming tables",
+            LazyList.of(read(EntryKind.RENAME))
+                .map(entry -> entry.split(NAME_SEPARATOR, 2))
+                .map(names -> new Rename(names[0], names[1]))
+                .filter(one -> staged.contains(one.from()))
+                .batches(tablesPerStatement),
+            renames -> publishBatch(database, renames));
+  }
+
+  private void publishBatch(String database, List<Rename> renames) throws SQLException {
+    try {
+      rename(database, renames);
+    } catch (SQLException e) {
+      if (e.getErrorCode() != TABLE_EXISTS) {
+        throw e;
+      }
+      Set<String> reserved = new HashSet<>(readPairs(EntryKind.RENAME).values());
+      for (Rename one : renames) {
+        renameToFreeName(database, one, reserved);
       }
     }
   }
@@ -212,9 +218,7 @@ final class StagingJournal {
   }
 
   private void dropStagedTablesIn(String database) throws SQLException {
-    for (String table : stagedTablesIn(database)) {
-      session.run("DROP TABLE IF EXISTS " + Sql.quoted(database, table));
-    }
+    session.progress().forEach("dropping staged tables", stagedTablesIn(database), table -> session.run("DROP TABLE IF EXISTS " + Sql.quoted(database, table)));
   }
 
   /**

@@ -19,8 +19,11 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.engine.S3Server;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
@@ -34,6 +37,7 @@ final class MysqlRecoveryCalls {
   private final S3Server store;
   private final String database;
   private final List<String> tables;
+  private final Set<String> activities = Collections.synchronizedSet(new LinkedHashSet<>());
   private ExportedDump dump = new ExportedDump("", "", 0);
 
   private int tablesPerStatement = MysqlRecoveryEngine.TABLES_PER_STATEMENT;
@@ -44,12 +48,28 @@ final class MysqlRecoveryCalls {
     this.tables = tables;
   }
 
+  private class RecordingContext extends BackupContext {
+    RecordingContext(MysqlUnit unit) {
+      super(unit, BackupContext.KEY);
+    }
+
+    @Override
+    public void progress(Progress progress) {
+      activities.add(progress.message());
+    }
+  }
+
+  /** Returns what the progress has named so far, in order. */
+  List<String> activities() {
+    return List.copyOf(activities);
+  }
+
   /** Without tables, it exports the whole database. */
   static MysqlRecoveryCalls export(
       MysqlUnit unit, S3Server store, String database, String... tables) {
     var calls = new MysqlRecoveryCalls(store, database, List.of(tables));
     var context =
-        new BackupContext(unit, BackupContext.KEY) {
+        calls.new RecordingContext(unit) {
           @Override
           public Instance instance() {
             return asTemporary(unit);
@@ -101,7 +121,7 @@ final class MysqlRecoveryCalls {
         call(
             RecoveryActions.LOAD,
             unit,
-            new BackupContext(unit, BackupContext.KEY) {
+            new RecordingContext(unit) {
               @Override
               public boolean cancelled() {
                 return stops.getAsBoolean();
@@ -110,7 +130,7 @@ final class MysqlRecoveryCalls {
   }
 
   void discard(MysqlUnit unit) {
-    call(RecoveryActions.DISCARD, unit, new BackupContext(unit, BackupContext.KEY));
+    call(RecoveryActions.DISCARD, unit, new RecordingContext(unit));
     assertThat(
             unit.rows(
                 """
