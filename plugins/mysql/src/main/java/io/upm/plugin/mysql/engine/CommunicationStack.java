@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -30,6 +31,13 @@ public enum CommunicationStack {
   /** Returns the stack in the parameters of a node's Unit. */
   public static Optional<CommunicationStack> desiredBy(Node node) {
     return node.fact(DESIRED_FACT).map(CommunicationStack::valueOf);
+  }
+
+  /** The runtime can reach a starting server before the agent's first successful probe. */
+  public static boolean isUnreportedBy(Node node) {
+    return node.managed()
+        && node.fact(MysqlHealthFacts.SERVER_UUID).isEmpty()
+        && node.health().filter(Health::ready).isEmpty();
   }
 
   /** Returns the facts of a member's probe, with advice while its group has yet to change. */
