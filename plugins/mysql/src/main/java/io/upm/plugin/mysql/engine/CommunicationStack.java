@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.engine;
 
-import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
+import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;

@@ -188,14 +188,18 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
   /** Servers outside Kubernetes keep the stack that their administrator has configured. */
   private void chooseStack(GroupCommunication communication) throws SQLException {
     boolean isNew = flag(GroupSteps.FIRST) && nodes.all().stream().allMatch(Node::managed);
-    Optional<Node> node = nodes.all().stream().filter(one -> one.name().equals(step.node())).findFirst();
+    Optional<Node> node =
+        nodes.all().stream().filter(one -> one.name().equals(step.node())).findFirst();
     // An existing group must not stay down for an unreachable agent.
     if (!communication.usesMysqlStack()
-        && node.filter(one -> isNew || one.health().isPresent()).filter(CommunicationStack::isUnreportedBy).isPresent()) {
+        && node.filter(one -> isNew || one.health().isPresent())
+            .filter(CommunicationStack::isUnreportedBy)
+            .isPresent()) {
       throw changed("its agent has not reported the desired communication stack yet");
     }
     CommunicationStack desired =
-        node.flatMap(CommunicationStack::desiredBy).orElse(isNew ? CommunicationStack.MYSQL : CommunicationStack.XCOM);
+        node.flatMap(CommunicationStack::desiredBy)
+            .orElse(isNew ? CommunicationStack.MYSQL : CommunicationStack.XCOM);
     if (communication.usesMysqlStack()
         || (desired == CommunicationStack.MYSQL && communication.supportsMysqlStack())) {
       communication.useMysqlStack(caFile(step.node()));

@@ -83,7 +83,8 @@ public final class MysqlRecoveryEngine implements RecoveryEngine {
         MysqlSession server = LocalMysql.open(context);
         RecoveryTransfer transfer = new RecoveryTransfer(context)) {
       server.within(RecoverySession.TOTAL_TIMEOUT);
-      return new MysqlRecoveryExport(subject, server, transfer).storeIn(dump, new RecoveryProgress(context));
+      return new MysqlRecoveryExport(subject, server, transfer)
+          .storeIn(dump, new RecoveryProgress(context));
     } catch (SQLException e) {
       RecoverySession.throwIfInterrupted(e);
       throw e;

@@ -70,7 +70,10 @@ final class MysqlRecoveryExport {
     schema.addCollation(collation);
     RecoveryTransfer.PARTS.forEach(
         part -> transfer.addToScript(part, DumpScripts.startOfRowsScript()));
-    progress.forEach("reading definitions", catalog.tables(database).stream().filter(this::includes).toList(), this::addTable);
+    progress.forEach(
+        "reading definitions",
+        catalog.tables(database).stream().filter(this::includes).toList(),
+        this::addTable);
     if (tables.isEmpty() && !subject.isDatabase()) {
       throw PluginException.user(String.join(" ", MysqlRecoveryNote.condense(notes)));
     }

@@ -70,7 +70,8 @@ final class MysqlRecoveryLoad {
       journal.create();
       session
           .progress()
-          .forEach("creating tables", schema.tables(), table -> createStagedTable(table, destination));
+          .forEach(
+              "creating tables", schema.tables(), table -> createStagedTable(table, destination));
       fillStagedTables(loadRows);
       moveStagedTables(destination);
       newNotes.addAll(
@@ -140,7 +141,8 @@ final class MysqlRecoveryLoad {
       throw e;
     }
     session.progress().forEach("counting rows", schema.tables(), this::requireAllRows);
-    runForAllTables("analyzing tables", "ANALYZE TABLE", table -> Sql.quoted(staging, table.stagedName()));
+    runForAllTables(
+        "analyzing tables", "ANALYZE TABLE", table -> Sql.quoted(staging, table.stagedName()));
   }
 
   private void requireAllRows(ExportedSchema.Table table) throws SQLException {
@@ -153,7 +155,8 @@ final class MysqlRecoveryLoad {
   }
 
   /** One statement waits for the disk and the replicas only once. */
-  private void runForAllTables(String activity, String statement, Function<ExportedSchema.Table, String> clause)
+  private void runForAllTables(
+      String activity, String statement, Function<ExportedSchema.Table, String> clause)
       throws SQLException {
     session
         .progress()

@@ -30,7 +30,10 @@ record RecoveredKeys(
     var notes = new ArrayList<MysqlRecoveryNote>();
     session
         .progress()
-        .forEach("adding foreign keys", schema.keys(), key -> addToStagedTable(key).ifPresent(notes::add));
+        .forEach(
+            "adding foreign keys",
+            schema.keys(),
+            key -> addToStagedTable(key).ifPresent(notes::add));
     return notes;
   }
 
@@ -64,8 +67,11 @@ record RecoveredKeys(
     Set<String> tables =
         schema.tables().stream().map(destination::nameOf).collect(Collectors.toSet());
     var keys = new ArrayList<MysqlForeignKey>();
-    MysqlForeignKey.forEachTouching(destination.database(), tables::contains, session.catalog(), keys::add);
-    session.progress().forEach("checking foreign keys", keys, key -> describeOrphans(key).ifPresent(notes::add));
+    MysqlForeignKey.forEachTouching(
+        destination.database(), tables::contains, session.catalog(), keys::add);
+    session
+        .progress()
+        .forEach("checking foreign keys", keys, key -> describeOrphans(key).ifPresent(notes::add));
     return notes;
   }
 

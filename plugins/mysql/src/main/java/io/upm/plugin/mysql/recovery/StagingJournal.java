@@ -218,7 +218,12 @@ final class StagingJournal {
   }
 
   private void dropStagedTablesIn(String database) throws SQLException {
-    session.progress().forEach("dropping staged tables", stagedTablesIn(database), table -> session.run("DROP TABLE IF EXISTS " + Sql.quoted(database, table)));
+    session
+        .progress()
+        .forEach(
+            "dropping staged tables",
+            stagedTablesIn(database),
+            table -> session.run("DROP TABLE IF EXISTS " + Sql.quoted(database, table)));
   }
 
   /**

@@ -112,7 +112,14 @@ class MysqlManyTablesIT {
     assertThat(data.tableCount()).isEqualTo(TABLES + 1);
     assertThat(data.rows()).isEqualTo(TABLES + 1);
     assertThat(recovery.activities())
-        .containsSubsequence("reading definitions", "creating tables", "counting rows", "analyzing tables", "moving tables", "adding foreign keys", "checking foreign keys");
+        .containsSubsequence(
+            "reading definitions",
+            "creating tables",
+            "counting rows",
+            "analyzing tables",
+            "moving tables",
+            "adding foreign keys",
+            "checking foreign keys");
     assertThat(unit.rows(COUNTS)).isEqualTo(original);
   }
 
