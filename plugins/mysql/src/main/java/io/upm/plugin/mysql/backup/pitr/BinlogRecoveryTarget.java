@@ -48,8 +48,10 @@ public sealed interface BinlogRecoveryTarget {
                 Place.wrong(
                     "until",
                     text,
-                    "a time such as 2026-11-22T10:15:00Z, or one transaction such as"
-                        + " 3e11fa47-71ca-11e1-9e33-c80aa9429562:23")));
+                    TypedTime.advice(
+                        text,
+                        "a time such as 2026-11-22T10:15:00Z, or one transaction such as"
+                            + " 3e11fa47-71ca-11e1-9e33-c80aa9429562:23"))));
   }
 
   private static Optional<BinlogRecoveryTarget> transaction(String text) {

@@ -48,10 +48,14 @@ class BinlogRecoveryTargetTest {
       })
   void allElseIsRefused(String text) {
     assertThatThrownBy(() -> BinlogRecoveryTarget.parse(text))
-        .hasMessage(
-            "spec.parameters.until: \"%s\" is not allowed: a time such as 2026-11-22T10:15:00Z, or"
-                    .formatted(text)
-                + " one transaction such as "
-                + GTID);
+        .hasMessageStartingWith("spec.parameters.until: \"%s\" is not allowed: ".formatted(text))
+        .hasMessageEndingWith(
+            "use a time such as 2026-11-22T10:15:00Z, or one transaction such as " + GTID);
+  }
+
+  @Test
+  void aRefusalSaysWhatTheTimeLacks() {
+    assertThatThrownBy(() -> BinlogRecoveryTarget.parse("2026-11-22T10:15:00"))
+        .hasMessageContaining("it has no time zone");
   }
 }
