@@ -124,6 +124,8 @@ test('a developer creates a database and a user, changes the grants, and deletes
   await button(page, 'Add database').click();
   await field(dialog, 'Name').fill(database);
   await field(dialog, 'Extensions').fill('pg_trgm');
+  expect(await field(dialog, 'Owner').count()).toBe(1);
+  expect(await dialog.getByText('updates').count()).toBe(0);
   await reviewAndApply(page, 'Create');
   await see(row(page, database).getByText('pg_trgm'));
 

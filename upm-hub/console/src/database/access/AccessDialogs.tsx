@@ -17,7 +17,7 @@ import { SchemaForm } from '../../forms/SchemaForm';
 import type { ChangeOptions } from '../../shared/change';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { optional } from '../../shared/form';
-import { useDatabase, useOwnEngine } from '../context';
+import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { useEditForm } from '../../shared/edit';
 
@@ -39,9 +39,16 @@ function formOf(required: string[], fields: Record<string, Schema | false | unde
   };
 }
 
-/** The description lists the options, which only helps if they aren't fields of their own. */
-function optionsField({ options }: Provisioning, title: string): Schema | undefined {
-  return options && { ...options, title, ...(kindOf(options) === 'object' && { description: undefined }) };
+/**
+ * The description lists the options, which only helps if they aren't fields of their own. The field Owner also sets an
+ * option of that name.
+ */
+function optionsField({ options, owner }: Provisioning, title: string): Schema | undefined {
+  if (!options || kindOf(options) !== 'object') return options && { ...options, title };
+  const properties = Object.entries((options as Schema).properties ?? {}).filter(
+    ([name]) => !owner || name !== 'owner',
+  );
+  return { ...options, title, description: undefined, properties: Object.fromEntries(properties) };
 }
 
 /** The options of a Database or DatabaseUser are text. */
@@ -52,8 +59,6 @@ function optionsOf(values: Values): Record<string, string> {
 export function DatabaseDialog({ provisioning, onClose }: Props) {
   const { t } = useEngineTranslation();
   const { path } = useDatabase();
-  // It says what a database is in this engine, such as a topic.
-  const description = useOwnEngine().data?.actions.find(({ name }) => name === 'apply-database')?.description;
   const [values, setValues] = useState<Values>({});
   const schema = formOf(['name'], {
     name: { title: t('common.name') },
@@ -64,7 +69,6 @@ export function DatabaseDialog({ provisioning, onClose }: Props) {
   return (
     <ChangeDialog
       title={t('access.createDatabase')}
-      description={description}
       submitLabel={t('common.create')}
       incomplete={useIncomplete(schema, values)}
       request={(options) => createDatabase({ path, body, ...options })}

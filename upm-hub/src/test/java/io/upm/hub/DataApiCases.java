@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Backups, restores and stores, and the databases and users inside a UnitSet. */
@@ -507,6 +508,48 @@ abstract class DataApiCases extends OnRecordedHub {
 
     assertHas(developer.delete(users + "/orders-app").ok(), "{'mayLoseData':false}");
     assertThat(server.get(pathOf("shop/databaseusers/orders-app")).status()).isEqualTo(404);
+  }
+
+  @Test
+  void warnsOfAGrantOnADatabaseThatIsNotDeclared() {
+    String users = ORDERS + "/database-users";
+    String grants = "'grants':[{'database':'%s','privileges':['SELECT']}]";
+    Function<String, String> ofNewUser =
+        name ->
+            developer
+                .post(
+                    users + "?dryRun=true", json("{'name':'typo'," + grants.formatted(name) + "}"))
+                .ok()
+                .path("warnings")
+                .toString();
+
+    assertThat(ofNewUser.apply("shpo")).contains("shpo is not declared in orders");
+    assertThat(ofNewUser.apply("shop")).doesNotContain("not declared");
+    assertThat(
+            developer
+                .patch(
+                    users + "/orders-reader?dryRun=true",
+                    json("{" + grants.formatted("shpo") + "}"))
+                .text())
+        .contains("shpo is not declared in orders");
+  }
+
+  @Test
+  void refusesAnOwnerThatTheDatabaseWouldNotGet() {
+    String databases = ORDERS + "/databases?dryRun=true";
+    String taken =
+        named(viewer.get(ORDERS + "/database-users"), "orders-shop-owner")
+            .path("inEngine")
+            .asText();
+
+    assertThat(developer.post(databases, Map.of("name", "second", "owner", taken)).invalidField())
+        .isEqualTo("owner");
+    assertThat(
+            developer
+                .post(databases, json("{'name':'second','owner':'aa','options':{'owner':'bb'}}"))
+                .invalidField())
+        .isEqualTo("options.owner");
+    developer.post(databases, Map.of("name", "second", "owner", "reader")).ok();
   }
 
   @Test

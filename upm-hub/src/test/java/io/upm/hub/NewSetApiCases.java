@@ -142,6 +142,19 @@ abstract class NewSetApiCases extends OnRecordedHub {
   }
 
   @Test
+  void theReviewNamesTheUsersThatADeletedNamesakeHasLeft() {
+    server.apply(
+        pathOf("shop/databaseusers/again-app"),
+        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: DatabaseUser, metadata: {name: again-app}, spec: {unitSet: again}}");
+    String request = json("{'name':'%s','engine':'postgresql'}");
+
+    assertThat(owner.post(SETS + "?dryRun=true", request.formatted("again")).text())
+        .contains("DatabaseUser again-app. Those users can sign in with their existing passwords");
+    assertThat(owner.post(SETS + "?dryRun=true", request.formatted("other")).text())
+        .doesNotContain("already declared");
+  }
+
+  @Test
   void aSecretThatAnotherSetUsesIsNotDeleted() {
     String deletion = SETS + "/sessions?deleteVolumes=true&dryRun=true";
     assertThat(owner.delete(deletion).text()).contains("Deleted: The passwords");

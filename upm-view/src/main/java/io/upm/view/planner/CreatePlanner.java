@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
+import io.upm.api.ProvisionSpec;
 import io.upm.api.UnitSet;
 import io.upm.spi.engine.SetGroup;
 import io.upm.view.ViewException;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plans a new UnitSet and its first database. Omitted choices stay out of the manifests. */
 public final class CreatePlanner {
@@ -26,6 +30,8 @@ public final class CreatePlanner {
 
   /** It limits the input of a plugin's pattern, and is above that of any engine. */
   private static final int MAX_NAME_LENGTH = 1024;
+
+  private static final int MAX_NAMED_OBJECTS = 10;
 
   private CreatePlanner() {}
 
@@ -167,8 +173,37 @@ public final class CreatePlanner {
               set.path("spec"),
               cluster.list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, name)))
           .ifPresent(plan::warn);
+      retainedDeclarations(cluster, name).ifPresent(plan::warn);
     }
     return plan;
+  }
+
+  /** Warns if the new set gets the databases and logins that were declared for its name. */
+  private static Optional<String> retainedDeclarations(NamespaceReader cluster, String set) {
+    List<String> objects =
+        Stream.concat(
+                declaredFor(set, Database.class, cluster),
+                declaredFor(set, DatabaseUser.class, cluster))
+            .toList();
+    if (objects.isEmpty()) {
+      return Optional.empty();
+    }
+    int unnamed = objects.size() - MAX_NAMED_OBJECTS;
+    return Optional.of(
+        "It gets the databases and users that are already declared for the name %s: %s%s. Those users can sign in with their existing passwords. To avoid that, choose another name, or first delete those objects."
+            .formatted(
+                set,
+                objects.stream().limit(MAX_NAMED_OBJECTS).collect(Collectors.joining(", ")),
+                unnamed > 0 ? " and %d more".formatted(unnamed) : ""));
+  }
+
+  private static <T extends CustomResource<? extends ProvisionSpec, ?>> Stream<String> declaredFor(
+      String set, Class<T> type, NamespaceReader cluster) {
+    return NamespaceReader.ifReadable(() -> cluster.list(type, Map.of())).stream()
+        .flatMap(List::stream)
+        .filter(one -> one.getSpec().unitSet().equals(set) && !one.isMarkedForDeletion())
+        .map(one -> one.getKind() + " " + one.getMetadata().getName())
+        .sorted();
   }
 
   private static boolean lacksStorageClass(NamespaceReader cluster, String name) {

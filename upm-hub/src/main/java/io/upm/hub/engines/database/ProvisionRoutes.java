@@ -94,8 +94,8 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
     routes.delete(USERS + "/{id}", call -> delete(call, DatabaseUser.class, "user"));
   }
 
-  private static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>>
-      Stream<T> declared(RequestedSet set, Class<T> type) {
+  static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>> Stream<T> declared(
+      RequestedSet set, Class<T> type) {
     return set.cluster().list(type, set.project()).stream()
         .filter(one -> one.getSpec().unitSet().equals(set.name()));
   }
@@ -219,7 +219,12 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
     fields
         .textMap("options")
         .forEach((key, value) -> spec.withObjectProperty("options").put(key, value));
-    return set.change(noun.equals("user") ? "database-user.create" : "database.create")
+    var names = new DeclaredNames(set);
+    names.requireUsableOwner(spec);
+    PlannedChange change =
+        set.change(noun.equals("user") ? "database-user.create" : "database.create");
+    names.grantWarnings(spec.path("grants")).forEach(change::warn);
+    return change
         .write(ClusterWrite.create(type, manifest))
         .takingTime()
         .blame("spec.", "")
@@ -285,7 +290,9 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       user.getSpec().options().keySet().forEach(options::putNull);
       fields.textMap("options").forEach(options::put);
     }
-    return set.change("database-user.change")
+    PlannedChange change = set.change("database-user.change");
+    new DeclaredNames(set).grantWarnings(spec.path("grants")).forEach(change::warn);
+    return change
         .editing(edited(user))
         .write(ClusterWrite.merge(DatabaseUser.class, set.project(), call.path("id"), patch))
         .takingTime()
