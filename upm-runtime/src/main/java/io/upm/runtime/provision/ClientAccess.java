@@ -15,8 +15,13 @@ interface ClientAccess {
    *
    * @param binding the connection Secret, if there is one
    * @param awaited why the object is not ready although it was applied; empty if it is ready
+   * @param failed whether what is awaited won't come by itself
    */
-  record Outcome(Optional<BindingStatus> binding, Optional<String> awaited) {
+  record Outcome(Optional<BindingStatus> binding, Optional<String> awaited, boolean failed) {
+    Outcome(Optional<BindingStatus> binding, Optional<String> awaited) {
+      this(binding, awaited, /* failed= */ false);
+    }
+
     static Outcome unchanged(Declaration declared) {
       return new Outcome(
           Optional.ofNullable(declared.status()).map(ProvisionStatus::binding), Optional.empty());

@@ -153,7 +153,7 @@ final class DatabaseOwners implements ClientAccess {
       return new Outcome(Optional.empty(), Optional.empty());
     }
     if (own.isEmpty() && !others.isEmpty()) {
-      return awaiting(
+      return failed(
           "spec.owner: DatabaseUser %s already declares \"%s\" for another Database; for one owner of several databases, declare a DatabaseUser with that name yourself"
               .formatted(
                   others.getFirst().getMetadata().getName(), database.owner().orElseThrow()));
@@ -196,7 +196,15 @@ final class DatabaseOwners implements ClientAccess {
                 "its owner, DatabaseUser %s, is not ready: %s"
                     .formatted(
                         user.getMetadata().getName(),
-                        ready.map(Condition::getMessage).orElse("it was just created"))));
+                        ready.map(Condition::getMessage).orElse("it was just created"))),
+        ready
+            .map(Condition::getReason)
+            .filter(List.of(DecideProvision.FAILED, DecideProvision.INVALID)::contains)
+            .isPresent());
+  }
+
+  private static Outcome failed(String reason) {
+    return new Outcome(Optional.empty(), Optional.of(reason), /* failed= */ true);
   }
 
   private static Outcome awaiting(String reason) {

@@ -405,14 +405,14 @@ final class DecideProvision {
 
   private static boolean hasSucceeded(ProvisionView view, ProvisionCall order) {
     return view.call(order.name())
-        .map(GrpcCall::getStatus)
+        .map(call -> call.getStatus())
         .filter(status -> status.phase() == GrpcCallStatus.Phase.SUCCEEDED)
         .isPresent();
   }
 
   private ProvisionDecision followEndOfSessions(ProvisionCall order) {
     Optional<GrpcCall> call = view.call(order.name());
-    Optional<GrpcCallStatus> status = call.map(GrpcCall::getStatus);
+    Optional<GrpcCallStatus> status = call.map(one -> one.getStatus());
     Step step =
         status
             .filter(GrpcCallStatus::ended)

@@ -97,12 +97,16 @@ record ProvisionDecision(
   }
 
   /**
-   * Returns a copy that is not ready, because applications can't use the object yet. A change of
-   * what it waits for triggers an event, so the recheck only repeats a refused write.
+   * Returns a copy that is not ready if applications can't use the object yet. A change of what it
+   * waits for triggers an event, so the recheck only repeats a refused write.
    */
-  ProvisionDecision awaitingAccess(String why) {
+  ProvisionDecision awaitingAccess(ClientAccess.Outcome access) {
+    if (access.awaited().isEmpty()) {
+      return this;
+    }
+    String cause = access.failed() ? DecideProvision.FAILED : DecideProvision.WAITING;
     return new ProvisionDecision(
-            step, finalizer, false, DecideProvision.WAITING, why, order, known, blocker, recheck)
+            step, finalizer, false, cause, access.awaited().get(), order, known, blocker, recheck)
         .recheckAfter(Duration.ofMinutes(1));
   }
 

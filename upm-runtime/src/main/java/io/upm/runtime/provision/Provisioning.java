@@ -226,7 +226,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
       decision = standby.warning().map(decision::withWarning).orElse(decision);
     }
     ClientAccess.Outcome access = completeAccess(declared, decision, preparation);
-    decision = access.awaited().map(decision::awaitingAccess).orElse(decision);
+    decision = decision.awaitingAccess(access);
     ProvisionStatus status =
         ProvisionReport.status(view, decision, plan.units())
             .withBinding(access.binding().orElse(null));
