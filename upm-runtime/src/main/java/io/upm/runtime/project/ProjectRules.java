@@ -67,12 +67,14 @@ public final class ProjectRules {
           new Problem(
               "spec.ca.secretName",
               secret,
-              "the name of a Secret: at most %d lower-case letters, digits and dashes"
+              "the name of a Secret, with at most %d lower-case letters, digits and dashes"
                   .formatted(Names.MAX_NAME_LENGTH)));
     } else if (secret.equals(ProjectNames.KEY_SECRET)) {
       problems.add(
           new Problem(
-              "spec.ca.secretName", secret, "another Secret: this one holds the encryption key"));
+              "spec.ca.secretName",
+              secret,
+              "another Secret, because this one holds the encryption key"));
     }
     checkDurations(ca, problems);
     if (ca.privateKey() != null) {

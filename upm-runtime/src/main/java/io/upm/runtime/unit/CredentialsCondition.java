@@ -40,7 +40,7 @@ final class CredentialsCondition {
           Conditions.UNKNOWN,
           "NotByPlugin",
           ("the password of %s has changed in the Secret, but the plugin doesn't"
-                  + " rotate passwords: change it in the engine too, or revert the Secret")
+                  + " rotate passwords; change it in the engine too, or revert the Secret")
               .formatted(String.join(", ", reported.unchanged())));
     }
     return reported

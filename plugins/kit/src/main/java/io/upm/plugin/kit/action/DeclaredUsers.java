@@ -36,7 +36,7 @@ public final class DeclaredUsers {
   public static PluginException own(String name) {
     return PluginException.user(
         ("user \"%s\" is a system account of the UnitSet, with its password in the"
-                + " UnitSet's Secret: choose another name")
+                + " UnitSet's Secret; choose another name")
             .formatted(name));
   }
 

@@ -38,7 +38,7 @@ final class Administrator {
     }
     throw PluginException.user(
         ("the server refuses \"%s\" with both the current and the previous password"
-                    + " of the Secret: set the key")
+                    + " of the Secret; set the key")
                 .formatted(user)
             + " to the account's actual password");
   }

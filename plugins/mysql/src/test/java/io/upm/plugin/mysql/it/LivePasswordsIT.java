@@ -165,7 +165,7 @@ final class LivePasswordsIT {
     assertThatThrownBy(() -> change(with("root", "next"), NONE))
         .isInstanceOf(PluginException.class)
         .hasMessage(
-            "the server refuses \"root\" with both the current and the previous password of the Secret: set the key to the account's actual password");
+            "the server refuses \"root\" with both the current and the previous password of the Secret; set the key to the account's actual password");
 
     unit.passwords().putAll(FIRST);
     assertThatCode(() -> change(FIRST, NONE)).doesNotThrowAnyException();

@@ -32,7 +32,7 @@ public final class AdminSession implements AutoCloseable {
   private static final int SESSION_MILLIS = 10_000;
   private static final int MAX_REPLY_BYTES = 1 << 20;
   public static final String WRONG_PASSWORD =
-      "the server rejects the user or password: it loads the Secret's credentials"
+      "the server rejects the user or password; it loads the Secret's credentials"
           + " at its next restart";
   private static final Map<Integer, String> ERRORS =
       Map.of(
