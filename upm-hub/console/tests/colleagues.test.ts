@@ -164,3 +164,44 @@ test('the Delete dialog of a database that a colleague has deleted does not open
   await see(button(page, 'More actions'));
   expect(await dialog.count()).toBe(0);
 });
+
+test('a Delete dialog does not delete the webhook that has replaced its own', async () => {
+  const name = uniqueName('hook');
+  await api('admin', 'PUT', `/webhooks/${name}`, { url: 'http://127.0.0.1:9/first' });
+  onTestFinished(() => api('admin', 'DELETE', `/webhooks/${name}`));
+  const page = await openAs('admin', '/approvals/webhooks');
+  const dialog = page.getByRole('dialog');
+  await button(row(page, name), 'Delete').click();
+  await api('admin', 'DELETE', `/webhooks/${name}`);
+  await api('admin', 'PUT', `/webhooks/${name}`, { url: 'http://127.0.0.1:9/second' });
+
+  await button(dialog, 'Delete').click();
+
+  await see(dialog.getByRole('paragraph').filter({ hasText: 'Close this dialog' }));
+  expect(await button(dialog, 'Delete').isDisabled()).toBe(true);
+});
+
+test("deleting or disabling a rule's last approver is warned of", async () => {
+  const [name, group, rule] = [uniqueName('last'), uniqueName('dbas'), uniqueName('needs')];
+  await addUser(name, [group]);
+  await api('admin', 'PUT', `/approval-rules/${rule}`, {
+    projects: ['sandbox'],
+    actions: ['project.delete'],
+    approvals: 1,
+    group,
+  });
+  onTestFinished(() => api('admin', 'DELETE', `/approval-rules/${rule}`));
+  const page = await openAs('admin', '/users');
+  const dialog = page.getByRole('dialog');
+  const warning = dialog.getByText(`no member who can approve the tickets of rule ${rule}`);
+
+  await button(row(page, name), 'Edit').click();
+  await dialog.getByLabel('Disabled').check();
+  await see(warning);
+  await dialog.getByLabel('Disabled').uncheck();
+  await warning.waitFor({ state: 'detached' });
+  await button(dialog, 'Cancel').click();
+
+  await button(row(page, name), 'Delete').click();
+  await see(warning);
+});

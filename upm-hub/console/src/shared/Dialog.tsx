@@ -8,6 +8,9 @@ import { ProblemAlert } from './QueryState';
 import type { Edit } from './edit';
 import { FieldChanges } from './FieldChanges';
 
+/** @property advice replaces the usual one, which is for a form */
+type ShownConflict = NonNullable<Edit['conflict']> & { advice?: string };
+
 interface Props {
   title: string;
   description?: ReactNode;
@@ -15,7 +18,7 @@ interface Props {
   size?: 'small' | 'medium' | 'large';
   error?: ApiError | null;
   /** What others have changed, if that is the error. */
-  conflict?: Edit['conflict'];
+  conflict?: ShownConflict;
   /** A change of this value moves the focus to the new content. */
   step?: string;
   /** Gets the id of the form, for the submit button. */
@@ -25,12 +28,12 @@ interface Props {
   children: ReactNode;
 }
 
-function Conflict({ changes, isDeleted }: NonNullable<Edit['conflict']>) {
+function Conflict({ changes, isDeleted, advice }: ShownConflict) {
   const { t } = useTranslation();
   return (
     <div className="upm-stack upm-tight">
       {changes.length > 0 && <FieldChanges label={t('conflict.changes')} changes={changes} />}
-      <p>{isDeleted ? t('conflict.deleted') : t('conflict.kept')}</p>
+      <p>{advice ?? (isDeleted ? t('conflict.deleted') : t('conflict.kept'))}</p>
     </div>
   );
 }

@@ -54,12 +54,15 @@ export function FormDialog<T>({
       onDone?.(data);
     },
   });
+  // A deletion has no input to keep, and a second click would hit an object that the user hasn't seen.
+  const isOutdated = danger && edit?.conflict !== undefined;
+  const blocker = isOutdated ? t('conflict.reopen') : incomplete;
   return (
     <Dialog
       {...{ title, danger, size, onClose }}
       error={write.error}
-      conflict={edit?.conflict}
-      onSubmit={() => !incomplete && write.mutate()}
+      conflict={edit?.conflict && { ...edit.conflict, advice: isOutdated ? t('conflict.reopen') : undefined }}
+      onSubmit={() => !blocker && write.mutate()}
       footer={(form) => (
         <>
           <ActionButton
@@ -67,7 +70,7 @@ export function FormDialog<T>({
             form={form}
             variant={danger ? 'danger' : 'primary'}
             isLoading={write.isPending || undefined}
-            disabledReason={incomplete}
+            disabledReason={blocker}
           >
             {submitLabel}
           </ActionButton>

@@ -7,7 +7,7 @@ import { useNewPassword } from '../shared/newPassword';
 import { use } from 'react';
 import { useEdit, useEditForm } from '../shared/edit';
 import { fieldMessages } from '../shared/problem';
-import { GroupsField } from './groupRights';
+import { GroupsField, LastApproverWarnings } from './groupRights';
 
 interface Props {
   user: User;
@@ -94,6 +94,14 @@ export function EditUserDialog({ user, onClose }: Props) {
         <CheckField {...bind('resetPassword')} label={t('users.resetPassword')} help={t('users.resetPasswordHelp')} />
       )}
       {values.resetPassword && fields}
+      <LastApproverWarnings
+        user={user.name}
+        keptGroups={
+          values.disabled
+            ? []
+            : [...toList(values.groups.toLowerCase()), ...user.groups.filter((group) => !isEditableGroup(group))]
+        }
+      />
     </FormDialog>
   );
 }
@@ -132,6 +140,7 @@ export function DeleteUserDialog({ user, onClose }: Props) {
       onClose={onClose}
     >
       <p>{t('users.deleteHelp')}</p>
+      <LastApproverWarnings user={name} keptGroups={[]} />
     </FormDialog>
   );
 }

@@ -1,3 +1,4 @@
+import { Alert } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import type { Group } from '../api';
 import { TextField } from '../shared/Field';
@@ -40,4 +41,15 @@ export function GroupsField(field: { name: string; value: string; onChange: (val
     </>
   );
   return <TextField {...field} label={t('users.tabs.groups')} help={help} />;
+}
+
+/** Warns of each rule whose group of approvers loses its only member. */
+export function LastApproverWarnings({ user, keptGroups }: { user: string; keptGroups: string[] }) {
+  const { t } = useTranslation();
+  return (useGroups().data?.items ?? [])
+    .filter(({ name, members }) => !keptGroups.includes(name) && members.length === 1 && members[0] === user)
+    .flatMap(({ name, rights }) =>
+      rights.flatMap(({ rule }) => (rule ? [t('users.lastApprover', { group: name, rule })] : [])),
+    )
+    .map((warning) => <Alert key={warning} variant="warning" isInline component="p" title={warning} />);
 }

@@ -123,7 +123,11 @@ public final class ObjectRisks {
   private void checkNewState(String kind) {
     switch (kind) {
       case "RoleBinding", "ClusterRoleBinding" -> add(!deletes, WIDENS_ACCESS, "grants a role");
-      case "Database" -> add(!deletes && changes("/owner"), WIDENS_ACCESS, "gets an owner");
+      case "Database" ->
+          add(
+              !deletes && changes("/owner"),
+              WIDENS_ACCESS,
+              "gets an owner, a login that has all privileges on it and may be able to create other databases");
       case "DatabaseUser" ->
           add(
               !deletes
