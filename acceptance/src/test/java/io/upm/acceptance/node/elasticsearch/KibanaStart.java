@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Does on this machine what the agent does before it starts Kibana, with the Secret that the
@@ -52,7 +51,7 @@ final class KibanaStart {
       }
       ProcessSpec process =
           new KibanaLifecycle(
-                  key -> Optional.of(Password.of(cluster.secret("kibana", key))),
+                  key -> cluster.findSecret("kibana", key).map(Password::of),
                   (program, _, _) -> {
                     throw new AssertionError("A start must not run " + program.command());
                   })

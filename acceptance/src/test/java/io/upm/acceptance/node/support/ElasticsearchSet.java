@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -77,18 +78,21 @@ public record ElasticsearchSet(Cluster cluster, String name) {
   }
 
   public String secret(String secret, String key) {
-    return new String(
-        Base64.getDecoder()
-            .decode(
-                cluster
-                    .client
-                    .secrets()
-                    .inNamespace(cluster.namespace)
-                    .withName(secret)
-                    .require()
-                    .getData()
-                    .get(key)),
-        UTF_8);
+    return findSecret(secret, key).orElseThrow();
+  }
+
+  /** Returns empty if the Secret lacks that key. */
+  public Optional<String> findSecret(String secret, String key) {
+    return Optional.ofNullable(
+            cluster
+                .client
+                .secrets()
+                .inNamespace(cluster.namespace)
+                .withName(secret)
+                .require()
+                .getData()
+                .get(key))
+        .map(value -> new String(Base64.getDecoder().decode(value), UTF_8));
   }
 
   /** A changed annotation makes the kubelet update a Pod's Secrets without its usual delay. */
