@@ -219,11 +219,11 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
     fields
         .textMap("options")
         .forEach((key, value) -> spec.withObjectProperty("options").put(key, value));
-    var names = new DeclaredNames(set);
-    names.requireUsableOwner(spec);
+    var check = new DeclarationCheck(set);
+    check.requireUsableOwner(spec);
     PlannedChange change =
         set.change(noun.equals("user") ? "database-user.create" : "database.create");
-    names.grantWarnings(spec.path("grants")).forEach(change::warn);
+    check.grantWarnings(spec.path("grants")).forEach(change::warn);
     return change
         .write(ClusterWrite.create(type, manifest))
         .takingTime()
@@ -291,7 +291,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       fields.textMap("options").forEach(options::put);
     }
     PlannedChange change = set.change("database-user.change");
-    new DeclaredNames(set).grantWarnings(spec.path("grants")).forEach(change::warn);
+    new DeclarationCheck(set).grantWarnings(spec.path("grants")).forEach(change::warn);
     return change
         .editing(edited(user))
         .write(ClusterWrite.merge(DatabaseUser.class, set.project(), call.path("id"), patch))

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Checks the names in a new declaration against the set's other ones. The webhook can't, because
  * manifests may be applied in any order.
  */
-record DeclaredNames(RequestedSet set) {
+record DeclarationCheck(RequestedSet set) {
   /** Anything else is a pattern, or names something other than a database. */
   private static final String PLAIN_NAME = "[\\p{L}\\p{N}_$.-]+";
 
