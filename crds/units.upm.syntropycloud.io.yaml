@@ -4563,6 +4563,9 @@ spec:
                   plugin:
                     description: Version of the plugin in use.
                     type: string
+                  spi:
+                    description: "Version of the agent's SPI. An agent of 0.4.0 has 0.1.4, and omits it."
+                    type: string
                   version:
                     description: Version of the agent.
                     type: string

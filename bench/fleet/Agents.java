@@ -102,6 +102,7 @@ final class Agents {
           InstanceReport.newBuilder()
               .setAgentId(id)
               .setAgentVersion("bench")
+              .setSpiVersion(io.upm.spi.EnginePlugin.SPI_VERSION)
               .setPlugin(plugin)
               .setRevision(revision)
               .setProcess(runs ? ProcessState.RUNNING : ProcessState.WAITING)

@@ -159,7 +159,10 @@ public record UnitStatus(
   public record AgentStatus(
       @JsonPropertyDescription("Version of the agent.") @Nullable String version,
       @JsonPropertyDescription("Image of the agent.") @Nullable String image,
-      @JsonPropertyDescription("Version of the plugin in use.") @Nullable String plugin) {}
+      @JsonPropertyDescription("Version of the plugin in use.") @Nullable String plugin,
+      @JsonPropertyDescription(
+              "Version of the agent's SPI. An agent of 0.4.0 has 0.1.4, and omits it.")
+          @Nullable String spi) {}
 
   /** What an object is waiting for. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

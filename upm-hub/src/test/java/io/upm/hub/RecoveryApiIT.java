@@ -213,16 +213,9 @@ class RecoveryApiIT extends WithFreshRecording {
     }
 
     @Test
-    void aRestoreStopsBeforeAnAccidentAlsoWhereAnOlderLinkCannotRecover() {
-      cluster.useReleasedLink();
+    void aRestoreStopsBeforeAnAccident() {
       JsonNode accident = accident("801");
 
-      assertThat(viewer.get(RECOVERIES).ok().path("obstacle").asText())
-          .contains("older than the hub");
-      assertProblem(
-          owner.post(RECOVERIES, Map.of("database", "shop", "before", accident)),
-          Reason.CONFLICT,
-          "older than the hub");
       JsonNode preview =
           owner
               .post(

@@ -248,7 +248,7 @@ final class Assembler {
   }
 
   private static byte[] lock(AssemblyFile file, List<Assembled> assembled) throws IOException {
-    // The chart of 0.3.0 would ignore these fields, so they get a version that it refuses.
+    // Version 2 of the format has added these fields.
     boolean extended =
         !file.bundled().isEmpty()
             || file.trustSettings().isPresent()

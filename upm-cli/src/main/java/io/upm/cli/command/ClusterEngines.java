@@ -34,7 +34,7 @@ public final class ClusterEngines {
                       client.getKubernetesSerialization().convertValue(engine, JsonNode.class)))
               .toList();
     } catch (KubernetesClientException e) {
-      // A user with rights in one namespace can't read them, and release 0.1.0 has none.
+      // A user with rights in one namespace can't read them.
       return List.of();
     }
   }

@@ -100,7 +100,7 @@ public final class TopCommand extends BaseCommand {
       if (process.awaitExit() != 0) {
         throw new CliException(
             ExitCodes.FAILURE,
-            "the agent of %s is restarting, or older than 0.3.0. upm status shows its version."
+            "the agent of %s doesn't answer. It may be restarting. upm status shows its state."
                 .formatted(place.pod()));
       }
       return ActivityView.of(place.pod(), new JsonMapper().readTree(answer.toByteArray()));

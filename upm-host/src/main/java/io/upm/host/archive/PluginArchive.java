@@ -88,6 +88,11 @@ public final class PluginArchive {
     return requires;
   }
 
+  /** Whether an SPI version is in a range that {@link #requires} has returned. */
+  public static boolean isInRange(String spiVersion, String range) {
+    return new DefaultVersionManager().checkVersionConstraint(spiVersion, range);
+  }
+
   /** Returns the text of each file in {@code crds/}, ordered by file name. */
   public List<String> crds() {
     return crds;
@@ -141,7 +146,7 @@ public final class PluginArchive {
     try {
       if (bounded) {
         // The result is irrelevant. This only checks that the range can be parsed.
-        new DefaultVersionManager().checkVersionConstraint("0.1.0", range);
+        var _ = isInRange("0.1.0", range);
         return range;
       }
     } catch (RuntimeException e) {

@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -100,37 +98,11 @@ public final class RecordCodec {
     return read(type, mapper.<JsonNode>valueToTree(tree), path);
   }
 
-  /**
-   * Returns the tree with each value coerced to its field's type, because codecs of older versions
-   * do not coerce. No defaults are added, because older records may lack those fields. An invalid
-   * tree is returned unchanged.
-   */
-  public JsonNode exact(Class<? extends Record> type, JsonNode tree) {
-    JsonNode complete = tree.deepCopy();
-    boolean valid = new RecordValidator(mapper).check(type, complete, "").isEmpty();
-    return valid ? retainGivenFields(tree, complete) : tree;
-  }
-
   /** Returns a copy with defaults, and without the fields that the record doesn't have. */
   public JsonNode withoutUnknownFields(Class<? extends Record> type, JsonNode tree) {
     JsonNode known = tree.deepCopy();
     new RecordValidator(mapper).check(type, known, "");
     return known;
-  }
-
-  private static JsonNode retainGivenFields(JsonNode tree, JsonNode complete) {
-    JsonNode exact = tree.isContainerNode() ? tree.deepCopy() : complete;
-    if (exact instanceof ObjectNode object) {
-      object
-          .properties()
-          .forEach(
-              one -> one.setValue(retainGivenFields(one.getValue(), complete.path(one.getKey()))));
-    } else if (exact instanceof ArrayNode array) {
-      for (int index = 0; index < array.size(); index++) {
-        array.set(index, retainGivenFields(array.get(index), complete.path(index)));
-      }
-    }
-    return exact;
   }
 
   /** Converts a record to JSON, omitting nulls and empty Optionals. */

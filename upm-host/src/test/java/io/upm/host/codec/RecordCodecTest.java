@@ -137,24 +137,6 @@ class RecordCodecTest {
     assertThat(spec.bounds()).containsExactly(7);
   }
 
-  /**
-   * Older agents accept each value in only one form, and may not know fields that have defaults.
-   */
-  @Test
-  void writesWhatWasGivenAsTheFieldsHaveIt() {
-    JsonNode given =
-        json(
-            "{mode: 'RPL_ASYNC', source: {host: 'a', port: '3307'}, replica: [{host: 'b', port: '1'}],"
-                + " weights: {b: '3'}, isSure: true, timeout: null, isPaused: 'true'}");
-
-    assertThat(codec.exact(Spec.class, given).toString())
-        .isEqualTo(
-            json("{mode: 'rpl_async', source: {host: 'a', port: 3307}, replica: [{host: 'b', port: 1}],"
-                    + " weights: {b: 3}, isSure: 'true', timeout: null, isPaused: true}")
-                .toString());
-    assertThat(codec.exact(Spec.class, json("{mode: 1}"))).isEqualTo(json("{mode: 1}"));
-  }
-
   @Test
   void doesNotTouchWhatItReads() {
     JsonNode tree = json("{mode: 'rpl_async', source: {host: 'a'}}");

@@ -88,17 +88,6 @@ public record ClusterWrite(
   }
 
   /**
-   * Whether a cluster's CRD lacks a field of this write. The API server checks that before all
-   * else.
-   */
-  public boolean hasUnknownField(UserCluster cluster) {
-    GatewayResponse response =
-        cluster.send(
-            verb.method, path(Mode.DRY_RUN), verb.contentType, payload(Mode.DRY_RUN).toString());
-    return KubernetesErrors.namesUnknownField(cluster.text(response)) && !response.succeeded();
-  }
-
-  /**
    * Whether the write counts as done if its object is gone. A scale-in can delete a Unit at any
    * time, and that must not keep a change from reaching the other units.
    */

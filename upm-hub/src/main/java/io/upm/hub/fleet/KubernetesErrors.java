@@ -30,10 +30,6 @@ public final class KubernetesErrors {
 
   private KubernetesErrors() {}
 
-  static boolean namesUnknownField(String refusal) {
-    return UNKNOWN_FIELD.matcher(refusal).find();
-  }
-
   /** Runs a task that may use the readers and guards of {@code upm-view}. */
   public static <T> T translating(Supplier<T> task) {
     try {

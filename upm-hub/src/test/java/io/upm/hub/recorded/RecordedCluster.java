@@ -57,7 +57,6 @@ public final class RecordedCluster implements AutoCloseable {
   private final RecordedObjects objects;
   private final ScheduledExecutorService kubelets =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
-  private volatile boolean hasReleasedLink;
   private volatile Consumer<GatewayRequest> beforeRequest = _ -> {};
 
   private RecordedCluster(String kubeconfig, @Nullable FileChannel lock)
@@ -134,22 +133,12 @@ public final class RecordedCluster implements AutoCloseable {
   /** Undoes all changes to the recorded objects, and deletes those that were added. */
   public void reset() {
     beforeRequest = _ -> {};
-    hasReleasedLink = false;
     objects.load();
   }
 
   /** Lets a test change the cluster just before each request of a hub, until the next reset. */
   public void beforeEachRequest(Consumer<GatewayRequest> action) {
     beforeRequest = action;
-  }
-
-  /** Refuses the paths that the link of 0.3.0 refuses, until the next reset. */
-  public void useReleasedLink() {
-    hasReleasedLink = true;
-  }
-
-  boolean hasReleasedLink() {
-    return hasReleasedLink;
   }
 
   void announce(GatewayRequest request) {

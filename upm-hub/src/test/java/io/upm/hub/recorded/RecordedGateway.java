@@ -1,7 +1,6 @@
 package io.upm.hub.recorded;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.api.Names;
 import io.upm.hub.api.HubJson;
 import io.upm.link.ClusterGateway;
 import io.upm.link.GatewayRequest;
@@ -53,10 +52,6 @@ final class RecordedGateway implements ClusterGateway {
   @Override
   public GatewayResponse send(GatewayRequest request) throws IOException {
     cluster.announce(request);
-    if (cluster.hasReleasedLink() && request.path().contains(Names.PLATFORM_GROUP)) {
-      return failure(
-          403, "the gateway doesn't pass on %s %s".formatted(request.method(), request.path()));
-    }
     Matcher log = LOG.matcher(request.path());
     return switch (request.kind()) {
       case PLAN ->

@@ -17,12 +17,6 @@ import java.util.Optional;
 
 /** The gateway to the API server of the cluster that this process runs in. */
 public final class KubernetesGateway implements ClusterGateway, AutoCloseable {
-  /**
-   * The start of a refusal's message. Released links give no other sign that they don't know a
-   * path.
-   */
-  public static final String REFUSAL = "the gateway doesn't pass on";
-
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(5);
 
@@ -144,7 +138,9 @@ public final class KubernetesGateway implements ClusterGateway, AutoCloseable {
             .put("apiVersion", "v1")
             .put("kind", "Status")
             .put("code", status)
-            .put("message", "%s %s %s".formatted(REFUSAL, request.method(), request.path()))
+            .put(
+                "message",
+                "the gateway doesn't pass on %s %s".formatted(request.method(), request.path()))
             .toString());
   }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.upm.agent.protocol.v1.ActivityRequest;
 import io.upm.agent.protocol.v1.ActivityServiceGrpc;
@@ -44,10 +43,7 @@ public final class AgentActivity implements AutoCloseable {
           .read(ActivityRequest.newBuilder().setSubject(subject).build())
           .getJson();
     } catch (StatusException e) {
-      return problem(
-          e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-              ? "its agent is older than 0.3.0; see its condition AgentCurrent"
-              : "its agent failed: " + AgentErrors.of(e));
+      return problem("its agent failed: " + AgentErrors.of(e));
     } finally {
       channel.shutdownNow();
     }

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * How the plugin works in an agent.
  *
- * @param keepsPreviousVersion false for an agent before 0.4.0, which reports none of the other
- *     values
  * @param verifying whether a new version has not worked against the running engine yet
  * @param fallbackDigest the version that the agent returns to if the active one fails; empty for
  *     none
@@ -15,13 +13,8 @@ import java.util.Optional;
  * @param failure how it failed
  */
 public record AgentProbation(
-    boolean keepsPreviousVersion,
-    boolean verifying,
-    String fallbackDigest,
-    String failedDigest,
-    String failure) {
-  public static final AgentProbation NONE =
-      new AgentProbation(/* keepsPreviousVersion= */ true, /* verifying= */ false, "", "", "");
+    boolean verifying, String fallbackDigest, String failedDigest, String failure) {
+  public static final AgentProbation NONE = new AgentProbation(/* verifying= */ false, "", "", "");
 
   public Optional<String> failureOf(PluginKey plugin) {
     return Optional.of(failure).filter(_ -> failedDigest.equals(plugin.digest()));

@@ -49,14 +49,14 @@ final class AgentReportMapper {
         message.getFullVolumesList().stream().map(AgentReportMapper::fullVolume).toList(),
         failureCause(message),
         container(message),
-        probation(message));
+        probation(message),
+        message.getSpiVersion());
   }
 
   private static AgentProbation probation(InstanceReport message) {
     ProbationReport report = message.getProbation();
     String failure = report.getFailure();
     return new AgentProbation(
-        message.hasProbation(),
         report.getVerifying(),
         report.getFallbackDigest(),
         report.getFailed().getDigest(),
@@ -134,7 +134,8 @@ final class AgentReportMapper {
         report.fullVolumes(),
         report.failureCause(),
         report.container(),
-        report.probation());
+        report.probation(),
+        report.spiVersion());
   }
 
   private static AgentView.FullVolume fullVolume(FullVolume message) {

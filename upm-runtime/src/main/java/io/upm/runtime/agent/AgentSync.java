@@ -73,18 +73,28 @@ final class AgentSync {
   void sync(DesiredAgent desired, AgentView.Report reported)
       throws SyncException, InterruptedException {
     Optional<DesiredAgent.Zip> plugin = desired.pluginToActivate(reported);
-    if (plugin.isPresent()) {
-      sync(plugin.get());
+    try {
+      if (plugin.isPresent()) {
+        sync(plugin.get());
+      }
+    } catch (SyncException e) {
+      // The document may stop or fence the engine, so it doesn't depend on another plugin.
+      syncDocument(desired, reported);
+      throw e;
     }
+    syncDocument(desired, reported);
+    Optional<String> rejected = desired.pluginToDrop(reported);
+    if (rejected.isPresent()) {
+      drop(rejected.get());
+    }
+  }
+
+  private void syncDocument(DesiredAgent desired, AgentView.Report reported) throws SyncException {
     if (reported.revision() < desired.revision()) {
       configure(desired);
     }
     if (needsRestart(desired, reported)) {
       restart(desired);
-    }
-    Optional<String> rejected = desired.pluginToDrop(reported);
-    if (rejected.isPresent()) {
-      drop(rejected.get());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.upm.runtime.agent;
 
 import io.upm.api.FailureCause;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -47,10 +48,10 @@ public record AgentView(boolean connected, Instant since, String problem, Option
    * @param tree its installation; empty if it cannot be upgraded while the engine runs
    * @param run the engine's process, if there is one
    * @param fullVolumes volumes that are almost out of space
-   * @param failureCause the reason in machine-readable form; empty if it has no code, or the agent
-   *     is older
+   * @param failureCause the reason in machine-readable form; empty if it has no code
    * @param container what the agent observes about its container
    * @param probation how the plugin works there
+   * @param spiVersion the agent's SPI version; empty if it reports none
    */
   public record Report(
       String agentVersion,
@@ -68,7 +69,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       List<FullVolume> fullVolumes,
       Optional<FailureCause> failureCause,
       ContainerFindings container,
-      AgentProbation probation) {
+      AgentProbation probation,
+      String spiVersion) {
     public Report {
       fullVolumes = List.copyOf(fullVolumes);
     }
@@ -101,7 +103,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
           List.of(),
           Optional.empty(),
           ContainerFindings.NONE,
-          AgentProbation.NONE);
+          AgentProbation.NONE,
+          EnginePlugin.SPI_VERSION);
     }
   }
 

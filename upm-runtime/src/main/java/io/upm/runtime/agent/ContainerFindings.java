@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an agent observes about the engine's container. An older agent omits some of it.
+ * What an agent observes about the engine's container.
  *
  * @param missing the programs and files that the plugin needs and the image lacks
  * @param lastOomKill when the kernel last killed one of its processes for lack of memory

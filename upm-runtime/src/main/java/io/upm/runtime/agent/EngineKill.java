@@ -1,7 +1,6 @@
 package io.upm.runtime.agent;
 
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.upm.agent.protocol.v1.InstanceServiceGrpc;
 import io.upm.agent.protocol.v1.KillRequest;
@@ -27,11 +26,6 @@ final class EngineKill {
                       .setReason(reason)
                       .build());
     } catch (StatusException e) {
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        throw PluginException.user(
-            "the agent of %s is too old to kill its engine: restart the Unit's Pod"
-                .formatted(unit));
-      }
       throw PluginException.retryable(
           "the engine of %s could not be killed: %s".formatted(unit, AgentErrors.of(e)), null);
     }

@@ -14,8 +14,6 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -316,12 +314,6 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
           "the agent of Unit %s is connected".formatted(spec.targetUnit()),
           "kubectl get unit %s".formatted(spec.targetUnit()));
     }
-    if (hasOutdatedAgent(unit.get()) && store(call).map(BackupStoreSpec::asOf).isPresent()) {
-      return blockedBy(
-          "Unit %s has the current agent, because an older one may ignore the store's asOf"
-              .formatted(spec.targetUnit()),
-          "kubectl describe unit %s".formatted(spec.targetUnit()));
-    }
     if (lacksCurrentData(call)) {
       return blockedBy(
           "Unit %s is the primary, or a healthy replica that is not fenced and doesn't lag"
@@ -351,11 +343,6 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         .snapshot(operation(call))
         .filter(snapshot -> snapshot.watch().end() == OperationWatch.StopReason.NONE)
         .isPresent();
-  }
-
-  private static boolean hasOutdatedAgent(Unit unit) {
-    return unit.getStatus() != null
-        && Conditions.find(unit.getStatus().conditions(), ConditionTypes.AGENT_CURRENT).isPresent();
   }
 
   private boolean lacksCurrentData(GrpcCall call) {
@@ -443,10 +430,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     JsonNode parameters =
         engine
             .map(one ->
-                one.exactParameters(
-                    spec.action(),
-                    DocumentedParameters.translate(
-                        spec.parameterTree(), one.actionParameters(spec.action()))))
+                DocumentedParameters.translate(
+                    spec.parameterTree(), one.actionParameters(spec.action())))
             .orElseGet(spec::parameterTree);
     Optional<Secret> keys =
         begun ? Optional.empty() : spec.secretName().flatMap(name -> secret(call, name));

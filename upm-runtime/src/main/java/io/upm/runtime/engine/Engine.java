@@ -55,6 +55,9 @@ public interface Engine {
   /** Returns the plugin's archive, which is pushed to agents. */
   Path archive();
 
+  /** Returns the range of SPI versions that the plugin supports. */
+  String requiredSpi();
+
   EngineDescriptor descriptor();
 
   ParameterCatalog parameters(EngineVersion version);
@@ -232,15 +235,6 @@ public interface Engine {
    * @param parameters JSON object
    */
   List<Problem> checkAction(String action, JsonNode parameters);
-
-  /**
-   * Coerces an action's parameters to the types that agents of every version accept.
-   *
-   * @param parameters a valid JSON object
-   */
-  default JsonNode exactParameters(String action, JsonNode parameters) {
-    return parameters;
-  }
 
   /** Returns the engine's actions. */
   default List<ActionSummary> actions() {

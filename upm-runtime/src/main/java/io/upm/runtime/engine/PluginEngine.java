@@ -85,6 +85,11 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public String requiredSpi() {
+    return archive.requires();
+  }
+
+  @Override
   public PluginKey plugin() {
     return loaded.key();
   }
@@ -348,16 +353,6 @@ public final class PluginEngine implements Engine {
   private static Optional<? extends ActionDescriptor<?>> findAction(
       List<? extends ActionDescriptor<?>> descriptors, String action) {
     return descriptors.stream().filter(one -> one.name().equals(action)).findFirst();
-  }
-
-  @Override
-  public JsonNode exactParameters(String action, JsonNode parameters) {
-    return callPlugin(
-        "actions",
-        plugin ->
-            findAction(descriptors(plugin), action)
-                .map(one -> loaded.codec().exact(one.parameters(), parameters))
-                .orElse(parameters));
   }
 
   @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * write, the next one asks for a longer lease, which standbys read from the Lease. For one thread.
  */
 final class LeaseWriter {
-  /** A standby of release 0.1.0 waits this long, whatever the Lease says. */
+  /** This limits how long a slow API server can delay the change of the leader. */
   private static final Duration MAX_EXTENDED_DURATION = Duration.ofSeconds(15);
 
   /** A renewal has to last until the next one is answered, which takes two round trips. */

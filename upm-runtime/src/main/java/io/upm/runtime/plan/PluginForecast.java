@@ -1,12 +1,16 @@
 package io.upm.runtime.plan;
 
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitStatus;
 import io.upm.host.plugin.PluginFault;
+import io.upm.runtime.engine.AgentCompatibility;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.view.Fields;
 import io.upm.view.plan.PlanView.Fate;
 import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.FileChange;
@@ -18,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Predicts the effect of another plugin build on a UnitSet, using both builds and the reconcilers'
@@ -46,8 +51,11 @@ public final class PluginForecast {
     List<String> problems = forecast.problems();
     List<UnitPlan> units = forecast.units();
     List<FileChange> files = forecast.files();
+    List<String> withheld =
+        input.units().stream().flatMap(unit -> describeOldAgent(unit).stream()).toList();
     boolean unchanged =
         parameters.isEmpty()
+            && withheld.isEmpty()
             && problems.isEmpty()
             && files.isEmpty()
             && units.stream().allMatch(unit -> unit.fate() == Fate.KEPT);
@@ -58,9 +66,22 @@ public final class PluginForecast {
         unchanged ? Verb.NOTHING : Verb.CHANGE,
         parameters,
         problems,
-        unchanged ? List.of() : forecast.notes(),
+        unchanged
+            ? List.of()
+            : Stream.concat(withheld.stream(), forecast.notes().stream()).toList(),
         units,
         files);
+  }
+
+  Optional<String> describeOldAgent(Unit unit) {
+    return Optional.ofNullable(unit.getStatus())
+        .map(UnitStatus::agent)
+        .flatMap(agent ->
+            AgentCompatibility.obstacle(
+                next, Fields.text(agent.version()), Fields.text(agent.spi())))
+        .map(obstacle ->
+            "unit %s keeps its plugin until its agent is upgraded, because %s"
+                .formatted(unit.getMetadata().getName(), obstacle));
   }
 
   /** Returns changed defaults, and added and removed parameters. */

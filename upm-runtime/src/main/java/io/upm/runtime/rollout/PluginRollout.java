@@ -32,9 +32,6 @@ public final class PluginRollout {
   /** A unit that stays unready for this long after its change counts against the version. */
   static final Duration READINESS_TIMEOUT = Duration.ofSeconds(60);
 
-  /** An agent that doesn't verify a version itself shows its effect within this time. */
-  static final Duration OLD_AGENT_DELAY = Duration.ofSeconds(8);
-
   private final InstantSource clock;
   private final Supplier<Stream<Unit>> managedUnits;
   private final Consumer<UnitKey> requestReconcile;
@@ -44,10 +41,9 @@ public final class PluginRollout {
   private final Set<UnitKey> changing = new HashSet<>();
 
   /**
-   * @param changed when the unit was first seen with its version
    * @param unreadySince when it ceased to be ready
    */
-  private record Tracked(RolloutUnit unit, Instant changed, Optional<Instant> unreadySince) {}
+  private record Tracked(RolloutUnit unit, Optional<Instant> unreadySince) {}
 
   /**
    * @param managedUnits the Units that are passed to {@link #update} sooner or later
@@ -122,17 +118,11 @@ public final class PluginRollout {
             .filter(last -> last.unit().desired().equals(unit.desired()))
             .flatMap(last ->
                 switch (unit.state()) {
-                  case READY, STOPPED, EXCLUDED -> Optional.empty();
+                  case READY, STOPPED, INCOMPATIBLE, EXCLUDED -> Optional.empty();
                   case UNREADY, UNAVAILABLE, AWAITED ->
                       last.unit().state() == State.READY ? Optional.of(now) : last.unreadySince();
                 });
-    return new Tracked(
-        unit,
-        before
-            .filter(last -> last.unit().runningDigest().equals(unit.runningDigest()))
-            .map(Tracked::changed)
-            .orElse(now),
-        unreadySince);
+    return new Tracked(unit, unreadySince);
   }
 
   private boolean isTurnOver(Tracked tracked) {
@@ -146,9 +136,7 @@ public final class PluginRollout {
     }
     return unit.runs(unit.desired())
         && !unit.probation().verifying()
-        && tracked.unreadySince().isEmpty()
-        && (unit.probation().keepsPreviousVersion()
-            || !clock.instant().isBefore(tracked.changed().plus(OLD_AGENT_DELAY)));
+        && tracked.unreadySince().isEmpty();
   }
 
   private boolean hasLostReadiness(Tracked tracked) {
@@ -185,7 +173,7 @@ public final class PluginRollout {
     for (RolloutUnit unit : next) {
       changing.add(unit.key());
       // What the unit has lost before its turn is not the new version's fault.
-      units.put(unit.key(), new Tracked(unit, clock.instant(), Optional.empty()));
+      units.put(unit.key(), new Tracked(unit, Optional.empty()));
     }
     return next.stream().map(RolloutUnit::key).toList();
   }
@@ -262,6 +250,9 @@ public final class PluginRollout {
           Optional.of("the agent of unit %s is connecting or being upgraded".formatted(unit.key()));
       case READY, UNREADY, STOPPED ->
           Optional.of("unit %s waits for its turn".formatted(unit.key()));
+      case INCOMPATIBLE ->
+          Optional.of(
+              "unit %s keeps its version, because %s".formatted(unit.key(), unit.problem()));
       case UNAVAILABLE, EXCLUDED -> Optional.empty();
     };
   }

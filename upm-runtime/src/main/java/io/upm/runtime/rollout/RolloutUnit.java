@@ -32,6 +32,8 @@ public record RolloutUnit(
     AWAITED,
     /** It has no Pod, or its agent doesn't answer. Its set continues without it. */
     UNAVAILABLE,
+    /** Its agent can't run the version, and isn't being upgraded. Its set continues without it. */
+    INCOMPATIBLE,
     /** It is in maintenance or hibernated. */
     EXCLUDED
   }

@@ -7,6 +7,7 @@ import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.DesiredAgent;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.engine.AgentCompatibility;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.rollout.PluginRollout;
 import io.upm.runtime.rollout.RolloutUnit;
@@ -33,10 +34,24 @@ final class PluginDelivery {
       rollout.forget(key);
       return withRemovedPlugin(view, decision);
     }
-    if (!rollout.update(describe(view, decision))) {
+    boolean mayChange = rollout.update(describe(view, decision));
+    if (obstacle(view).isPresent()) {
+      return decision.withDesiredAgent(agent -> agent.withInitialPlugin(Optional.empty()));
+    }
+    if (!mayChange) {
       return decision.withDesiredAgent(agent -> agent.withInitialPlugin(agent.plugin()));
     }
     return rollout.hasTurn(key) ? decision.withRecheckWithin(TURN_POLL_INTERVAL) : decision;
+  }
+
+  /** Returns why the Unit's agent can't run the desired plugin, as a clause. */
+  static Optional<String> obstacle(UnitView view) {
+    return view.engine()
+        .flatMap(engine ->
+            view.currentReport()
+                .flatMap(report ->
+                    AgentCompatibility.obstacle(
+                        engine, report.agentVersion(), report.spiVersion())));
   }
 
   /** An agent without a PVC loses its plugin with its Pod. */
@@ -65,7 +80,9 @@ final class PluginDelivery {
         state(view, decision),
         view.children().pod().filter(DelayedEviction::isPrimary).isPresent(),
         view.currentReport().map(AgentView.Report::probation).orElse(AgentProbation.NONE),
-        view.agent().filter(AgentView::connected).map(AgentView::problem).orElse(""));
+        obstacle(view)
+            .or(() -> view.agent().filter(AgentView::connected).map(AgentView::problem))
+            .orElse(""));
   }
 
   private static State state(UnitView view, UnitDecision decision) {
@@ -79,10 +96,14 @@ final class PluginDelivery {
           isAgentUpgradeDue(decision) && wasAgentUpgrading(view)
               ? State.AWAITED
               : State.UNAVAILABLE;
-      case REPORTING ->
-          isAgentUpgradeDue(decision) && shouldAwaitNewAgent(view)
-              ? State.AWAITED
-              : engineState(view);
+      case REPORTING -> {
+        if (obstacle(view).isEmpty()) {
+          yield engineState(view);
+        }
+        yield isAgentUpgradeDue(decision) && !wasAgentUpgradeRefused(view)
+            ? State.AWAITED
+            : State.INCOMPATIBLE;
+      }
     };
   }
 
@@ -109,14 +130,11 @@ final class PluginDelivery {
         .isPresent();
   }
 
-  /** An agent that keeps no previous version is upgraded first, unless Kubernetes refuses that. */
-  private static boolean shouldAwaitNewAgent(UnitView view) {
-    return view.currentReport()
-            .filter(report -> !report.probation().keepsPreviousVersion())
-            .isPresent()
-        && Optional.ofNullable(view.unit().getStatus())
-            .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.AGENT_CURRENT))
-            .filter(current -> "Refused".equals(current.getReason()))
-            .isEmpty();
+  /** The decision doesn't show that Kubernetes has refused the ephemeral container. */
+  private static boolean wasAgentUpgradeRefused(UnitView view) {
+    return Optional.ofNullable(view.unit().getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.AGENT_CURRENT))
+        .filter(current -> "Refused".equals(current.getReason()))
+        .isPresent();
   }
 }

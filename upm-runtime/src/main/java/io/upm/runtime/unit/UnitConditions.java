@@ -88,18 +88,7 @@ public final class UnitConditions {
     UnitStatus last = view.unit().getStatus();
     return isReconnecting() && last != null
         ? Conditions.find(last.conditions(), AGENT_CURRENT).map(UnitConditions::unchanged)
-        : decision.agentStep().map(UnitConditions::agentCurrent);
-  }
-
-  private static DesiredCondition agentCurrent(AgentStep step) {
-    String reason =
-        switch (step) {
-          case AgentStep.KeepUntilPodReplaced leave -> "ChangesWithPod";
-          case AgentStep.Install install -> "Due";
-          case AgentStep.Await await -> "Changing";
-          case AgentStep.Refused refused -> "Refused";
-        };
-    return DesiredCondition.not(AGENT_CURRENT, reason, step.message());
+        : AgentCondition.of(view, decision.agentStep());
   }
 
   private DesiredCondition ready(List<String> failures) {

@@ -311,7 +311,8 @@ final class UnitReport {
   private UnitStatus.AgentStatus agent(AgentView.Report report) {
     String image =
         view.children().pod().flatMap(pod -> AgentUpgrade.image(pod, report)).orElse(null);
-    return new UnitStatus.AgentStatus(text(report.agentVersion()), image, text(report.plugin()));
+    return new UnitStatus.AgentStatus(
+        text(report.agentVersion()), image, text(report.plugin()), text(report.spiVersion()));
   }
 
   private Optional<AgentView.Report> report() {

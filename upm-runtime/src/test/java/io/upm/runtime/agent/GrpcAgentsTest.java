@@ -247,9 +247,8 @@ final class GrpcAgentsTest {
                 .contains("could not be activated")
                 .contains("needs a newer agent"));
     assertThat(view().connected()).isTrue();
-    assertThat(agent.calls).doesNotContain("configure 7");
+    assertThat(agent.calls).as("the document doesn't wait for the plugin").contains("configure 7");
     agent.refuseActivation = Status.OK;
-    await().untilAsserted(() -> assertThat(agent.calls).contains("configure 7"));
     await().untilAsserted(() -> assertThat(view().problem()).isEmpty());
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.TestManifests;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.testing.AcmeEngine;
+import io.upm.runtime.unit.UnitViews;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterType;
@@ -12,6 +13,7 @@ import io.upm.view.plan.PlanView.FieldChange;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +24,24 @@ class PluginForecastTest {
     assertThat(changes("spec/parameters={%s: 5}".formatted(name))).isEmpty();
     assertThat(changes("spec/parameters={}"))
         .containsExactly(new FieldChange("default of max_links", "100", "200"));
+  }
+
+  @Test
+  void namesAUnitWhoseAgentCannotRunTheBuild() {
+    var next = new AcmeEngine();
+    next.requiredSpi = ">=0.1.5 & <0.2.0";
+    var forecast = new PluginForecast(TestManifests.set(), Optional.empty(), next);
+
+    assertThat(
+            forecast.describeOldAgent(
+                TestManifests.unit(UnitViews.BY_HAND, "status={agent: {version: 0.4.0}}")))
+        .contains(
+            "unit solo-0 keeps its plugin until its agent is upgraded, because plugin acme@1.0.0 needs SPI >=0.1.5 & <0.2.0, and the agent has 0.1.4");
+    assertThat(
+            forecast.describeOldAgent(
+                TestManifests.unit(
+                    UnitViews.BY_HAND, "status={agent: {version: 0.5.0, spi: 0.1.5}}")))
+        .isEmpty();
   }
 
   private static List<FieldChange> changes(String edit) {

@@ -17,11 +17,8 @@ import org.junit.jupiter.api.Test;
 class PluginRolloutTest {
   private static final PluginKey OLD = new PluginKey("toy", "1.0.0", "01".repeat(32));
   private static final PluginKey NEW = new PluginKey("toy", "1.1.0", "02".repeat(32));
-  private static final AgentProbation VERIFYING =
-      new AgentProbation(true, true, OLD.digest(), "", "");
-  private static final AgentProbation VERIFIED =
-      new AgentProbation(true, false, OLD.digest(), "", "");
-  private static final AgentProbation OLD_AGENT = new AgentProbation(false, false, "", "", "");
+  private static final AgentProbation VERIFYING = new AgentProbation(true, OLD.digest(), "", "");
+  private static final AgentProbation VERIFIED = new AgentProbation(false, OLD.digest(), "", "");
 
   private Instant now = Instant.EPOCH;
   private final List<Unit> units = new ArrayList<>();
@@ -99,8 +96,7 @@ class PluginRolloutTest {
     createSets("a", "b", "c", "d", "e", "f");
     assertThat(turns).hasSize(DecideTurns.MAX_SETS);
 
-    report(
-        "a-2", OLD, State.READY, new AgentProbation(true, false, "", NEW.digest(), "probe failed"));
+    report("a-2", OLD, State.READY, new AgentProbation(false, "", NEW.digest(), "probe failed"));
     report("b-2", NEW, State.READY, VERIFIED);
 
     assertThat(turns).hasSize(DecideTurns.MAX_SETS);
@@ -111,14 +107,14 @@ class PluginRolloutTest {
   }
 
   @Test
-  void anOldAgentThatLosesItsReadinessFailsTheVersion() {
+  void aUnitThatLosesItsReadinessFailsTheVersion() {
     createSets("a");
-    report("a-2", NEW, State.READY, OLD_AGENT);
-    report("a-2", NEW, State.UNREADY, OLD_AGENT);
+    report("a-2", NEW, State.READY, VERIFYING);
+    report("a-2", NEW, State.UNREADY, VERIFIED);
     assertThat(progress().failure()).isEmpty();
 
     now = now.plus(PluginRollout.READINESS_TIMEOUT);
-    report("a-2", NEW, State.UNREADY, OLD_AGENT);
+    report("a-2", NEW, State.UNREADY, VERIFIED);
 
     assertThat(turns).containsExactly("a-2");
     assertThat(progress().failure()).contains("unit ns/a-2 has not been ready for 60 s");
@@ -127,7 +123,7 @@ class PluginRolloutTest {
   @Test
   void aSetWaitsForAnAgentsUpgradeButNotForALostPod() {
     createSets("a");
-    report("a-0", OLD, State.AWAITED, OLD_AGENT);
+    report("a-0", OLD, State.AWAITED, AgentProbation.NONE);
     report("a-2", NEW, State.READY, VERIFIED);
     assertThat(turns).containsExactly("a-2");
 
@@ -145,7 +141,7 @@ class PluginRolloutTest {
                 "a-1",
                 OLD,
                 State.READY,
-                new AgentProbation(true, false, "", OLD.digest(), "metrics failed")))
+                new AgentProbation(false, "", OLD.digest(), "metrics failed")))
         .isFalse();
   }
 }

@@ -50,6 +50,8 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   /** Whether it has the text parameter {@code motd}. */
   public boolean hasMotd;
 
+  public volatile String requiredSpi = ">=0.1.0 & <0.2.0";
+
   private static final List<String> ACTIONS = List.of("copy", "inspect", "polish", "shred");
   private static final List<String> PROVISIONS = List.of("dismiss", "invite", "shelve", "unshelve");
 
@@ -194,6 +196,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   public AcmeEngine clientPort(String name) {
     clientPort = name;
     return this;
+  }
+
+  @Override
+  public String requiredSpi() {
+    return requiredSpi;
   }
 
   public AcmeEngine pluginVersion(String value) {

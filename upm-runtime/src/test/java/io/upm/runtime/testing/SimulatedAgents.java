@@ -12,6 +12,7 @@ import io.upm.runtime.agent.DesiredAgent;
 import io.upm.runtime.agent.OperationRequest;
 import io.upm.runtime.agent.OperationWatch;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
@@ -191,7 +192,7 @@ public final class SimulatedAgents implements Agents {
       UnitKey unit, String digest, DesiredAgent wanted, AgentView.Process process, boolean serves) {
     var health = new Health(serves, serves, "source", "", Map.of(), Map.of());
     return new AgentView.Report(
-        "0.1.0",
+        "0.4.0",
         "acme@1.0.0",
         digest,
         wanted.revision(),
@@ -207,6 +208,7 @@ public final class SimulatedAgents implements Agents {
         Optional.empty(),
         new ContainerFindings(
             List.of(), Optional.empty(), Map.of(), unmasked.contains(unit), Optional.empty()),
-        AgentProbation.NONE);
+        AgentProbation.NONE,
+        EnginePlugin.SPI_VERSION);
   }
 }

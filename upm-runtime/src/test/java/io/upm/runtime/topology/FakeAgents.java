@@ -9,6 +9,7 @@ import io.upm.runtime.agent.DesiredAgent;
 import io.upm.runtime.agent.OperationRequest;
 import io.upm.runtime.agent.OperationWatch;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +40,7 @@ final class FakeAgents implements Agents {
   private void say(UnitKey unit, Health health, Optional<AgentView.EngineRun> run) {
     var report =
         new AgentView.Report(
-            "0.1.0",
+            "0.4.0",
             "1.0.0",
             "",
             1,
@@ -54,7 +55,8 @@ final class FakeAgents implements Agents {
             List.of(),
             Optional.empty(),
             ContainerFindings.NONE,
-            AgentProbation.NONE);
+            AgentProbation.NONE,
+            EnginePlugin.SPI_VERSION);
     views.put(unit, new AgentView(true, Instant.now(), "", Optional.of(report)));
     listeners.forEach(listener -> listener.accept(unit));
   }

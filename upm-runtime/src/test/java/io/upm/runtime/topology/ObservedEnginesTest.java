@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.ContainerFindings;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Node.ProcessPhase;
 import java.util.List;
@@ -45,7 +46,8 @@ final class ObservedEnginesTest {
             List.of(),
             Optional.empty(),
             ContainerFindings.NONE,
-            AgentProbation.NONE);
+            AgentProbation.NONE,
+            EnginePlugin.SPI_VERSION);
     assertThat(ObservedEngines.phase(Optional.of(report))).isEqualTo(expected);
   }
 

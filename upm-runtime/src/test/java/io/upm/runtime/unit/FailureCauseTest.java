@@ -10,6 +10,7 @@ import io.upm.api.FailureCause;
 import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.ContainerFindings;
+import io.upm.spi.EnginePlugin;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,8 @@ class FailureCauseTest {
             List.of(),
             Optional.of(FailureCause.ENGINE_KILLED),
             ContainerFindings.NONE,
-            AgentProbation.NONE);
+            AgentProbation.NONE,
+            EnginePlugin.SPI_VERSION);
     views.agent = Optional.of(new AgentView(true, UnitViews.NOW, "", Optional.of(killed)));
 
     assertThat(views.status().failureCause()).isEqualTo("EngineKilled");

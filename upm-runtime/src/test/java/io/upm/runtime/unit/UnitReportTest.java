@@ -9,6 +9,7 @@ import io.upm.api.EngineContainer;
 import io.upm.api.TestManifests;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -49,7 +50,9 @@ class UnitReportTest {
         .extracting(UnitStatus.ConfigSyncStatus::status)
         .isEqualTo("True");
     assertThat(status.agent())
-        .isEqualTo(new UnitStatus.AgentStatus("0.1.0", "upm-agent:1", "acme@1.0.0"));
+        .isEqualTo(
+            new UnitStatus.AgentStatus(
+                "0.4.0", "upm-agent:1", "acme@1.0.0", EnginePlugin.SPI_VERSION));
     assertThat(status.conditions())
         .allSatisfy(condition -> assertThat(condition.getStatus()).isEqualTo("True"));
   }

@@ -71,6 +71,9 @@ public final class UnitViews {
   ContainerFindings container = ContainerFindings.NONE;
   private Optional<AgentView.EngineRun> run = Optional.empty();
   Instant now = NOW;
+  String agentVersion = "0.4.0";
+  String pluginDigest = "ab".repeat(32);
+  String spiVersion = "0.1.5";
 
   public UnitViews(String... changes) {
     unit = TestManifests.unit(BY_HAND, changes);
@@ -257,7 +260,8 @@ public final class UnitViews {
                         full,
                         Optional.empty(),
                         container,
-                        AgentProbation.NONE))));
+                        AgentProbation.NONE,
+                        spiVersion))));
   }
 
   AgentView.Report report(AgentView.Process process, boolean ready) {
@@ -267,9 +271,9 @@ public final class UnitViews {
             .map(doc -> doc.revision())
             .orElse(0L);
     return new AgentView.Report(
-        "0.1.0",
+        agentVersion,
         "acme@1.0.0",
-        "ab".repeat(32),
+        pluginDigest,
         revision,
         process,
         ready ? "" : "it recovers",

@@ -15,6 +15,7 @@ import io.upm.agent.report.Status;
 import io.upm.agent.tree.AgentInstallation;
 import io.upm.host.archive.PluginKey;
 import io.upm.records.log.QuotedErrors;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,6 +39,7 @@ final class AgentReports {
             .setSequence(sequence)
             .setAgentId(agentId)
             .setAgentVersion(agentVersion)
+            .setSpiVersion(EnginePlugin.SPI_VERSION)
             .setRevision(status.revision())
             .setProcess(state(status.process().phase()))
             .setReason(ReportLimits.shorten(QuotedErrors.mask(status.reason())))

@@ -16,10 +16,7 @@ import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
-import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
-import io.upm.hub.fleet.UserCluster;
-import io.upm.link.gateway.KubernetesGateway;
 import io.upm.records.recovery.Accident;
 import io.upm.records.recovery.AccidentList;
 import io.upm.view.backup.AccidentChooser;
@@ -77,43 +74,20 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
 
   private ApiReply list(ApiCall call) {
     RequestedSet set = sets.of(call);
-    Optional<List<Recovery>> all = read(set);
     return ApiReply.ok(
         new RecoveryList(
-            all.orElse(List.of()).stream()
+            read(set).stream()
                 .map(RecoveryRoutes::item)
                 .sorted(Comparator.comparing(RecoveryItem::created).reversed())
                 .toList(),
             AccidentRoutes.isSupported(set),
-            all.isEmpty() ? outdated(set) : AccidentRoutes.obstacle(set).orElse(null)));
+            AccidentRoutes.obstacle(set).orElse(null)));
   }
 
-  /** Returns empty if the cluster lacks the CRD, or its link doesn't know the kind. */
-  private static Optional<List<Recovery>> read(RequestedSet set) {
-    try {
-      return set.cluster()
-          .findJson(ResourcePath.of(Recovery.class).collection(set.project()))
-          .map(list ->
-              list.path("items")
-                  .valueStream()
-                  .map(json -> UserCluster.convert(json, Recovery.class))
-                  .filter(one -> one.getSpec().unitSet().equals(set.name()))
-                  .toList());
-    } catch (ApiProblem problem) {
-      if (problem.detail().startsWith(KubernetesGateway.REFUSAL)) {
-        return Optional.empty();
-      }
-      throw problem;
-    }
-  }
-
-  private static List<Recovery> requireRecoveries(RequestedSet set) {
-    return read(set).orElseThrow(() -> ApiProblem.conflict(outdated(set)));
-  }
-
-  private static String outdated(RequestedSet set) {
-    return "Cluster %s can't recover tables, because its CRDs or its link are older than the hub. Upgrade UPM there, or restore into a new database."
-        .formatted(set.cluster().name());
+  private static List<Recovery> read(RequestedSet set) {
+    return set.cluster().list(Recovery.class, set.project()).stream()
+        .filter(one -> one.getSpec().unitSet().equals(set.name()))
+        .toList();
   }
 
   private static RecoveryItem item(Recovery recovery) {
@@ -174,7 +148,6 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
     Optional<Accident> accident = AccidentItem.read(fields);
     Optional<String> transaction = accident.map(Accident::transaction);
     RequestedSet set = sets.of(call);
-    requireRecoveries(set);
     var planner =
         new RecoveryPlanner(
             set.cluster().reader(set.project()),
@@ -249,7 +222,7 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
   }
 
   private static Recovery requireRecovery(RequestedSet set, String name) {
-    return requireRecoveries(set).stream()
+    return read(set).stream()
         .filter(one -> one.getMetadata().getName().equals(name))
         .findFirst()
         .orElseThrow(() -> ApiProblem.notFound("Recovery", name));

@@ -165,22 +165,9 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
     }
   }
 
-  /** Returns why a cluster's plugin or CRD rules out a standby. */
+  /** Returns why the target's plugin rules out a standby. */
   Optional<String> standbyObstacle() {
-    return StandbySeeding.pluginObstacle(objects.engine(), cluster)
-        .or(() -> crdObstacle(source.cluster(), source.project()))
-        .or(() -> crdObstacle(cluster, objects.project()));
-  }
-
-  /** A new plugin may run in UPM 0.2.0. The caller can't read CRDs, so a dry run finds that out. */
-  private Optional<String> crdObstacle(UserCluster where, String project) {
-    ObjectNode probe = ResourcePath.of(UnitSet.class).manifest(project, source.name());
-    probe.withObject("/spec/standbyOf").put("source", sourceFolder());
-    return ClusterWrite.create(UnitSet.class, probe).hasUnknownField(where)
-        ? Optional.of(
-            "UPM in cluster %s doesn't support standbys. Upgrade it to 0.3.0 or later."
-                .formatted(where.name()))
-        : Optional.empty();
+    return StandbySeeding.pluginObstacle(objects.engine(), cluster);
   }
 
   /** Whether a standby can start without a new backup. */

@@ -12,7 +12,6 @@ import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.view.activity.ActivityView;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 
 /** What a unit's engine is doing. The runtime reads it from the agent, so no object is created. */
 public record ActivityRoutes(RequestedSet.Finder sets) {
@@ -48,11 +47,7 @@ public record ActivityRoutes(RequestedSet.Finder sets) {
       return response.succeeded()
           ? HubJson.MAPPER.readTree(response.text())
           : HubJson.object()
-              .put(
-                  "problem",
-                  response.status() == HttpURLConnection.HTTP_BAD_REQUEST
-                      ? "the cluster's runtime is older than 0.3.0"
-                      : "the runtime answered with status " + response.status());
+              .put("problem", "the runtime answered with status " + response.status());
     } catch (IOException e) {
       return HubJson.object().put("problem", "the runtime is unreachable");
     }
