@@ -12,6 +12,9 @@ agentImage:
 
 imagePullSecrets: []
 
+# Omits the Job that runs the check of `upm preflight` before an upgrade. Use it only if that Job can't run, and run the command instead.
+skipPreflight: false
+
 # Set this to amd64 or arm64 if the images above, or those of your engines, exist for only one architecture. The runtime and new
 # database Pods are then scheduled only on such nodes. A UnitSet's own rule for kubernetes.io/arch takes precedence.
 architecture: ""

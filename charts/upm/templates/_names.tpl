@@ -20,6 +20,15 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ include "upm.labelValue" (printf "%s-%s" .Chart.Name .Chart.Version) }}
 {{- end -}}
 
+{{/* The nodes that can run the runtime's image. */}}
+{{- define "upm.nodeSelector" -}}
+{{- $nodes := dict "kubernetes.io/os" "linux" }}
+{{- with .Values.architecture }}
+{{- $_ := set $nodes "kubernetes.io/arch" . }}
+{{- end }}
+{{- merge .Values.nodeSelector $nodes | toYaml }}
+{{- end -}}
+
 {{- define "upm.hub.selector" -}}
 app.kubernetes.io/name: upm-hub
 app.kubernetes.io/instance: {{ .Release.Name }}

@@ -164,11 +164,7 @@ spec:
         - name: config
           configMap:
             name: {{ include "upm.name" . }}
-      {{- $nodes := dict "kubernetes.io/os" "linux" }}
-      {{- with .Values.architecture }}
-      {{- $_ := set $nodes "kubernetes.io/arch" . }}
-      {{- end }}
-      nodeSelector: {{- merge .Values.nodeSelector $nodes | toYaml | nindent 8 }}
+      nodeSelector: {{- include "upm.nodeSelector" . | nindent 8 }}
       {{- with .Values.tolerations }}
       tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}

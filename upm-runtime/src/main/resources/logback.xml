@@ -9,7 +9,7 @@
   <logger name="org.pf4j" level="WARN"/>
   <!-- It warns about each of UPM's kinds, because their API versions are alpha. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
-  <root level="INFO">
+  <root level="${UPM_LOG_LEVEL:-INFO}">
     <appender-ref ref="console"/>
   </root>
 </configuration>

@@ -24,6 +24,7 @@ import io.upm.cli.cluster.ClusterCommand;
 import io.upm.cli.command.ExplainCommand;
 import io.upm.cli.command.ParametersCommand;
 import io.upm.cli.command.PlanCommand;
+import io.upm.cli.command.PreflightCommand;
 import io.upm.cli.command.VersionCommand;
 import io.upm.cli.completion.CompletionCommand;
 import io.upm.cli.connect.ConnectCommand;
@@ -159,6 +160,10 @@ final class CommandCatalog {
                       "selftest",
                       SelfTestCommand.class,
                       "Check UPM with your images, storage and bucket"),
+                  new Entry(
+                      "preflight",
+                      PreflightCommand.class,
+                      "Check that UPM can be upgraded to this release"),
                   new Entry("report", ReportCommand.class, "Write a zip for support"),
                   new Entry(
                       "version",

@@ -171,6 +171,27 @@ class LinkProcessIT {
   }
 
   @Test
+  void refusesALinkBelowTheFloorAndShowsWhy() throws Exception {
+    LinkKey key = LinkKey.parse(LinkKey.generate());
+    var socket = new RawSocket();
+    String signature = key.sign(socket.nonce());
+
+    socket.send(
+        Frame.of(
+                Frame.Type.HELLO,
+                new LinkMessages.Hello(
+                    key.publicKey(), signature, register(admin, "east"), "", "p", "0.3.0", 2000))
+            .encode());
+
+    var refusal = Frame.decode(socket.messages.take()).read(LinkMessages.Refusal.class);
+    assertThat(refusal.message()).contains("has version 0.3.0, and this hub needs 0.4.0");
+    assertThat(refusal.temporary()).as("the link connects again after its upgrade").isTrue();
+    await()
+        .untilAsserted(
+            () -> assertThat(admin.get("/clusters").text()).contains("Upgrade UPM there"));
+  }
+
+  @Test
   void limitsUnauthenticatedSocketsInSizeNumberAndTime() throws Exception {
     for (byte[] message : List.of(new byte[1], new byte[5], new byte[5000], new byte[1 << 17])) {
       var socket = new RawSocket();

@@ -39,6 +39,7 @@ import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginSettings;
 import io.upm.runtime.plugin.PluginUsers;
 import io.upm.runtime.plugin.source.PluginTrust;
+import io.upm.runtime.preflight.PreflightHook;
 import io.upm.runtime.preview.PlanEndpoint;
 import io.upm.runtime.preview.PlanRequests;
 import io.upm.runtime.project.ProjectReconciler;
@@ -50,6 +51,7 @@ import io.upm.runtime.topology.TopologyLoops;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -82,6 +84,9 @@ public final class Main {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
+    if (arguments.length == 2 && arguments[0].equals(PreflightHook.ARGUMENT)) {
+      System.exit(PreflightHook.run(Path.of(arguments[1])));
+    }
     DnsCache.useShortTtl();
     PluginOutput.install();
     ErrorBarrier.haltOnOutOfMemory();

@@ -56,6 +56,10 @@ public final class LocalPlugins {
     }
   }
 
+  Path directory() {
+    return directory;
+  }
+
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
   public <T> Optional<T> ask(String type, Function<Engine, T> question) {
     return withPlugins(type, plugins -> plugins.find(type).map(question));

@@ -49,7 +49,7 @@ public final class HubOptions {
    *
    * @throws CliException if there is none
    */
-  HubClient open() {
+  public HubClient open() {
     UserTerminal terminal = UserTerminal.of(command);
     if (url == null
         && terminal.variable(URL_VARIABLE).isEmpty()

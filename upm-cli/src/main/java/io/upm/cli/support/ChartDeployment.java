@@ -43,6 +43,10 @@ public final class ChartDeployment {
     return found.getFirst();
   }
 
+  public static boolean isInstalled(KubernetesClient client, String part) {
+    return !findAll(client, "upm-" + part).isEmpty();
+  }
+
   private static List<Deployment> findIn(KubernetesClient client, String name, String namespace) {
     Deployment found = client.apps().deployments().inNamespace(namespace).withName(name).get();
     return found == null ? List.of() : List.of(found);

@@ -148,12 +148,13 @@ final class LinkEndpoint implements ApiSocket.Endpoint {
       try {
         verify(hello);
         LinkedCluster linked = admission.admit(hello, address);
+        admission.recordVersion(linked, hello.version());
+        linked.requireSupported(hello.version());
         var requests = new RequestSender(channel);
         linked.attach(
             new LinkedCluster.Connection(
                 channel, requests, hello.process(), LinkAdmission.keyDigest(hello)),
             () -> welcome(linked.row().name(), requests, hello));
-        admission.recordVersion(linked, hello.version());
       } catch (LinkRefusal refusal) {
         if (logLines.tryTake("")) {
           LOG.warn("A link from {} was refused: {}", address, refusal.getMessage());

@@ -8,6 +8,7 @@ import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.link.protocol.FrameChannel;
 import io.upm.link.protocol.RequestSender;
+import io.upm.view.ReleaseFloor;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,6 +74,17 @@ final class LinkedCluster implements ClusterGateway, AutoCloseable {
     Connection current = connection;
     if (current != null && !current.keyDigest().equals(stored.keyDigest())) {
       current.channel().close("another link has joined in its place");
+    }
+  }
+
+  /** A cluster below the floor would drop the fields that it doesn't know from the hub's writes. */
+  void requireSupported(String linkVersion) throws LinkRefusal {
+    if (ReleaseFloor.excludes(linkVersion)) {
+      String reason =
+          "UPM in cluster %s has version %s, and this hub needs %s or later. Upgrade UPM there."
+              .formatted(row.name(), linkVersion, ReleaseFloor.VERSION);
+      disconnectReason = " (%s)".formatted(reason);
+      throw LinkRefusal.temporary(reason);
     }
   }
 

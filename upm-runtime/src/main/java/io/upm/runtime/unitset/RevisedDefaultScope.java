@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Decides which of a plugin's revised defaults concern a set. Has no side effects. */
-record RevisedDefaultScope(UnitSet set, Engine engine, List<Unit> units) {
+public record RevisedDefaultScope(UnitSet set, Engine engine, List<Unit> units) {
   /** Whether the set has the mode and the certificate that the default is for. */
   boolean includes(RevisedDefault row) {
     return (row.modes().isEmpty() || row.modes().contains(mode()))
@@ -30,7 +30,7 @@ record RevisedDefaultScope(UnitSet set, Engine engine, List<Unit> units) {
   }
 
   /** Returns the values of the parameters that the engine has, and that the spec doesn't set. */
-  SortedMap<String, JsonNode> omittedOf(Map<String, String> values) {
+  public SortedMap<String, JsonNode> omittedOf(Map<String, String> values) {
     var omitted = new TreeMap<String, JsonNode>();
     ParameterCatalog catalog = values.isEmpty() ? null : catalog().orElse(null);
     if (catalog == null) {

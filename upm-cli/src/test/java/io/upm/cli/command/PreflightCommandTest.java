@@ -1,0 +1,24 @@
+package io.upm.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.runtime.preflight.UpgradeObstacle;
+import org.junit.jupiter.api.Test;
+
+class PreflightCommandTest {
+  @Test
+  void namesOnlyTheLinksBelowTheFloor() throws Exception {
+    var clusters =
+        new JsonMapper()
+            .readTree(
+                """
+                [{"name": "local"}, {"name": "east", "linkVersion": "0.3.0"},
+                 {"name": "west", "linkVersion": "0.4.0"}]
+                """);
+
+    assertThat(PreflightCommand.oldLinks(clusters.valueStream().toList()))
+        .extracting(UpgradeObstacle::object)
+        .containsExactly("Cluster east");
+  }
+}
