@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,7 @@ abstract class VersionApiCases extends WithTickets {
                           operation.matches(probe.method(), probe.path().split("\\?", 2)[0]))
                       .as("The probes of %s %s", operation.method(), operation.path())
                       .isNotEmpty()
-                      .allSatisfy(probe -> probe.sendAs(outdated).problem(Reason.STALE))));
+                      .allSatisfy(probe -> assertRefusedAndAudited(() -> probe.sendAs(outdated)))));
       assertThat(outdated.post(ORDERS + "/backups", "{}").invalidField()).isEqualTo("If-Match");
     } finally {
       removals.forEach(path -> admin.delete(path).ok());
@@ -153,13 +154,41 @@ abstract class VersionApiCases extends WithTickets {
     server.delete(pathOf("shop/backupstores/unused"));
     addUnusedStore(server);
 
-    assertProblem(
-        admin.delete(store + "?reviewed=" + review), Reason.STALE, "recreated since the review");
+    String reviewed = store + "?reviewed=" + review;
+    assertThat(assertRefusedAndAudited(() -> admin.delete(reviewed)))
+        .contains("recreated since the review");
 
     assertThat(exists("shop/backupstores/unused")).isTrue();
     review = admin.delete(store + "?dryRun=true").ok().path("review").asText();
     admin.delete(store + "?reviewed=" + review).ok();
     assertThat(exists("shop/backupstores/unused")).isFalse();
+  }
+
+  @Test
+  void aStaleDryRunIsNotAudited() {
+    HubTestClient outdated = admin.withHeader("If-Match", "\"outdated\"");
+    List<String> before = each(failedEntries(), "sequence");
+
+    outdated.patch("/users/nobody?dryRun=true", json("{'disabled':true}")).problem(Reason.STALE);
+    scale(outdated, "?dryRun=true").problem(Reason.STALE);
+
+    assertThat(each(failedEntries(), "sequence")).isEqualTo(before);
+  }
+
+  /** Returns the refusal's message, which exactly one new audit entry has too. */
+  private String assertRefusedAndAudited(Supplier<HubTestClient.Answer> request) {
+    List<String> before = each(failedEntries(), "sequence");
+    String detail = request.get().problem(Reason.STALE);
+    assertThat(failedEntries())
+        .filteredOn(entry -> !before.contains(entry.path("sequence").asText()))
+        .as("The audit entries for: %s", detail)
+        .singleElement()
+        .satisfies(entry -> assertThat(entry.path("message").asText()).isEqualTo(detail));
+    return detail;
+  }
+
+  private JsonNode failedEntries() {
+    return admin.get("/audit?limit=5&filter=user:admin+outcome:failed").ok().path("items");
   }
 
   private HubTestClient withVersionOf(JsonNode item) {

@@ -54,6 +54,36 @@ public interface AuditTrail {
   <T> T record(Caller caller, Intent intent, Supplier<T> change);
 
   /**
+   * Writes the entry of a change that is not attempted, and throws the refusal.
+   *
+   * @throws ApiProblem always; another one if the entry can't be written
+   */
+  default void refuse(Caller caller, Intent intent, ApiProblem refusal) {
+    Boolean _ =
+        record(
+            caller,
+            intent,
+            () -> {
+              throw refusal;
+            });
+  }
+
+  /**
+   * Checks a request's version before its change has an entry. A refusal is audited, unless the
+   * request is a dry run.
+   */
+  default void requireVersion(ApiCall call, ObjectVersion current, Intent intent) {
+    try {
+      current.requireMatch(call);
+    } catch (ApiProblem stale) {
+      if (call.dryRun()) {
+        throw stale;
+      }
+      refuse(call.caller(), intent, stale);
+    }
+  }
+
+  /**
    * Like {@link #record}, for a change that goes on afterwards. Its entry has the outcome {@code
    * started} until {@link #report} gives it another.
    *

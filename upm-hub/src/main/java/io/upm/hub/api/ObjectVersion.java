@@ -62,7 +62,10 @@ public record ObjectVersion(String subject, String etag, Supplier<@Nullable Json
         .substring(0, DIGEST_LENGTH);
   }
 
-  /** Refuses a request that was made for another version. One without a version passes. */
+  /**
+   * Refuses a request that was made for another version. One without a version passes. Outside an
+   * audited change, use {@link AuditTrail#requireVersion}.
+   */
   public void requireMatch(ApiCall call) {
     call.version()
         .filter(sent -> !sent.equals(etag) && !(sent.equals("*") && !etag.equals(ABSENT)))

@@ -46,7 +46,7 @@ public final class ChangeExecutor {
   /** Previews, requests or makes the change that a request asks for. */
   ApiReply handle(ApiCall call, ChangeRequest request, PlannedChange change) {
     Optional<EditedObject> pinned = call.version().map(_ -> change.edited().orElseThrow());
-    pinned.ifPresent(object -> object.version().requireMatch(call));
+    pinned.ifPresent(object -> audit.requireVersion(call, object.version(), intent(change, "")));
     if (call.dryRun()) {
       return preview(call, request, change);
     }
@@ -54,10 +54,13 @@ public final class ChangeExecutor {
     if (call.query("reviewed")
         .filter(review -> !review.equals(reviewOf(call, preview)))
         .isPresent()) {
-      throw new ApiProblem(
-          ApiProblem.Reason.STALE,
-          "%s, or an object of it, was deleted or recreated since the review, so nothing was changed. Review the change again."
-              .formatted(change.object()));
+      audit.refuse(
+          change.cluster().caller(),
+          intent(change, preview.diff()),
+          new ApiProblem(
+              ApiProblem.Reason.STALE,
+              "%s, or an object of it, was deleted or recreated since the review, so nothing was changed. Review the change again."
+                  .formatted(change.object())));
     }
     requireAllowed(change, preview, call.query("confirm"));
     return approvals

@@ -107,11 +107,11 @@ final class GroupRoutes {
         .collect(Collectors.groupingBy(Right::subject));
   }
 
-  private Group read(ApiCall call, String name, List<HubAccount> accounts) {
+  private Group read(ApiCall call, String action, String name, List<HubAccount> accounts) {
     Group group =
         new Group(name, List.of(), rightsByGroup(call.caller()).getOrDefault(name, List.of()))
             .withMembersAmong(accounts);
-    group.version().requireMatch(call);
+    services.changes().requireVersion(call, group.version(), action, name);
     return group;
   }
 
@@ -127,7 +127,7 @@ final class GroupRoutes {
   private ApiReply delete(ApiCall call) {
     String name = AccountNames.normalize(call.path("group"));
     services.changes().requireManager(call, "group.delete", name);
-    Group group = read(call, name, services.database().read(AccountTable::all));
+    Group group = read(call, "group.delete", name, services.database().read(AccountTable::all));
     requireDeletable(group);
     if (!call.dryRun()) {
       services
@@ -176,7 +176,7 @@ final class GroupRoutes {
       throw fields.missing("members");
     }
     List<HubAccount> accounts = services.database().read(AccountTable::all);
-    Group current = read(call, group, accounts);
+    Group current = read(call, "group.change", group, accounts);
     List<String> before = current.members();
     List<String> after =
         fields.texts("members").stream().map(AccountNames::normalize).distinct().sorted().toList();

@@ -9,6 +9,7 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.ChangeFeed;
 import io.upm.hub.api.HubAccess;
 import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.ObjectVersion;
 import io.upm.hub.api.TokenBuckets;
 import io.upm.hub.store.HubDatabase;
 import java.time.Duration;
@@ -116,15 +117,15 @@ final class IdentityChanges {
     access.require(caller, HubPermission.MANAGE_USERS);
   }
 
+  /** Refuses a write that was made for another version, and audits the attempt. */
+  void requireVersion(ApiCall call, ObjectVersion current, String action, String object) {
+    audit.requireVersion(
+        call, current, Intent.inHub(action, object, "Manage users and groups.", ""));
+  }
+
   void recordRefusal(Caller caller, Intent intent, ApiProblem refusal) {
     try {
-      Boolean _ =
-          audit.record(
-              caller,
-              intent,
-              () -> {
-                throw refusal;
-              });
+      audit.refuse(caller, intent, refusal);
     } catch (ApiProblem e) {
       if (e.reason() == Reason.STORE_UNAVAILABLE) {
         LOG.warn("The refused {} of {} was not audited.", intent.action(), caller.name());

@@ -217,7 +217,7 @@ final class UserRoutes {
     String name = AccountNames.normalize(call.path("user"));
     services.changes().requireManager(call, action, name);
     HubAccount account = find(name).orElseThrow(() -> ApiProblem.notFound("User", name));
-    account.version().requireMatch(call);
+    services.changes().requireVersion(call, account.version(), action, name);
     return account;
   }
 

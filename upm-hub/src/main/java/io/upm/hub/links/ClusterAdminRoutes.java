@@ -104,16 +104,15 @@ record ClusterAdminRoutes(FleetServices services, LinkedClusters clusters) {
     String name = nameIn(call);
     requireManager(call, "cluster.remove", name);
     ClusterRow row = requireLinked(name);
-    row.registration().version(name).requireMatch(call);
-    ChangeExecutor.requireConfirmation(name, call.query("confirm"));
-    apply(
-        call,
+    AuditTrail.Intent removal =
         intent(
             "cluster.remove",
             name,
             "Remove cluster %s from the hub. Its databases keep running.".formatted(name),
-            diff(row.labels(), Map.of())),
-        handle -> ClusterTable.remove(handle, require(handle, name), now()));
+            diff(row.labels(), Map.of()));
+    services.audit().requireVersion(call, row.registration().version(name), removal);
+    ChangeExecutor.requireConfirmation(name, call.query("confirm"));
+    apply(call, removal, handle -> ClusterTable.remove(handle, require(handle, name), now()));
     return ApiReply.noContent();
   }
 

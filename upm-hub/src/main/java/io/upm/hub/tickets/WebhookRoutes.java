@@ -93,7 +93,12 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
             .distinct()
             .toList();
     Optional<WebhookTable.Webhook> old = find(name);
-    versionOf(name, old).requireMatch(call);
+    String summary = "Save the webhook %s.".formatted(name);
+    // The fields that the request omits are missing if the webhook has been deleted.
+    services
+        .audit()
+        .requireVersion(
+            call, versionOf(name, old), Intent.inHub("webhook.save", name, summary, ""));
     var secrets = services.database().secrets();
     var webhook =
         new WebhookTable.Webhook(
@@ -117,7 +122,7 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
                 events.isEmpty() ? "all" : events);
     settings.change(
         call,
-        Intent.inHub("webhook.save", name, "Save the webhook %s.".formatted(name), diff),
+        Intent.inHub("webhook.save", name, summary, diff),
         transaction -> {
           versionOf(name, WebhookTable.find(transaction, name)).requireMatch(call);
           WebhookTable.save(transaction, webhook);

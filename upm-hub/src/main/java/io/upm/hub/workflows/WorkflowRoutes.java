@@ -57,15 +57,17 @@ record WorkflowRoutes(FleetServices services, WorkflowCatalog catalog, StepRoute
           "The file has the name %1$s. Save it as /workflows/%1$s, or change its name."
               .formatted(workflow.name()));
     }
-    versionOf(name, catalog.savedSource(name)).requireMatch(call);
+    var intent =
+        AuditTrail.Intent.inHub(
+            "workflow.save",
+            name,
+            "Save the workflow %s.".formatted(name),
+            new Redaction(List.of()).text(workflow.source()));
+    services.audit().requireVersion(call, versionOf(name, catalog.savedSource(name)), intent);
     if (!call.dryRun()) {
       change(
           call,
-          AuditTrail.Intent.inHub(
-              "workflow.save",
-              name,
-              "Save the workflow %s.".formatted(name),
-              new Redaction(List.of()).text(workflow.source())),
+          intent,
           () -> catalog.save(workflow, old -> versionOf(name, old).requireMatch(call)));
     }
     return ApiReply.ok(item(workflow));
