@@ -85,6 +85,25 @@ test('invalid input is marked at its field and its step, and blocks the wizard u
   await see(page.getByRole('group', { name: 'YAML' }).getByText('type: etcd'));
 });
 
+test("a deleted database's users pass to a new one only by choice", async () => {
+  const name = uniqueName('reused');
+  const sets = '/clusters/local/projects/shop/unitsets';
+  await api('admin', 'POST', sets, { name, engine: 'postgresql', database: 'shop' });
+  await api('admin', 'DELETE', `${sets}/${name}?confirm=${name}&deleteVolumes=true`);
+  const page = await openAs('olivia', '/databases/new');
+  const reuse = page.getByLabel('Reuse the databases and users');
+  await page.getByRole('radio', { name: 'PostgreSQL' }).check();
+  await field(page, 'Name').fill(name);
+
+  await see(page.getByText('Their existing passwords would give access'));
+  await reuse.check();
+  await see(page.getByText('Those users can sign in with their existing passwords'));
+  await checkPage(page, 'create-reuse');
+
+  await field(page, 'Name').fill(`${name}-2`);
+  await reuse.waitFor({ state: 'detached' });
+});
+
 test('a step with invalid input can be opened again after Back, and Standalone has a plan', async () => {
   const page = await openAs('olivia', '/databases/new');
   await page.getByRole('radio', { name: 'PostgreSQL' }).check();

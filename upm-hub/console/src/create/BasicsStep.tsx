@@ -1,5 +1,5 @@
 import { Button } from '@patternfly/react-core';
-import { useState } from 'react';
+import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Engine } from '../api';
 import { CreateProjectDialog } from '../projects/CreateProjectDialog';
@@ -7,9 +7,10 @@ import { useAccess } from '../shared/access';
 import { ChoiceField } from '../shared/ChoiceField';
 import { seriesOfEdition } from '../shared/editions';
 import { Monogram } from '../shared/EngineName';
-import { SelectField, TextField } from '../shared/Field';
+import { CheckField, FieldErrors, SelectField, TextField } from '../shared/Field';
 import type { Form } from '../shared/form';
-import { offeredEngines, selectEdition, selectEngine, type Draft } from './draft';
+import { fieldMessages } from '../shared/problem';
+import { offeredEngines, qualifiedName, reusesDeclarations, selectEdition, selectEngine, type Draft } from './draft';
 
 export interface StepProps {
   cluster: string;
@@ -28,6 +29,7 @@ export function BasicsStep({
   const { t } = useTranslation();
   const { can } = useAccess(cluster);
   const [creatingProject, setCreatingProject] = useState(false);
+  const hasLeftovers = fieldMessages(use(FieldErrors), 'reuseDeclarations').length > 0;
   const newProject = (
     <Button variant="link" isInline onClick={() => setCreatingProject(true)}>
       {t('projects.create')}
@@ -65,6 +67,14 @@ export function BasicsStep({
         />
         <TextField {...bind('name')} label={t('common.name')} help={t('create.nameHelp')} required />
       </div>
+      {(hasLeftovers || reusesDeclarations(values)) && (
+        <CheckField
+          label={t('create.reuse')}
+          help={t('create.reuseHelp')}
+          value={reusesDeclarations(values)}
+          onChange={(reuse) => update({ reusedFrom: reuse ? qualifiedName(values) : '' })}
+        />
+      )}
       {engine?.editions && engine.editions.length > 0 && (
         <SelectField
           {...bind('edition')}

@@ -10,6 +10,8 @@ export const EMPTY_DRAFT = {
   /** Empty for the engine's standard edition. */
   edition: '',
   name: '',
+  /** The project and name whose existing declarations the user has chosen to reuse. */
+  reusedFrom: '',
   version: '',
   /** Empty until the user picks one. Until then it follows the number of units. */
   mode: '',
@@ -41,7 +43,7 @@ export type Draft = typeof EMPTY_DRAFT;
 
 /** The fields of each step, under the names that the API reports errors for. */
 export const STEPS = {
-  basics: ['project', 'engine', 'name', 'edition', 'version'],
+  basics: ['project', 'engine', 'name', 'reuseDeclarations', 'edition', 'version'],
   size: ['mode', 'settings', 'units', 'cpu', 'memory', 'storageSize', 'storageClass'],
   placement: ['antiAffinity', 'nodeSelector', 'serviceType'],
   backup: ['backup'],
@@ -82,6 +84,11 @@ export function findMode({ modes, defaults }: Engine, draft: Draft): EngineMode 
   const preferred = (parseUnits(draft.units) ?? 1) > 1 ? defaults?.replicatedMode : defaults?.singleUnitMode;
   return modes.find(({ name }) => name === (draft.mode || preferred)) ?? modes[0];
 }
+
+export const qualifiedName = ({ project, name }: Draft) => `${project}/${name.trim()}`;
+
+/** The choice doesn't pass to another name, whose declarations the user hasn't seen. */
+export const reusesDeclarations = (draft: Draft) => draft.reusedFrom === qualifiedName(draft);
 
 export const parseUnits = (text: string) => (/^\d{1,6}$/.test(text.trim()) ? Number(text) : undefined);
 
@@ -137,6 +144,7 @@ export function toRequest(draft: Draft, engine: Engine | undefined): NewUnitSet 
   };
   return {
     name: draft.name.trim(),
+    reuseDeclarations: reusesDeclarations(draft) || undefined,
     engine: engine.type,
     edition: optional(draft.edition),
     version: optional(draft.version),

@@ -3704,6 +3704,7 @@ components:
         backup: {$ref: '#/components/schemas/BackupPolicy'}
         database: {type: string, description: 'A database to create in it, with an owner.'}
         owner: {type: string}
+        reuseDeclarations: {type: boolean, description: 'Gives it the databases and users that are already declared for its name, with their passwords. Without it, such a name is refused, unless the database gets its kept volumes.'}
         proxy: {type: string, description: The engine of a proxy to put in front of it.}
         spec: {type: object, additionalProperties: true, description: 'Further fields of the spec, which are merged over the others.'}
         settings: {type: object, additionalProperties: {type: string}, description: The values of the mode's requiredSettings by variable.}

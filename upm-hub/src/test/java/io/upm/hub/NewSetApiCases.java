@@ -142,16 +142,50 @@ abstract class NewSetApiCases extends OnRecordedHub {
   }
 
   @Test
-  void theReviewNamesTheUsersThatADeletedNamesakeHasLeft() {
-    server.apply(
-        pathOf("shop/databaseusers/again-app"),
-        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: DatabaseUser, metadata: {name: again-app}, spec: {unitSet: again}}");
-    String request = json("{'name':'%s','engine':'postgresql'}");
+  void theUsersOfADeletedNamesakeGetNewDataOnlyByChoice() {
+    leaveUserOf("again");
+    String request = json("{'name':'again','engine':'postgresql'%s}");
 
-    assertThat(owner.post(SETS + "?dryRun=true", request.formatted("again")).text())
-        .contains("DatabaseUser again-app. Those users can sign in with their existing passwords");
-    assertThat(owner.post(SETS + "?dryRun=true", request.formatted("other")).text())
-        .doesNotContain("already declared");
+    HubTestClient.Answer refusal = owner.post(SETS, request.formatted(""));
+
+    assertThat(refusal.invalidField()).isEqualTo("reuseDeclarations");
+    assertThat(refusal.text()).contains("kubectl -n shop delete databaseuser/again-app");
+    assertThat(exists("shop/unitsets/again")).isFalse();
+    assertThat(owner.post(SETS, request.formatted(json(",'reuseDeclarations':true"))).ok())
+        .asString()
+        .contains("DatabaseUser again-app", "existing passwords", "--reuse-declarations");
+    owner.post(SETS + "?dryRun=true", json("{'name':'other','engine':'postgresql'}")).ok();
+  }
+
+  @Test
+  void aSetOnItsKeptVolumesKeepsItsUsers() {
+    leaveUserOf("back");
+    String pvc = pathOf("shop/persistentvolumeclaims/back-0-data");
+    server.apply(
+        pvc,
+        """
+        {apiVersion: v1, kind: PersistentVolumeClaim,
+         metadata: {name: back-0-data, labels: {%s: back}, finalizers: [kubernetes.io/pvc-protection]},
+         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 2Gi}}}}
+        """
+            .formatted(Names.LABEL_SET));
+    String request = json("{'name':'back','engine':'postgresql'}");
+
+    assertThat(owner.post(SETS + "?dryRun=true", request).ok().toString())
+        .contains("DatabaseUser back-app");
+
+    // A PVC that is being deleted gives the new set no data.
+    server.delete(pvc);
+    assertThat(owner.post(SETS + "?dryRun=true", request).invalidField())
+        .isEqualTo("reuseDeclarations");
+    server.patch(pvc, json("{'metadata':{'finalizers':null}}"));
+  }
+
+  private void leaveUserOf(String set) {
+    server.apply(
+        pathOf("shop/databaseusers/%s-app".formatted(set)),
+        "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: DatabaseUser, metadata: {name: %1$s-app}, spec: {unitSet: %1$s}}"
+            .formatted(set));
   }
 
   @Test

@@ -120,6 +120,12 @@ public final class CreateCommand implements Callable<Integer> {
   private boolean disposable;
 
   @Option(
+      names = "--reuse-declarations",
+      description =
+          "Gives a new, empty database the Databases and DatabaseUsers that exist for its name, with their passwords.")
+  private boolean reuseDeclarations;
+
+  @Option(
       names = "--for",
       paramLabel = "UNITSET",
       description =
@@ -238,7 +244,8 @@ public final class CreateCommand implements Callable<Integer> {
         CreatePlanner.plan(
             runner.cluster(),
             set.tree(Optional.of(namespace)),
-            declared.map(one -> one.tree(Optional.of(namespace))));
+            declared.map(one -> one.tree(Optional.of(namespace))),
+            reuseDeclarations ? CreatePlanner.Leftovers.REUSE : CreatePlanner.Leftovers.REFUSE);
     runner.present(plan);
     Optional<ObjectWrite> missing = plan.writes().stream().skip(1).findFirst();
     try {
@@ -279,6 +286,9 @@ public final class CreateCommand implements Callable<Integer> {
     }
     if (database != null || owner != null) {
       throw usage("--for adds only a proxy, so it takes no --database or --owner");
+    }
+    if (reuseDeclarations) {
+      throw usage("--for adds only a proxy, which has no declarations. Omit --reuse-declarations");
     }
     if (disposable) {
       throw usage("--for adds only a proxy, which has no data. Omit --disposable");

@@ -135,6 +135,11 @@ public record SetDeletion(
         .filter(objects -> !objects.isEmpty())
         .map(SetDeletion::describe)
         .forEach(kept::add);
+    if (losesData && !related.users().isEmpty()) {
+      kept.add(
+          "The passwords of those users, for a restore as %s. A new, empty set gets them only if its creator chooses that, or applies it as a manifest."
+              .formatted(name));
+    }
     return new SetDeletion(
         deleted,
         kept,

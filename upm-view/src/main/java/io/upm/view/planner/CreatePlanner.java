@@ -7,13 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.Database;
-import io.upm.api.DatabaseUser;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
-import io.upm.api.ProvisionSpec;
 import io.upm.api.UnitSet;
 import io.upm.spi.engine.SetGroup;
 import io.upm.view.ViewException;
@@ -22,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Plans a new UnitSet and its first database. Omitted choices stay out of the manifests. */
 public final class CreatePlanner {
@@ -31,9 +27,16 @@ public final class CreatePlanner {
   /** It limits the input of a plugin's pattern, and is above that of any engine. */
   private static final int MAX_NAME_LENGTH = 1024;
 
-  private static final int MAX_NAMED_OBJECTS = 10;
+  /** The field of the hub's request that selects {@link Leftovers#REUSE}. */
+  public static final String REUSE_FIELD = "reuseDeclarations";
 
   private CreatePlanner() {}
+
+  /** What happens if a set would get new data, and the declarations that exist for its name. */
+  public enum Leftovers {
+    REFUSE,
+    REUSE
+  }
 
   /** The user's choices, as validated values. */
   public record Request(
@@ -148,10 +151,28 @@ public final class CreatePlanner {
     }
   }
 
-  /** Plans the creation of these manifests. */
+  /**
+   * Plans the creation of these manifests.
+   *
+   * @throws ViewException with a remedy if it refuses the declarations that exist for the name
+   */
   public static OperationPlan plan(
-      NamespaceReader cluster, JsonNode set, Optional<ObjectNode> database) {
+      NamespaceReader cluster, JsonNode set, Optional<ObjectNode> database, Leftovers leftovers) {
     var plan = new OperationPlan().write(ObjectWrite.create(UnitSet.class, set));
+    String name = set.at("/metadata/name").asText();
+    // The objects of a running set are not left over, and the API server refuses its name.
+    if (cluster.find(UnitSet.class, name).isEmpty()) {
+      List<PersistentVolumeClaim> kept = keptPvcs(cluster, name, set.path("spec"));
+      existingData(set.path("spec"), kept).ifPresent(plan::warn);
+      var declared = LeftoverDeclarations.find(cluster, name);
+      if (!declared.objects().isEmpty()) {
+        if (leftovers == Leftovers.REFUSE
+            && kept.stream().allMatch(PersistentVolumeClaim::isMarkedForDeletion)) {
+          throw declared.refusal();
+        }
+        plan.warn(declared.warning());
+      }
+    }
     database
         .map(manifest -> ObjectWrite.create(Database.class, manifest))
         .filter(write ->
@@ -165,45 +186,7 @@ public final class CreatePlanner {
             "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
                 ::formatted)
         .ifPresent(plan::warn);
-    String name = set.at("/metadata/name").asText();
-    // The PVCs of a running set are not left over, and the API server refuses its name.
-    if (cluster.find(UnitSet.class, name).isEmpty()) {
-      existingData(
-              name,
-              set.path("spec"),
-              cluster.list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, name)))
-          .ifPresent(plan::warn);
-      retainedDeclarations(cluster, name).ifPresent(plan::warn);
-    }
     return plan;
-  }
-
-  /** Warns if the new set gets the databases and logins that were declared for its name. */
-  private static Optional<String> retainedDeclarations(NamespaceReader cluster, String set) {
-    List<String> objects =
-        Stream.concat(
-                declaredFor(set, Database.class, cluster),
-                declaredFor(set, DatabaseUser.class, cluster))
-            .toList();
-    if (objects.isEmpty()) {
-      return Optional.empty();
-    }
-    int unnamed = objects.size() - MAX_NAMED_OBJECTS;
-    return Optional.of(
-        "It gets the databases and users that are already declared for the name %s: %s%s. Those users can sign in with their existing passwords. To avoid that, choose another name, or first delete those objects."
-            .formatted(
-                set,
-                objects.stream().limit(MAX_NAMED_OBJECTS).collect(Collectors.joining(", ")),
-                unnamed > 0 ? " and %d more".formatted(unnamed) : ""));
-  }
-
-  private static <T extends CustomResource<? extends ProvisionSpec, ?>> Stream<String> declaredFor(
-      String set, Class<T> type, NamespaceReader cluster) {
-    return NamespaceReader.ifReadable(() -> cluster.list(type, Map.of())).stream()
-        .flatMap(List::stream)
-        .filter(one -> one.getSpec().unitSet().equals(set) && !one.isMarkedForDeletion())
-        .map(one -> one.getKind() + " " + one.getMetadata().getName())
-        .sorted();
   }
 
   private static boolean lacksStorageClass(NamespaceReader cluster, String name) {
@@ -238,16 +221,19 @@ public final class CreatePlanner {
     return false;
   }
 
-  /** Warns if the units will find the PVCs of a deleted set. */
-  private static Optional<String> existingData(
-      String set, JsonNode spec, List<PersistentVolumeClaim> pvcs) {
-    List<PersistentVolumeClaim> found =
-        pvcs.stream()
-            .filter(pvc ->
-                IntStream.range(0, spec.path("units").asInt(1))
-                    .anyMatch(ordinal ->
-                        pvc.getMetadata().getName().startsWith(Names.unit(set, ordinal) + "-")))
-            .toList();
+  /** Returns the PVCs of a deleted set that the units will find. */
+  private static List<PersistentVolumeClaim> keptPvcs(
+      NamespaceReader cluster, String set, JsonNode spec) {
+    return cluster.list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, set)).stream()
+        .filter(pvc ->
+            IntStream.range(0, spec.path("units").asInt(1))
+                .anyMatch(ordinal ->
+                    pvc.getMetadata().getName().startsWith(Names.unit(set, ordinal) + "-")))
+        .toList();
+  }
+
+  /** Warns of the data in those PVCs, and refuses that of another engine. */
+  private static Optional<String> existingData(JsonNode spec, List<PersistentVolumeClaim> found) {
     String names =
         found.stream()
             .map(pvc ->

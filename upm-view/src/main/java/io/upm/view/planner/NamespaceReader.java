@@ -3,10 +3,12 @@ package io.upm.view.planner;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.Names;
+import io.upm.api.ProvisionSpec;
 import io.upm.view.ViewException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads what a planner needs from one namespace, with the user's rights. */
 public record NamespaceReader(KubernetesClient client, String namespace) {
@@ -34,6 +37,12 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
 
   public <T extends HasMetadata> List<T> list(Class<T> type, Map<String, String> labels) {
     return client.resources(type).inNamespace(namespace).withLabels(labels).list().getItems();
+  }
+
+  /** Returns the Databases or DatabaseUsers that name a set, which need not exist. */
+  public <T extends CustomResource<? extends ProvisionSpec, ?>> Stream<T> declaredFor(
+      String set, Class<T> type) {
+    return list(type, Map.of()).stream().filter(one -> one.getSpec().unitSet().equals(set));
   }
 
   /** Returns the names of a set's PVCs, including those of units that were scaled in. */

@@ -18,11 +18,13 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.ViewException;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.QuantityText;
 import io.upm.view.plan.Redaction;
 import io.upm.view.planner.CreatePlanner;
 import io.upm.view.planner.KnownEngine;
+import io.upm.view.planner.OperationPlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -85,6 +87,7 @@ public final class NewSetRequest {
             "backup",
             "database",
             "owner",
+            CreatePlanner.REUSE_FIELD,
             "proxy",
             "settings",
             "spec");
@@ -134,7 +137,7 @@ public final class NewSetRequest {
         settings.addTo(spec, name, mode().map(EngineSpec.Mode::name).orElse(""));
     var change = new PlannedChange(cluster, "unitset.create", project, name).takingTime();
     ObjectNode set = ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec);
-    change.following(CreatePlanner.plan(cluster.reader(project), set, database()));
+    change.following(planCreation(set));
     ofRelated.forEach(change::write);
     FIELD_OF_MANIFEST.forEach(change::blame);
     fields
@@ -151,6 +154,27 @@ public final class NewSetRequest {
         ONLY_IN_MANIFESTS.stream().anyMatch(fields::has)
             ? ShellCommand.applyManifest()
             : command.in(project));
+  }
+
+  private OperationPlan planCreation(ObjectNode set) {
+    boolean reuse = fields.flag(CreatePlanner.REUSE_FIELD).orElse(false);
+    Optional<ObjectNode> database = database();
+    command.flag("--reuse-declarations", reuse);
+    try {
+      return CreatePlanner.plan(
+          cluster.reader(project),
+          set,
+          database,
+          reuse ? CreatePlanner.Leftovers.REUSE : CreatePlanner.Leftovers.REFUSE);
+    } catch (ViewException e) {
+      ViewException.Remedy remedy =
+          e.remedy()
+              .filter(one -> one.parameters().containsKey(CreatePlanner.REUSE_FIELD))
+              .orElseThrow(() -> e);
+      throw ApiProblem.invalid(
+          CreatePlanner.REUSE_FIELD,
+          remedy.cause() + "\nIf they are meant for the new database, choose to reuse them.");
+    }
   }
 
   /** For an engine that declares no editions, any edition is a suffix of the image's tag. */

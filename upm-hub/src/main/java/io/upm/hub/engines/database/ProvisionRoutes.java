@@ -96,8 +96,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
 
   static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>> Stream<T> declared(
       RequestedSet set, Class<T> type) {
-    return set.cluster().list(type, set.project()).stream()
-        .filter(one -> one.getSpec().unitSet().equals(set.name()));
+    return set.cluster().reader(set.project()).declaredFor(set.name(), type);
   }
 
   private static DatabaseItem databaseItem(Database database) {
