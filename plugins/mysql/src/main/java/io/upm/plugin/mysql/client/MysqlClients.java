@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Disconnects a server's clients. Replicas don't count as clients. */
 public final class MysqlClients {
@@ -12,6 +12,9 @@ public final class MysqlClients {
 
   /** The errors for an unknown thread, another user's thread and a missing privilege. */
   private static final Set<Integer> NOT_TO_BE_KILLED = Set.of(1094, 1095, 1227);
+
+  /** A connection. Its address has no port, and is {@code localhost} for the socket. */
+  private record Client(String id, String user, String address) {}
 
   private MysqlClients() {}
 
@@ -24,29 +27,31 @@ public final class MysqlClients {
    */
   public static Set<String> disconnectAll(MysqlSession session, String exemptUser)
       throws SQLException {
-    return disconnectIf(session, (_, user) -> !user.equals(exemptUser));
+    return disconnectIf(session, client -> !client.user().equals(exemptUser));
   }
 
   /** Like {@link #disconnectAll}, but only for the connections with these ids. */
   public static void disconnect(MysqlSession session, Set<String> ids) throws SQLException {
-    disconnectIf(session, (id, _) -> ids.contains(id));
+    disconnectIf(session, client -> ids.contains(client.id()));
   }
 
-  /** Like {@link #disconnectAll}, but only for the connections with this user name. */
-  public static void disconnectUser(MysqlSession session, String name) throws SQLException {
-    disconnectIf(session, (_, user) -> user.equals(name));
+  /** Like {@link #disconnectAll}, but only for the connections of a user from some addresses. */
+  public static void disconnectUser(MysqlSession session, String name, Predicate<String> byAddress)
+      throws SQLException {
+    disconnectIf(session, client -> client.user().equals(name) && byAddress.test(client.address()));
   }
 
-  private static Set<String> disconnectIf(
-      MysqlSession session, BiPredicate<String, String> byIdAndUser) throws SQLException {
+  private static Set<String> disconnectIf(MysqlSession session, Predicate<Client> selected)
+      throws SQLException {
     String ownId = session.value("SELECT CONNECTION_ID()");
     var disconnected = new TreeSet<String>();
     for (Map<String, String> row : session.rows("SHOW PROCESSLIST")) {
       String user = row.getOrDefault("user", "");
       String id = row.getOrDefault("id", "0");
+      String address = row.getOrDefault("host", "").replaceFirst(":\\d+$", "");
       boolean client =
           !id.equals(ownId)
-              && byIdAndUser.test(id, user)
+              && selected.test(new Client(id, user, address))
               && !SYSTEM_USERS.contains(user)
               && !row.getOrDefault("command", "").startsWith("Binlog Dump");
       if (client && kill(session, Long.parseLong(id))) {

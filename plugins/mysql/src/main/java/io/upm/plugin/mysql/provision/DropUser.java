@@ -52,7 +52,7 @@ public final class DropUser implements AgentAction<DropUser.Parameters> {
         session -> {
           WritableServer.awaitReplicas(session);
           session.run("DROP USER IF EXISTS ?@?", parameters.name(), parameters.host());
-          EndUserSessions.disconnect(session, parameters.name());
+          EndUserSessions.disconnect(session, parameters);
           return new ActionResult(
               "user %s@%s no longer exists".formatted(parameters.name(), parameters.host()),
               Map.of());

@@ -46,12 +46,9 @@ public final class EndUserSessions implements AgentAction<DropUser.Parameters> {
       if (!session.rows(account, user.name(), user.host()).isEmpty()) {
         throw DeclaredUsers.notDroppedYet(user.name());
       }
+      disconnect(session, user);
       return new ActionResult(
-          (disconnect(session, user.name())
-                  ? "user %s has no sessions"
-                  : "the sessions of %s stay, because that name has an account for another host")
-              .formatted(user.name()),
-          Map.of());
+          "user %s@%s has no sessions".formatted(user.name(), user.host()), Map.of());
     } catch (SQLException e) {
       throw PluginException.retryable(
           "a statement failed: " + MysqlFailure.describeWithoutServerText(e), e);
@@ -59,14 +56,15 @@ public final class EndUserSessions implements AgentAction<DropUser.Parameters> {
   }
 
   /**
-   * Returns false if the name still has an account, because a session doesn't show which account of
-   * that name it has.
+   * Ends each session that may have logged in with a dropped account. The server shows a session's
+   * name and address, but not its account. An account with a more specific host proves nothing,
+   * because the session may be older. So its clients must reconnect too if both admit them.
    */
-  static boolean disconnect(MysqlSession session, String name) throws SQLException {
-    boolean hasNoAccount = session.rows("SELECT 1 FROM mysql.user WHERE user = ?", name).isEmpty();
-    if (hasNoAccount) {
-      MysqlClients.disconnectUser(session, name);
-    }
-    return hasNoAccount;
+  static void disconnect(MysqlSession session, DropUser.Parameters user) throws SQLException {
+    boolean hasNoAccount =
+        session.rows("SELECT 1 FROM mysql.user WHERE user = ?", user.name()).isEmpty();
+    var host = new AccountHost(user.host());
+    MysqlClients.disconnectUser(
+        session, user.name(), client -> hasNoAccount || host.admits(client));
   }
 }

@@ -236,6 +236,21 @@ final class MysqlProvisionIT {
   }
 
   @Test
+  void aDropEndsOnlyTheSessionsThatItsHostAdmits() throws SQLException {
+    secret.put("app", "second");
+    user(false);
+    userFrom("192.0.2.%");
+    try (MysqlSession open = unit.session("app", "second")) {
+      new DropUser().run(new DropUser.Parameters("app", "192.0.2.%"), new Context());
+      assertThat(open.value("SELECT 1")).isEqualTo("1");
+
+      userFrom("10.%");
+      new DropUser().run(new DropUser.Parameters("app", "%"), new Context());
+      assertThatThrownBy(() -> open.value("SELECT 1")).isInstanceOf(SQLException.class);
+    }
+  }
+
+  @Test
   void aReplicaEndsTheSessionsOnceItHasTheDrop() throws SQLException {
     secret.put("app", "second");
     user(false);
