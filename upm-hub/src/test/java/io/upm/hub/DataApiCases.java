@@ -544,11 +544,6 @@ abstract class DataApiCases extends OnRecordedHub {
 
     assertThat(developer.post(databases, Map.of("name", "second", "owner", taken)).invalidField())
         .isEqualTo("owner");
-    assertThat(
-            developer
-                .post(databases, json("{'name':'second','owner':'aa','options':{'owner':'bb'}}"))
-                .invalidField())
-        .isEqualTo("options.owner");
     developer.post(databases, Map.of("name", "second", "owner", "reader")).ok();
   }
 

@@ -20,6 +20,7 @@ import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SecretKeys;
+import io.upm.view.identity.OwnerCandidates;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -129,19 +130,18 @@ final class DatabaseOwners implements ClientAccess {
     }
     Optional<DatabaseUser> desired = desiredUser(database, engine);
     Optional<DatabaseUser> own = generated.filter(user -> Owners.controls(database.object(), user));
-    List<DatabaseUser> others =
-        Stream.concat(
-                generated.stream().filter(user -> isOwnerOf(database, user)),
-                users.stream()
-                    .filter(user ->
-                        !user.getMetadata()
-                            .getName()
-                            .equals(Names.owner(database.meta().getName()))))
-            .filter(
-                user -> !Owners.controls(database.object(), user) && !user.isMarkedForDeletion())
-            .toList();
-    Optional<DatabaseUser> declared =
-        others.stream().filter(user -> OwnerIndex.creatorOf(user).isEmpty()).findFirst();
+    var others =
+        new OwnerCandidates(
+            Stream.concat(
+                    generated.stream().filter(user -> isOwnerOf(database, user)),
+                    users.stream()
+                        .filter(user ->
+                            !user.getMetadata()
+                                .getName()
+                                .equals(Names.owner(database.meta().getName()))))
+                .filter(user -> !Owners.controls(database.object(), user))
+                .toList());
+    Optional<DatabaseUser> declared = others.declared();
     if (own.filter(user -> declared.isPresent() || !isOwnerOf(database, user)).isPresent()) {
       deleteWithoutDrop(own.get());
       return awaiting("the previous owner's DatabaseUser is being deleted");
@@ -152,11 +152,12 @@ final class DatabaseOwners implements ClientAccess {
     if (desired.isEmpty()) {
       return new Outcome(Optional.empty(), Optional.empty());
     }
-    if (own.isEmpty() && !others.isEmpty()) {
+    if (own.isEmpty() && others.conflicting().isPresent()) {
       return failed(
           "spec.owner: DatabaseUser %s already declares \"%s\" for another Database; for one owner of several databases, declare a DatabaseUser with that name yourself"
               .formatted(
-                  others.getFirst().getMetadata().getName(), database.owner().orElseThrow()));
+                  others.conflicting().orElseThrow().getMetadata().getName(),
+                  database.owner().orElseThrow()));
     }
     var writes = new RefusableWrites();
     writes.run("the owner's DatabaseUser", () -> applier.apply(desired.get(), own.orElse(null)));

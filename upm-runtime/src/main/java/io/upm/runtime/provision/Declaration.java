@@ -160,22 +160,24 @@ record Declaration(
         : Optional.empty();
   }
 
-  /**
-   * Returns a copy with the options that the engine needs for a database's owner. Declared options
-   * win.
-   */
-  Declaration withOwnerOptions(Engine engine) {
-    Map<String, String> options =
+  /** Returns the options that the engine needs for a database's owner, sorted by name. */
+  Map<String, String> ownerOptions(Engine engine) {
+    return new TreeMap<>(
         owner()
             .flatMap(user -> engine.ownership(name(), user))
             .map(Ownership::databaseOptions)
-            .orElse(Map.of());
+            .orElse(Map.of()));
+  }
+
+  /** Returns a copy with the {@link #ownerOptions} that it doesn't declare itself. */
+  Declaration withOwnerOptions(Engine engine) {
+    Map<String, String> options = ownerOptions(engine);
     if (options.isEmpty()) {
       return this;
     }
     ObjectNode all = desired.deepCopy();
     ObjectNode given = all.withObjectProperty(ProvisionDescriptor.OPTIONS);
-    new TreeMap<>(options).forEach((key, value) -> given.putIfAbsent(key, given.textNode(value)));
+    options.forEach((key, value) -> given.putIfAbsent(key, given.textNode(value)));
     return new Declaration(object, subject, spec, identity, all, password, status);
   }
 

@@ -1,7 +1,5 @@
 package io.upm.runtime.provision;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
@@ -9,9 +7,9 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
-import io.upm.api.Owners;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.UpdateFilters;
+import io.upm.view.identity.OwnerCandidates;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,16 +67,10 @@ final class OwnerIndex {
                     Names.owner(database.meta().getName()), database.meta().getNamespace())));
   }
 
-  /** Returns the Database that has created a user. */
-  static Optional<OwnerReference> creatorOf(DatabaseUser user) {
-    return Owners.controllerOf(user)
-        .filter(owner -> owner.getKind().equals(HasMetadata.getKind(Database.class)));
-  }
-
   private static Set<ResourceID> databasesOf(
       DatabaseUser user, IndexerResourceCache<Database> databases) {
     var ids = new HashSet<ResourceID>();
-    creatorOf(user)
+    OwnerCandidates.creatorOf(user)
         .ifPresent(
             owner -> ids.add(new ResourceID(owner.getName(), user.getMetadata().getNamespace())));
     for (String key : keysOf(user)) {

@@ -1,5 +1,6 @@
 package io.upm.runtime.provision;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
@@ -76,6 +77,10 @@ public final class ProvisionRules {
     if (!ofUser.isEmpty()) {
       return ofUser;
     }
+    List<Problem> conflicts = optionsAgainstOwner(declared, engine);
+    if (!conflicts.isEmpty()) {
+      return conflicts;
+    }
     return engine
         .checkAction(provision.apply(), declared.withOwnerOptions(engine).parameters(provision))
         .stream()
@@ -105,6 +110,20 @@ public final class ProvisionRules {
                     owner,
                     "omit it, because %s has no owners; declare a DatabaseUser instead"
                         .formatted(engine.descriptor().engine()))));
+  }
+
+  /** Rejects the options with which a database would not belong to the owner that it names. */
+  private static List<Problem> optionsAgainstOwner(Declaration declared, Engine engine) {
+    JsonNode given = declared.desired().path(ProvisionDescriptor.OPTIONS);
+    return declared.ownerOptions(engine).entrySet().stream()
+        .filter(needed ->
+            !given.path(needed.getKey()).asText(needed.getValue()).equals(needed.getValue()))
+        .map(needed ->
+            new Problem(
+                "spec.options." + needed.getKey(),
+                given.path(needed.getKey()).asText(),
+                "omit it, because spec.owner sets it to \"%s\"".formatted(needed.getValue())))
+        .toList();
   }
 
   /** Rejects fields that only other engines support. */

@@ -3,9 +3,9 @@ package io.upm.hub.engines.database;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
-import io.upm.api.Owners;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.engines.set.RequestedSet;
+import io.upm.view.identity.OwnerCandidates;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,17 +24,11 @@ record DeclarationCheck(RequestedSet set) {
       return;
     }
     String owner = spec.path("owner").asText();
-    if (!spec.at("/options/owner").asText(owner).equals(owner)) {
-      throw ApiProblem.invalid(
-          "options.owner", "It differs from the owner %s. Omit it.".formatted(owner));
-    }
     List<DatabaseUser> namesakes =
         ProvisionRoutes.declared(set, DatabaseUser.class)
-            .filter(user -> !user.isMarkedForDeletion())
             .filter(user -> ProvisionRoutes.inEngine(user).equals(owner))
             .toList();
-    if (!namesakes.isEmpty()
-        && namesakes.stream().allMatch(user -> Owners.controllerOf(user).isPresent())) {
+    if (new OwnerCandidates(namesakes).conflicting().isPresent()) {
       throw ApiProblem.invalid(
           "owner",
           "UPM has created %1$s as the owner of another database. Choose another owner. For one owner of several databases, first create the user %1$s yourself."
