@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { CodeBlock, SameCommand } from '../shared/CommandLine';
 import { CheckField, type Option } from '../shared/Field';
 import { FormDialog } from '../shared/FormDialog';
-import { useEdit } from '../shared/edit';
+import { useDeletion } from '../shared/edit';
 import type { WriteHeaders } from '../shared/write';
 import { upmCommand } from '../shared/shellWords';
 
@@ -61,7 +61,7 @@ export function DeleteDialog({ kind, item, remove, onClose }: DeleteProps) {
       title={t(`${kind}.delete`, { name })}
       submitLabel={t('common.delete')}
       danger
-      edit={useEdit(item)}
+      edit={useDeletion(item)}
       request={(headers) => remove({ path: { id: name }, headers })}
       doneMessage={t('removed', { name })}
       onClose={onClose}

@@ -22,7 +22,7 @@ import { LabelsField, labelTexts } from '../shared/Labels';
 import { useApi } from '../shared/queries';
 import { option, upmCommand } from '../shared/shellWords';
 import { useNow } from '../shared/Time';
-import { useEdit, useEditForm } from '../shared/edit';
+import { useDeletion, useEditForm } from '../shared/edit';
 
 const ENABLE_LINK =
   'helm upgrade upm charts/upm --namespace upm-system --reset-then-reuse-values --set link.enabled=true';
@@ -157,7 +157,7 @@ export function RemoveDialog({ cluster, onClose }: ClusterDialogProps) {
       submitLabel={t('common.remove')}
       danger
       incomplete={typed.trim() !== name && prompt}
-      edit={useEdit(cluster)}
+      edit={useDeletion(cluster)}
       request={(headers) => removeCluster({ path: { cluster: name }, query: { confirm: name }, headers })}
       doneMessage={t('remove.done', { name })}
       onClose={onClose}

@@ -54,8 +54,7 @@ export function FormDialog<T>({
       onDone?.(data);
     },
   });
-  // A deletion has no input to keep, and a second click would hit an object that the user hasn't seen.
-  const isOutdated = danger && edit?.conflict !== undefined;
+  const isOutdated = edit?.endsAtConflict && edit.conflict !== undefined;
   const blocker = isOutdated ? t('conflict.reopen') : incomplete;
   return (
     <Dialog

@@ -15,6 +15,8 @@ export interface Edit {
   send: <T>(request: (headers: WriteHeaders) => Promise<T>) => Promise<T>;
   /** After a conflict: what others have changed, or nothing if they have deleted the object. */
   conflict?: { changes: FieldChange[]; isDeleted: boolean };
+  /** A deletion has no input to keep, and a second attempt would hit an object that the user hasn't seen. */
+  endsAtConflict?: boolean;
 }
 
 type Versioned = { etag: string } | undefined;
@@ -43,6 +45,11 @@ export function useEdit<Item extends Versioned>(item: Item, onRebase?: (before: 
       throw error;
     });
   return { base, conflict, send };
+}
+
+/** Ties a deletion to the object that the user has seen. After a conflict, the dialog must be opened again. */
+export function useDeletion(item: Versioned): Edit {
+  return { ...useEdit(item), endsAtConflict: true };
 }
 
 /** A form that edits an object. After a conflict, it has both the user's changes and the colleague's. */

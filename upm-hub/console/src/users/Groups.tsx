@@ -13,8 +13,8 @@ import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
 import { GrantRoleDialog } from './GrantRoleDialog';
 import { useGroups } from './queries';
-import { useEdit, useEditForm } from '../shared/edit';
-import { useRightsText } from './groupRights';
+import { useDeletion, useEditForm } from '../shared/edit';
+import { LastApproverWarnings, useRightsText } from './groupRights';
 
 function GroupDialog({ group, taken, onClose }: { group?: Group; taken: string[]; onClose: () => void }) {
   const { t } = useTranslation();
@@ -60,7 +60,7 @@ function DeleteGroupDialog({ group, onClose }: { group: Group; onClose: () => vo
       title={t('groups.delete', { name })}
       submitLabel={t('common.delete')}
       danger
-      edit={useEdit(group)}
+      edit={useDeletion(group)}
       request={(headers) => deleteGroup({ path: { group: name }, headers })}
       doneMessage={t('groups.deleted', { name })}
       onClose={onClose}

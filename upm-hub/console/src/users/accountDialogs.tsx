@@ -5,7 +5,7 @@ import { optional, toList, useForm } from '../shared/form';
 import { FormDialog } from '../shared/FormDialog';
 import { useNewPassword } from '../shared/newPassword';
 import { use } from 'react';
-import { useEdit, useEditForm } from '../shared/edit';
+import { useDeletion, useEditForm } from '../shared/edit';
 import { fieldMessages } from '../shared/problem';
 import { GroupsField, LastApproverWarnings } from './groupRights';
 
@@ -134,7 +134,7 @@ export function DeleteUserDialog({ user, onClose }: Props) {
       title={t('users.delete', { name })}
       submitLabel={t('common.delete')}
       danger
-      edit={useEdit(user)}
+      edit={useDeletion(user)}
       request={(headers) => deleteUser({ path: { user: name }, headers })}
       doneMessage={t('users.deleted', { name })}
       onClose={onClose}
