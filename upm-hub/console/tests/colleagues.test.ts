@@ -181,7 +181,7 @@ test('a Delete dialog does not delete the webhook that has replaced its own', as
   expect(await button(dialog, 'Delete').isDisabled()).toBe(true);
 });
 
-test("deleting or disabling a rule's last approver is warned of", async () => {
+test("deleting, disabling or removing a rule's last approver is warned of", async () => {
   const [name, group, rule] = [uniqueName('last'), uniqueName('dbas'), uniqueName('needs')];
   await addUser(name, [group]);
   await api('admin', 'PUT', `/approval-rules/${rule}`, {
@@ -204,4 +204,12 @@ test("deleting or disabling a rule's last approver is warned of", async () => {
 
   await button(row(page, name), 'Delete').click();
   await see(warning);
+  await button(dialog, 'Cancel').click();
+
+  await page.goto('/users/groups');
+  await button(row(page, group), 'Edit').click();
+  await field(dialog, 'Members').fill('');
+  await see(warning);
+  await field(dialog, 'Members').fill('Olivia');
+  await warning.waitFor({ state: 'detached' });
 });

@@ -48,6 +48,9 @@ function GroupDialog({ group, taken, onClose }: { group?: Group; taken: string[]
         rows={3}
         required={!group}
       />
+      <LastApproverWarnings
+        membersAfter={(one) => (one.name === group?.name ? toList(values.members.toLowerCase()) : one.members)}
+      />
     </FormDialog>
   );
 }

@@ -7,7 +7,7 @@ import { useNewPassword } from '../shared/newPassword';
 import { use } from 'react';
 import { useDeletion, useEditForm } from '../shared/edit';
 import { fieldMessages } from '../shared/problem';
-import { GroupsField, LastApproverWarnings } from './groupRights';
+import { afterLeaving, GroupsField, LastApproverWarnings } from './groupRights';
 
 interface Props {
   user: User;
@@ -95,12 +95,12 @@ export function EditUserDialog({ user, onClose }: Props) {
       )}
       {values.resetPassword && fields}
       <LastApproverWarnings
-        user={user.name}
-        keptGroups={
+        membersAfter={afterLeaving(
+          user.name,
           values.disabled
             ? []
-            : [...toList(values.groups.toLowerCase()), ...user.groups.filter((group) => !isEditableGroup(group))]
-        }
+            : [...toList(values.groups.toLowerCase()), ...user.groups.filter((group) => !isEditableGroup(group))],
+        )}
       />
     </FormDialog>
   );
@@ -140,7 +140,7 @@ export function DeleteUserDialog({ user, onClose }: Props) {
       onClose={onClose}
     >
       <p>{t('users.deleteHelp')}</p>
-      <LastApproverWarnings user={name} keptGroups={[]} />
+      <LastApproverWarnings membersAfter={afterLeaving(name, [])} />
     </FormDialog>
   );
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Group } from '../api';
 import { TextField } from '../shared/Field';
 import { toList } from '../shared/form';
-import { useGroups } from './queries';
+import { useGroups, useUsers } from './queries';
 
 /** Returns a function that lists what the members of a group may do. */
 export function useRightsText() {
@@ -43,13 +43,25 @@ export function GroupsField(field: { name: string; value: string; onChange: (val
   return <TextField {...field} label={t('users.tabs.groups')} help={help} />;
 }
 
-/** Warns of each rule whose group of approvers loses its only member. */
-export function LastApproverWarnings({ user, keptGroups }: { user: string; keptGroups: string[] }) {
+/**
+ * Warns of each rule whose group of approvers loses its last member who can sign in.
+ *
+ * @param membersAfter returns who is in a group after the change
+ */
+export function LastApproverWarnings({ membersAfter }: { membersAfter: (group: Group) => string[] }) {
   const { t } = useTranslation();
+  const disabled = (useUsers().data?.items ?? []).filter((user) => user.disabled).map(({ name }) => name);
+  const canApprove = (members: string[]) => members.some((member) => !disabled.includes(member));
   return (useGroups().data?.items ?? [])
-    .filter(({ name, members }) => !keptGroups.includes(name) && members.length === 1 && members[0] === user)
+    .filter((group) => canApprove(group.members) && !canApprove(membersAfter(group)))
     .flatMap(({ name, rights }) =>
       rights.flatMap(({ rule }) => (rule ? [t('users.lastApprover', { group: name, rule })] : [])),
     )
     .map((warning) => <Alert key={warning} variant="warning" isInline component="p" title={warning} />);
 }
+
+/** Returns the members of each group after a user has left all groups but the kept ones. */
+export const afterLeaving =
+  (user: string, keptGroups: string[]) =>
+  ({ name, members }: Group) =>
+    members.filter((member) => member !== user || keptGroups.includes(name));
