@@ -17,7 +17,7 @@ import { SchemaForm } from '../../forms/SchemaForm';
 import type { ChangeOptions } from '../../shared/change';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { optional } from '../../shared/form';
-import { useDatabase } from '../context';
+import { useDatabase, useOwnEngine } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { useEditForm } from '../../shared/edit';
 
@@ -59,6 +59,7 @@ function optionsOf(values: Values): Record<string, string> {
 export function DatabaseDialog({ provisioning, onClose }: Props) {
   const { t } = useEngineTranslation();
   const { path } = useDatabase();
+  const engine = useOwnEngine().data?.displayName;
   const [values, setValues] = useState<Values>({});
   const schema = formOf(['name'], {
     name: { title: t('common.name') },
@@ -69,6 +70,7 @@ export function DatabaseDialog({ provisioning, onClose }: Props) {
   return (
     <ChangeDialog
       title={t('access.createDatabase')}
+      description={engine && t('access.createDatabaseHelp', { engine })}
       submitLabel={t('common.create')}
       incomplete={useIncomplete(schema, values)}
       request={(options) => createDatabase({ path, body, ...options })}
