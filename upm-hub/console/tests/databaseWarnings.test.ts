@@ -66,6 +66,24 @@ test("a topology's server is not called a Kubernetes node", async () => {
   expect(await page.getByText('node orders-1').count()).toBe(0);
 });
 
+test('buttons follow the remedies, and not the commands in a message', async () => {
+  const status = {
+    concerns: [],
+    warnings: ['Run upm stop orders.', 'This one names no command.'],
+    warningRemedies: [[], [{ operation: 'restart', parameters: { unit: 'orders-1' } }, { page: 'operations' }]],
+  };
+  const before = (page: Page) =>
+    page.route('**/api/**/unitsets/orders', async (route) => {
+      const detail = (await (await route.fetch()).json()) as UnitSetDetail;
+      await route.fulfill({ json: { ...detail, status: { ...detail.status, ...status } } });
+    });
+  const page = await openAs('olivia', ORDERS, { before });
+  const buttonsOf = (text: string) => page.getByText(text).locator('..').getByRole('button').allInnerTexts();
+
+  await expect.poll(() => buttonsOf('names no command')).toEqual(['Restart orders-1', 'Show operations']);
+  expect(await buttonsOf('Run upm stop')).toEqual([]);
+});
+
 test('credentials without a password offer none', async () => {
   const page = await openAs('olivia', ORDERS);
   const dialog = page.getByRole('dialog');

@@ -13,7 +13,7 @@ import { DatabaseContext, useDatabase, useOwnEngine, type PageDialog } from './c
 import './database.css';
 import { DatabaseHeader } from './DatabaseHeader';
 import { RemedyAction } from '../shared/remedy';
-import { RefusalRemedyButton } from './RemedyButton';
+import { RemedyButton } from './RemedyButton';
 
 /** The keys are the last segment of a tab's URL. The summary has none. */
 const TABS = new Map<string, ComponentType>([
@@ -53,7 +53,7 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
       <QueryState query={query}>
         {(detail) => (
           <DatabaseContext value={{ path, detail, open: setDialog }}>
-            <RemedyAction value={RefusalRemedyButton}>
+            <RemedyAction value={RemedyButton}>
               <DatabaseHeader tab={tab} />
               <TabBar current={tab} />
               {tab === 'summary' && <BlockedSessions />}

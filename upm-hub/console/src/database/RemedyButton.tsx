@@ -1,24 +1,19 @@
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
-import type { Remedy as RefusalRemedy } from '../api';
-import { asText } from '../forms/schema';
+import type { StatusRemedy } from '../api';
 import { ActionButton } from '../shared/ActionButton';
 import { databasePath } from '../shared/paths';
 import { useDatabase, useDenial, useOperations } from './context';
 import { useOfferDenial, useOfferText } from './operations/offers';
-import type { Remedy } from './summary/remedies';
 
-export function RefusalRemedyButton({ remedy, onOpen }: { remedy: RefusalRemedy; onOpen?: () => void }) {
-  return (
-    <RemedyButton
-      remedy={{ kind: 'operation', operation: remedy.operation, values: remedy.parameters }}
-      onOpen={onOpen}
-    />
-  );
+interface Props {
+  /** That of a problem, a warning or a refusal. */
+  remedy: Omit<StatusRemedy, 'page'> & { page?: StatusRemedy['page'] | 'events' };
+  onOpen?: () => void;
 }
 
 /** Opens the operation or tab that solves a problem. */
-export function RemedyButton({ remedy, onOpen }: { remedy: Remedy; onOpen?: () => void }) {
+export function RemedyButton({ remedy: { operation, page, parameters = {} }, onOpen }: Props) {
   const { t } = useTranslation('database');
   const { path, open } = useDatabase();
   const navigate = useNavigate();
@@ -39,17 +34,16 @@ export function RemedyButton({ remedy, onOpen }: { remedy: Remedy; onOpen?: () =
       {label}
     </ActionButton>
   );
-  switch (remedy.kind) {
-    case 'edit':
-      return button(t('manifest.edit'), notOwner, () => open({ kind: 'spec' }));
-    case 'tab': {
-      const to = databasePath(path, remedy.tab) + (remedy.unit ? `?units=${remedy.unit}` : '');
-      return button(t(`remedy.${remedy.tab}`), false, () => void navigate(to));
-    }
-    case 'operation': {
-      const offer = offers?.find(({ id }) => id === remedy.operation);
-      const unit = asText(remedy.values.unit ?? remedy.values.to);
-      return offer && button(`${titleOf(offer)} ${unit}`.trim(), denialOf(offer), () => open(remedy));
-    }
+  if (page === 'spec') return button(t('manifest.edit'), notOwner, () => open({ kind: 'spec' }));
+  if (page) {
+    const to = databasePath(path, page) + (parameters.unit ? `?units=${parameters.unit}` : '');
+    return button(t(`remedy.${page}`), false, () => void navigate(to));
   }
+  const offer = offers?.find(({ id }) => id === operation);
+  return (
+    offer &&
+    button(`${titleOf(offer)} ${parameters.unit ?? parameters.to ?? ''}`.trim(), denialOf(offer), () =>
+      open({ kind: 'operation', operation: offer.id, values: parameters }),
+    )
+  );
 }

@@ -3518,6 +3518,19 @@ components:
         deadline: {type: string, format: date-time}
         advice: {type: string}
         node: {type: string}
+        remedies:
+          type: array
+          items: {$ref: '#/components/schemas/StatusRemedy'}
+    StatusRemedy:
+      type: object
+      description: What a user can do about a problem or warning. It has an operation or a page.
+      properties:
+        operation: {type: string, description: The id of an operation of the same UnitSet.}
+        page:
+          type: string
+          enum: [spec, parameters, backups, access, operations, activity, logs]
+          description: 'The part of the UnitSet that has the cause, or the settings to change.'
+        parameters: {type: object, additionalProperties: {type: string}, description: 'The operation''s fields to fill in, or the unit that the page shows.'}
     UnitSetDetail:
       type: object
       description: The status of a UnitSet.
@@ -3566,6 +3579,12 @@ components:
         warnings:
           type: array
           items: {type: string}
+        warningRemedies:
+          type: array
+          description: 'The remedies of each warning, in the same order.'
+          items:
+            type: array
+            items: {$ref: '#/components/schemas/StatusRemedy'}
         connectionSecrets:
           type: array
           items: {type: string}

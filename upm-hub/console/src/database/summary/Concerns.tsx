@@ -8,7 +8,6 @@ import { databasePath } from '../../shared/paths';
 import { Section } from '../../shared/Section';
 import { useDatabase } from '../context';
 import { RemedyButton } from '../RemedyButton';
-import { remediesOf } from './remedies';
 
 const TONES = { down: 'red', degraded: 'red', warning: 'yellow', changing: 'blue', stopped: 'grey', healthy: 'blue' };
 
@@ -77,6 +76,7 @@ function ProxyButton({ proxy }: { proxy: Status }) {
 }
 
 function Remedies({ concern }: { concern: Concern }) {
-  const units = useDatabase().detail.status.units.map(({ name }) => name);
-  return remediesOf(concern, units).map((remedy, index) => <RemedyButton key={index} remedy={remedy} />);
+  return (concern.remedies ?? [{ page: 'events' as const }]).map((remedy, index) => (
+    <RemedyButton key={index} remedy={remedy} />
+  ));
 }

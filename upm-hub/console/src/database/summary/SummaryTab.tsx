@@ -21,7 +21,6 @@ import { StandbySection } from './StandbySection';
 import { StartupProgress } from './StartupProgress';
 import { TopologySection } from './TopologySection';
 import { RemedyButton } from '../RemedyButton';
-import { remediesNamedIn } from './remedies';
 import './summary.css';
 import { Message } from '../../shared/Message';
 
@@ -29,8 +28,7 @@ export default function SummaryTab() {
   const { t } = useTranslation('database');
   const { detail } = useDatabase();
   const isSingle = hasOneUnit(detail);
-  const warnings = detail.status.warnings ?? [];
-  const units = detail.status.units.map(({ name }) => name);
+  const { warnings = [], warningRemedies } = detail.status;
   return (
     <>
       {isStarting(detail) ? (
@@ -64,13 +62,13 @@ export default function SummaryTab() {
       {isSingle && <TopologySection />}
       {warnings.length > 0 && (
         <Alert variant="info" isInline component="p" title={t('summary.warnings')}>
-          {warnings.map((warning) => (
+          {warnings.map((warning, position) => (
             <div key={warning} className="upm-stack upm-tight">
               <p className="upm-message">
                 <Message text={warning} />
               </p>
               <div className="upm-row">
-                {remediesNamedIn(warning, units).map((remedy, index) => (
+                {warningRemedies?.[position]?.map((remedy, index) => (
                   <RemedyButton key={index} remedy={remedy} />
                 ))}
               </div>

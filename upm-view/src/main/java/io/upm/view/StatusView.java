@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param backups the latest backups, newest first
  * @param concerns the problems; empty if there are none
  * @param warnings what is valid but may be unintended; it doesn't affect the exit code
+ * @param warningRemedies the remedies of each warning, in the same order
  * @param connectionSecrets the names of the Secrets for applications, the administrator's first
  * @param proxy the status of the proxy from {@code spec.proxy}; null for none
  */
@@ -36,6 +37,7 @@ public record StatusView(
     List<BackupRow> backups,
     List<Concern> concerns,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<StatusRemedy>> warningRemedies,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> connectionSecrets,
     @Nullable RecoveryWindow recoveryWindow,
     @Nullable StatusView proxy) {
@@ -184,6 +186,7 @@ public record StatusView(
    * @param deadline when the wait times out; null if it doesn't
    * @param advice the hint
    * @param node the affected topology node; null if the problem concerns the whole object
+   * @param remedies what the hint suggests, for programs
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Concern(
@@ -194,7 +197,8 @@ public record StatusView(
       @Nullable Instant since,
       @Nullable Instant deadline,
       String advice,
-      @Nullable String node) {
+      @Nullable String node,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StatusRemedy> remedies) {
 
     public static final String WAITING = "waiting";
 
@@ -207,11 +211,12 @@ public record StatusView(
         @Nullable Instant since,
         @Nullable Instant deadline,
         String advice) {
-      this(about, condition, reason, message, since, deadline, advice, null);
+      this(about, condition, reason, message, since, deadline, advice, null, List.of());
     }
 
     public static Concern ofNode(String topology, String node, String problem, String advice) {
-      return new Concern(aboutNode(topology, node), "", "", problem, null, null, advice, node);
+      return new Concern(
+          aboutNode(topology, node), "", "", problem, null, null, advice, node, List.of());
     }
 
     private static String aboutNode(String topology, String node) {
@@ -224,11 +229,16 @@ public record StatusView(
     }
 
     public Concern withAdvice(String other) {
-      return new Concern(about, condition, reason, message, since, deadline, other, node);
+      return new Concern(about, condition, reason, message, since, deadline, other, node, remedies);
     }
 
     public Concern withMessage(String other) {
-      return new Concern(about, condition, reason, other, since, deadline, advice, node);
+      return new Concern(about, condition, reason, other, since, deadline, advice, node, remedies);
+    }
+
+    public Concern withRemedies(List<StatusRemedy> others) {
+      return new Concern(
+          about, condition, reason, message, since, deadline, advice, node, List.copyOf(others));
     }
   }
 
@@ -241,6 +251,7 @@ public record StatusView(
     services = List.copyOf(services);
     concerns = List.copyOf(concerns);
     warnings = List.copyOf(warnings);
+    warningRemedies = List.copyOf(warningRemedies);
     connectionSecrets = List.copyOf(connectionSecrets);
   }
 
@@ -255,6 +266,7 @@ public record StatusView(
         backups,
         others,
         warnings,
+        warningRemedies,
         connectionSecrets,
         recoveryWindow,
         proxy);
@@ -291,6 +303,7 @@ public record StatusView(
         backups,
         concerns,
         warnings,
+        warningRemedies,
         connectionSecrets,
         recoveryWindow,
         view);

@@ -65,6 +65,7 @@ public final class Views {
                 "s3://backups/engine/shop/orders/20261121T020000Z-orders-2/")),
         List.of(),
         List.of(),
+        /* warningRemedies= */ List.of(),
         List.of("orders-admin-connection", "app-connection"),
         /* recoveryWindow= */ null,
         /* proxy= */ null);
@@ -101,6 +102,7 @@ public final class Views {
                 null,
                 "bring the server back. If you no longer need it, remove it from its UnitSet or topology")),
         List.of(),
+        /* warningRemedies= */ List.of(),
         List.of(),
         /* recoveryWindow= */ null,
         /* proxy= */ null);
@@ -120,6 +122,7 @@ public final class Views {
         List.of(),
         List.of(),
         List.of(),
+        /* warningRemedies= */ List.of(),
         List.of(),
         /* recoveryWindow= */ null,
         /* proxy= */ null);

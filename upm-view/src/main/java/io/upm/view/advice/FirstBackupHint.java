@@ -4,8 +4,11 @@ import io.upm.api.Backup;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Unit;
 import io.upm.view.Snapshot;
+import io.upm.view.StatusRemedy;
+import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.catalog.ArchiveConditions;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,7 +28,8 @@ public record FirstBackupHint(Snapshot snapshot) {
             concern.withAdvice(
                 "Wait for Backup %s, which is in progress. You don't need to take another one."
                     .formatted(backup.getMetadata().getName())))
-        .orElse(concern);
+        .orElse(concern)
+        .withRemedies(List.of(StatusRemedy.open(Page.BACKUPS)));
   }
 
   private Optional<Backup> inProgress() {

@@ -5,6 +5,7 @@ import io.upm.api.DefaultsAdoption;
 import io.upm.api.LackingDefault;
 import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
+import io.upm.view.StatusRemedy;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.advice.ProblemFinder.Subject;
 import java.util.List;
@@ -19,6 +20,14 @@ public record PendingDefaults(UnitSet set) {
     return stopAndStart().or(() -> hint(Hint.RESTART_FOR_DEFAULTS, LackingDefault.RESTART));
   }
 
+  /** Returns the operation that begins the step of {@link #advice}. */
+  public List<StatusRemedy> remedies() {
+    return advice()
+        .map(_ -> StatusRemedy.run(stopAndStart().isPresent() ? "stop" : "restart"))
+        .stream()
+        .toList();
+  }
+
   /** Returns the advice if one of them needs an outage, which also does what a restart would. */
   public Optional<String> stopAndStart() {
     return hint(Hint.STOP_AND_START, LackingDefault.STOP_AND_START);
@@ -28,7 +37,9 @@ public record PendingDefaults(UnitSet set) {
   public Concern withStopAndStart(Concern concern) {
     return concern.condition().equals(ConditionTypes.CONFIG_APPLIED + "=False")
             && Set.of(Reasons.RESTART_NEEDED, "Refused").contains(concern.reason())
-        ? stopAndStart().map(concern::withAdvice).orElse(concern)
+        ? stopAndStart()
+            .map(advice -> concern.withAdvice(advice).withRemedies(remedies()))
+            .orElse(concern)
         : concern;
   }
 

@@ -10,6 +10,8 @@ import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.VolumeNames;
 import io.upm.view.Fields;
+import io.upm.view.StatusRemedy;
+import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView.Concern;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,13 +195,18 @@ public final class ProblemFinder {
     if (waitingFor instanceof Map<?, ?> fields && fields.get("predicate") != null) {
       concerns.add(
           new Concern(
-              subject.displayName(),
-              Concern.WAITING,
-              Fields.text(fields.get("predicate")),
-              "",
-              Fields.time(fields.get("since")),
-              Fields.time(fields.get("deadline")),
-              CommandHints.complete(subject, Fields.text(fields.get("unblock")))));
+                  subject.displayName(),
+                  Concern.WAITING,
+                  Fields.text(fields.get("predicate")),
+                  "",
+                  Fields.time(fields.get("since")),
+                  Fields.time(fields.get("deadline")),
+                  CommandHints.complete(subject, Fields.text(fields.get("unblock"))))
+              // Without a deadline it waits for the user. Only the plugin's message says for what.
+              .withRemedies(
+                  fields.get("deadline") == null
+                      ? List.of(StatusRemedy.open(Page.OPERATIONS))
+                      : List.of()));
     }
     return concerns;
   }
@@ -212,8 +219,8 @@ public final class ProblemFinder {
           String problem = Fields.text(node.get("problem"));
           if (!problem.isEmpty()) {
             concerns.add(
-                Concern.ofNode(
-                    subject.displayName(), name, problem, nodeHint(subject, name, node)));
+                Concern.ofNode(subject.displayName(), name, problem, nodeHint(subject, name, node))
+                    .withRemedies(List.of(RemedySelector.logsOf(name))));
           }
         });
     return concerns;
@@ -245,12 +252,13 @@ public final class ProblemFinder {
     String reason = Fields.text(condition.getReason());
     String message = Fields.text(condition.getMessage());
     return new Concern(
-        subject.displayName(),
-        condition.getType() + "=" + condition.getStatus(),
-        reason,
-        CommandHints.complete(subject, message),
-        Fields.time(condition.getLastTransitionTime()),
-        null,
-        HintSelector.hintFor(subject, condition.getType(), reason, message));
+            subject.displayName(),
+            condition.getType() + "=" + condition.getStatus(),
+            reason,
+            CommandHints.complete(subject, message),
+            Fields.time(condition.getLastTransitionTime()),
+            null,
+            HintSelector.hintFor(subject, condition.getType(), reason, message))
+        .withRemedies(RemedySelector.remediesFor(subject, condition.getType(), reason));
   }
 }

@@ -46,9 +46,12 @@ public final class StartingUnits {
   public Concern withoutDataLossHint(Concern concern) {
     return names.isEmpty() || !concern.advice().contains(DATA_LOSS_FLAG)
         ? concern
-        : concern.withAdvice(
-            names.stream()
-                .collect(Collectors.joining(", ", "Wait until these units have started: ", ".")));
+        : concern
+            .withAdvice(
+                names.stream()
+                    .collect(
+                        Collectors.joining(", ", "Wait until these units have started: ", ".")))
+            .withRemedies(List.of());
   }
 
   private static boolean isStarting(Unit unit) {

@@ -1,6 +1,9 @@
 package io.upm.view.coverage;
 
 import io.upm.api.UnitSet;
+import io.upm.view.StatusRemedy;
+import io.upm.view.StatusRemedy.Page;
+import io.upm.view.StatusWarning;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder.Subject;
 import io.upm.view.coverage.Coverage.Finding;
@@ -12,26 +15,32 @@ public final class CoverageWarning {
   private CoverageWarning() {}
 
   /** Returns empty for what the status already reports as a problem, or in its recovery window. */
-  public static Optional<String> of(UnitSet set, Instant now) {
+  public static Optional<StatusWarning> of(UnitSet set, Instant now) {
     return SetCoverage.of(set, now).coverage().findings().stream()
         .flatMap(finding -> describe(set, finding).stream())
         .findFirst();
   }
 
-  private static Optional<String> describe(UnitSet set, Finding finding) {
+  private static Optional<StatusWarning> describe(UnitSet set, Finding finding) {
     String name = set.getMetadata().getName();
     String message =
         finding.message().replaceFirst("^It ", name + " ").replaceFirst("^Its ", name + "'s ");
     String optOut = Hint.DECLARE_DISPOSABLE.render(Subject.of(set));
+    StatusRemedy disposable = StatusRemedy.run("disposable");
+    StatusRemedy backups = StatusRemedy.open(Page.BACKUPS);
     return switch (finding.reason()) {
       case NO_BACKUP, NOT_SCHEDULED ->
           Optional.of(
               set.getSpec().backup() == null
-                  ? "%s To schedule backups, set spec.backup. %s".formatted(message, optOut)
-                  : message);
-      case ENGINE_WITHOUT_BACKUPS -> Optional.of(message + " " + optOut);
+                  ? StatusWarning.of(
+                      "%s To schedule backups, set spec.backup. %s".formatted(message, optOut),
+                      disposable,
+                      backups)
+                  : StatusWarning.of(message, backups));
+      case ENGINE_WITHOUT_BACKUPS ->
+          Optional.of(StatusWarning.of(message + " " + optOut, disposable));
       case SCHEDULE_SUSPENDED, BACKUP_OVERDUE, BACKUP_TOO_OLD, TEST_RESTORE_FAILED ->
-          Optional.of(message);
+          Optional.of(StatusWarning.of(message, backups));
       default -> Optional.empty();
     };
   }

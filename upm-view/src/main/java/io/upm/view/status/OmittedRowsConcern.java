@@ -5,12 +5,15 @@ import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.view.Snapshot;
+import io.upm.view.StatusRemedy;
+import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.advice.ProblemFinder.Subject;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.StoredBackup;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,20 +47,21 @@ final class OmittedRowsConcern {
     kinds.add(rows.kind().word());
     return Optional.of(
         new Concern(
-            Subject.of(set).displayName(),
-            /* condition= */ "",
-            Reasons.NOT_CHOSEN,
-            "A restore of the newest backup, %s, would lack %s."
-                .formatted(newest.id(), rows.describe()),
-            /* since= */ null,
-            /* deadline= */ null,
-            ("To keep them, %s and take a new backup. To accept that copies and"
-                    + " moves lack them, run: kubectl annotate --overwrite unitset %s -n %s %s=%s")
-                .formatted(
-                    rows.kind().remedy(),
-                    set.getMetadata().getName(),
-                    set.getMetadata().getNamespace(),
-                    Names.ANNOTATION_OMIT,
-                    String.join(",", kinds))));
+                Subject.of(set).displayName(),
+                /* condition= */ "",
+                Reasons.NOT_CHOSEN,
+                "A restore of the newest backup, %s, would lack %s."
+                    .formatted(newest.id(), rows.describe()),
+                /* since= */ null,
+                /* deadline= */ null,
+                ("To keep them, %s and take a new backup. To accept that copies and"
+                        + " moves lack them, run: kubectl annotate --overwrite unitset %s -n %s %s=%s")
+                    .formatted(
+                        rows.kind().remedy(),
+                        set.getMetadata().getName(),
+                        set.getMetadata().getNamespace(),
+                        Names.ANNOTATION_OMIT,
+                        String.join(",", kinds)))
+            .withRemedies(List.of(StatusRemedy.open(Page.BACKUPS))));
   }
 }

@@ -19,11 +19,14 @@ import io.upm.api.UpmResource;
 import io.upm.spi.topology.TopologyCondition;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
+import io.upm.view.StatusRemedy;
+import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.Subject;
 import io.upm.view.StatusView.TopologyRow;
 import io.upm.view.StatusView.UnitRow;
+import io.upm.view.StatusWarning;
 import io.upm.view.advice.FirstBackupHint;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.PendingDefaults;
@@ -71,6 +74,7 @@ public final class StatusAssembly {
   }
 
   private StatusView view() {
+    List<StatusWarning> warnings = warnings();
     return new StatusView(
         snapshot.set().map(this::subject).orElseGet(this::topologySubject),
         units,
@@ -87,7 +91,8 @@ public final class StatusAssembly {
                 .flatMap(each -> each)
                 .toList()
             : concernsWhileStopped(),
-        Stream.of(warnings().stream(), oomKills(), unknownValues()).flatMap(each -> each).toList(),
+        warnings.stream().map(StatusWarning::message).toList(),
+        warnings.stream().map(StatusWarning::remedies).toList(),
         connectionSecrets(),
         snapshot.recoveryWindow().orElse(null),
         /* proxy= */ null);
@@ -256,26 +261,49 @@ public final class StatusAssembly {
         .isPresent();
   }
 
-  private List<String> warnings() {
+  private List<StatusWarning> warnings() {
+    Optional<UnitSet> set = snapshot.set();
+    StatusRemedy operations = StatusRemedy.open(Page.OPERATIONS);
     return Stream.of(
-            snapshot
-                .set()
-                .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.STANDBY))
-                .filter(role ->
-                    !Set.of(StandbyReasons.SOURCE, StandbyReasons.FOLLOWING)
-                        .contains(role.getReason()))
-                .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
-            snapshot.set().map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning),
-            snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).findFirst(),
-            snapshot.set().flatMap(set -> CoverageWarning.of(set, Instant.now())),
-            storeRules(),
-            warningOf(ConditionTypes.END_OF_LIFE),
-            warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),
-            snapshot.set().flatMap(StatusAssembly::outdatedDefaults),
-            snapshot.set().flatMap(WaitingRollout::ofDeletion),
-            snapshot.set().flatMap(WaitingRollout::message))
-        .flatMap(Optional::stream)
+            withRemedies(standbyWarning().stream(), operations),
+            withRemedies(set.map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning).stream()),
+            withRemedies(
+                snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).limit(1),
+                operations),
+            set.flatMap(one -> CoverageWarning.of(one, Instant.now())).stream(),
+            withRemedies(storeRules().stream(), StatusRemedy.open(Page.BACKUPS)),
+            withRemedies(
+                warningOf(ConditionTypes.END_OF_LIFE).stream(), StatusRemedy.run("upgrade")),
+            withRemedies(
+                warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN).stream(),
+                StatusRemedy.open(Page.SPEC)),
+            withRemedies(set.flatMap(StatusAssembly::outdatedDefaults).stream()),
+            withRemedies(
+                set.flatMap(WaitingRollout::ofDeletion).stream(),
+                StatusRemedy.run("deletion-protection")),
+            withRemedies(
+                set.flatMap(WaitingRollout::message).stream(),
+                set.filter(WaitingRollout::isDeferred).isPresent()
+                    ? StatusRemedy.run("maintenance-window")
+                    : operations),
+            withRemedies(oomKills(), StatusRemedy.run("resize")),
+            withRemedies(unknownValues()))
+        .flatMap(each -> each)
         .toList();
+  }
+
+  private static Stream<StatusWarning> withRemedies(
+      Stream<String> messages, StatusRemedy... remedies) {
+    return messages.map(message -> StatusWarning.of(message, remedies));
+  }
+
+  private Optional<String> standbyWarning() {
+    return snapshot
+        .set()
+        .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.STANDBY))
+        .filter(role ->
+            !Set.of(StandbyReasons.SOURCE, StandbyReasons.FOLLOWING).contains(role.getReason()))
+        .flatMap(_ -> warningOf(ConditionTypes.STANDBY));
   }
 
   private static Optional<String> outdatedDefaults(UnitSet set) {

@@ -7,10 +7,13 @@ import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
+import io.upm.view.StatusRemedy;
+import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.PendingDefaults;
 import io.upm.view.advice.ProblemFinder.Subject;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,8 +43,13 @@ final class UnsafeDefaultConcerns {
                 .orElseGet(() -> Hint.PARAMETERS.render(Subject.of(set)))
             : Hint.ADOPT_SAFE_DEFAULTS.render(
                 Subject.of(set), Map.of("NAME", String.join(" ", adoptable)));
+    List<StatusRemedy> pending = new PendingDefaults(set).remedies();
+    List<StatusRemedy> remedies =
+        adoptable.isEmpty() && !pending.isEmpty()
+            ? pending
+            : List.of(StatusRemedy.open(Page.PARAMETERS));
     return DefaultsAdoption.condition(set, ConditionTypes.UNSAFE_DEFAULTS).stream()
-        .map(condition -> concern(set, condition, advice));
+        .map(condition -> concern(set, condition, advice).withRemedies(remedies));
   }
 
   private static Stream<Concern> independentUnits(UnitSet set) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.CoverageStatus;
 import io.upm.api.UnitSet;
+import io.upm.view.StatusWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -120,11 +121,12 @@ class DecideCoverageTest {
 
   private static Optional<String> warning(String summary) {
     return CoverageWarning.of(
-        Serialization.unmarshal(
-            "kind: UnitSet\nmetadata: {name: orders, namespace: shop}\nspec: {type: acme, units: 1}\nstatus: {coverage: {%s}}"
-                .formatted(expand(summary)),
-            UnitSet.class),
-        NOW);
+            Serialization.unmarshal(
+                "kind: UnitSet\nmetadata: {name: orders, namespace: shop}\nspec: {type: acme, units: 1}\nstatus: {coverage: {%s}}"
+                    .formatted(expand(summary)),
+                UnitSet.class),
+            NOW)
+        .map(StatusWarning::message);
   }
 
   private static CoverageLimits limits() {

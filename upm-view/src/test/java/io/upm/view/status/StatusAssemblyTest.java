@@ -20,6 +20,7 @@ import io.upm.view.Fields;
 import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
 import io.upm.view.Snapshots;
+import io.upm.view.StatusRemedy;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.ServiceRow;
@@ -43,6 +44,7 @@ class StatusAssemblyTest {
 
     assertThat(view.subject().runningVersion()).isEqualTo("8.0.36");
     assertThat(view.warnings()).containsExactly("Unit orders-0 ran out of memory.");
+    assertThat(view.warningRemedies()).containsExactly(List.of(StatusRemedy.run("resize")));
     assertThat(view.healthy()).isTrue();
   }
 
