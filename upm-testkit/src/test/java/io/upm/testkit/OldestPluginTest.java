@@ -28,8 +28,8 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
 /**
- * Tests that a plugin compiled against the oldest supported SPI release passes the current
- * contract, and that the current host loads and unloads it.
+ * Tests that a plugin compiled against the SPI of the previous release passes the current contract,
+ * and that the current host loads and unloads it.
  */
 class OldestPluginTest {
   private static final Path SOURCES =
@@ -79,7 +79,7 @@ class OldestPluginTest {
     }
   }
 
-  /** Compiles the plugin with only the oldest supported version of the SPI on the class path. */
+  /** Compiles the plugin with only the oldest baseline of the SPI on the class path. */
   private static Path compile(Path into) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     String classPath =

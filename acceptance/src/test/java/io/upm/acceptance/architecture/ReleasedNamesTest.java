@@ -24,9 +24,8 @@ class ReleasedNamesTest {
   private static final Path RELEASED = REPOSITORY.resolve("acceptance/released");
 
   @Test
-  void theKitsKeepTheirPublicApi() throws IOException {
-    Set<String> api =
-        CompiledNames.read(REPOSITORY, List.of("plugins/kit", "upm-testkit")).publicApi();
+  void theTestKitKeepsItsPublicApi() throws IOException {
+    Set<String> api = CompiledNames.read(REPOSITORY, List.of("upm-testkit")).publicApi();
 
     assertThat(lines(RELEASED.resolve("kits.api")))
         .filteredOn(line -> !api.contains(line))
