@@ -51,6 +51,9 @@
     <!-- Reproducible archives: the same sources give the same bytes, so a digest identifies a build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The bundled plugins require it. It equals EnginePlugin.SPI_VERSION. -->
+    <upm.spi.version>0.1.5</upm.spi.version>
+
     <josdk.version>5.5.0</josdk.version>
     <!-- JOSDK is built on fabric8 7. Version 8 needs Jackson 3, and does not link with it. -->
     <fabric8.version>7.9.0</fabric8.version>

@@ -44,10 +44,17 @@ class CompatibilityTest {
   }
 
   @Test
+  void theBundledPluginsRequireThisVersion() {
+    assertThat(Path.of("..", "pom.xml"))
+        .content()
+        .contains("<upm.spi.version>" + EnginePlugin.SPI_VERSION + "<");
+  }
+
+  @Test
   void thereIsAnOlderVersionToCompareWith() throws IOException {
     assertThat(baselines())
         .as(
-            "the jar of the first version of %s in api/",
+            "the jar of a released version of %s in api/",
             compatibleSeries(EnginePlugin.SPI_VERSION))
         .isNotEmpty();
   }
