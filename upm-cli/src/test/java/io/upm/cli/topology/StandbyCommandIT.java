@@ -205,18 +205,15 @@ class StandbyCommandIT {
     assertThat(run("promote orders").err()).contains("first applies the logs of " + SOURCE);
     patchField("null", "kubectl");
     assertThat(run("promote orders").err()).contains("its own data only", "fences it");
-    report(StandbyReasons.FENCED, Liveness.UNKNOWN);
-    assertThat(run("promote orders").err()).contains("0.3.0").doesNotContain("its own data only");
   }
 
   @Test
-  void changesNothingForABadTimeAnOldPluginOrASource() {
+  void changesNothingForABadTimeOrASource() {
     for (String time :
         List.of("", "yesterday", "2026-01-01 10:00", "2999-01-01T00:00Z", "1970-01-01T00:00Z")) {
       assertThat(run("standby detach orders --until", time).failure(2)).contains("--until");
     }
     report(StandbyReasons.FOLLOWING, Liveness.UNKNOWN);
-    assertThat(run("standby detach orders").failure(1)).contains("Upgrade UPM");
     assertThat(run("delete orders").err()).contains("is a standby of " + SOURCE);
     report(StandbyReasons.SOURCE, Liveness.UNKNOWN);
     assertThat(run("standby attach orders").failure(1)).contains("is not a standby");

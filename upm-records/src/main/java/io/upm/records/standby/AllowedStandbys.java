@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 
 /** A set's {@code spec.backup.allowStandbys}: whose records in the bucket it acts on. */
 public enum AllowedStandbys {
-  /** In an encrypted store, only those of sets that have its key, and of its peers from 0.3.0. */
+  /** In an encrypted store, only those of sets that have its key. */
   AUTHENTICATED,
-  /** Also unauthenticated ones, as 0.3.0 writes them. */
+  /** Also unauthenticated ones, as a set without a key writes them. */
   ANY,
   /** The set has no standbys, and reads no claims. */
   NONE;

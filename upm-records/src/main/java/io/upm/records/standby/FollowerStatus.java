@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param until the {@link StandbySettings#until} that the agent has received
  */
 public record FollowerStatus(Liveness source, Optional<Instant> until, Target target) {
-  /** The status of a unit that doesn't follow, or has a plugin of 0.3.0. */
+  /** The status of a unit that doesn't follow, or can't check its source. */
   public static final FollowerStatus NONE =
       new FollowerStatus(Liveness.UNKNOWN, Optional.empty(), Target.NOT_REACHED);
 
@@ -21,7 +21,7 @@ public record FollowerStatus(Liveness source, Optional<Instant> until, Target ta
     UNKNOWN,
     ALIVE,
     SILENT,
-    /** The unit is fenced. Unlike one of 0.3.0, it would resume with its own data only. */
+    /** The unit is fenced, and would resume with its own data only. */
     NOT_CHECKED
   }
 

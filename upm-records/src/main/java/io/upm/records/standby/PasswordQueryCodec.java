@@ -18,7 +18,7 @@ public final class PasswordQueryCodec {
 
   private PasswordQueryCodec() {}
 
-  /** Adds the fact that an agent answers queries, which the plugins of 0.3.0 don't. */
+  /** Adds the fact that an agent answers queries. */
   public static Health announceIn(Health health) {
     return health.withFact(PURPOSE, "true");
   }

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The strings in these tests are those of 0.3.0, whose runtime and plugins can be at the other end.
+ * The strings in these tests are released: volumes and buckets have them, and 0.4.0 can be at the
+ * other end.
  */
 class StandbyCodecTest {
   @ParameterizedTest

@@ -26,7 +26,10 @@ record UnitPasswords(Agents agents) {
     return announcement(unit).orElse(false);
   }
 
-  /** Whether a unit is known not to answer, as with a plugin of 0.3.0. */
+  /**
+   * Whether a unit is known not to answer, because it archives no logs, or its engine can't compare
+   * passwords.
+   */
   boolean lacksQueries(UnitKey unit) {
     return !announcement(unit).orElse(true);
   }

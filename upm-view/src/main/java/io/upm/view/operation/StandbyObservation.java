@@ -106,28 +106,6 @@ public record StandbyObservation(UnitSet set, Optional<Found> topology) {
         .filter(_ -> isPaused || set.getSpec().hibernate());
   }
 
-  /** Whether a unit answers as those of 0.3.0 do. A newer one that is failing may do so too. */
-  public boolean mayHaveOldAgents() {
-    return followers().anyMatch(FollowerStatus.NONE::equals);
-  }
-
-  /** An ignored field would take effect by surprise, at the next upgrade. */
-  public void requireCapableAgents() {
-    var ready =
-        JSON.createArrayNode()
-            .addAll(
-                status("topology")
-                    .valueStream()
-                    .filter(unit -> unit.path("ready").asBoolean())
-                    .toList());
-    if (StandbySwitchover.followedSources(ready).stream()
-        .anyMatch(unit -> unit.follower().equals(FollowerStatus.NONE))) {
-      throw refusal(
-          "%s runs a plugin or runtime that ignores hold, until and detach in spec.standbyOf. Upgrade UPM and the plugin of %s first."
-              .formatted(role().name(), set.getSpec().type()));
-    }
-  }
-
   public void requireValidSpec() {
     Optional.ofNullable(set.getStatus())
         .filter(status ->

@@ -90,9 +90,6 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
           "spec.standbyOf.until: \"%s\" is not a time with its zone. Remove it, or add --until TIME."
               .formatted(role.until().orElseThrow()));
     }
-    if (needsEcho()) {
-      standby.requireCapableAgents();
-    }
     ObjectWrite removal = ObjectWrite.merge(standby.set(), StandbySwitchover.standbyPatch());
     var plan = new OperationPlan().write(annotation()).write(removal).warn(fencingWarning());
     dataWarning().ifPresent(plan::warn);
@@ -144,11 +141,8 @@ public record ForcedPromotionPlanner(StandbyObservation standby, Optional<Instan
     UnitSetRole role = standby.role();
     if (resumesWithOwnData()) {
       return Optional.of(
-          standby.mayHaveOldAgents()
-              ? "%s may run a plugin of UPM 0.3.0, which first applies the logs of %s, with all writes and deletions made there. To resume with only its own data, upgrade UPM and the plugin first."
-                  .formatted(role.name(), standby.source())
-              : "%s resumes with its own data only. It gets none of the commits that were made on %s."
-                  .formatted(role.name(), standby.source()));
+          "%s resumes with its own data only. It gets none of the commits that were made on %s."
+              .formatted(role.name(), standby.source()));
     }
     if (isFenced()) {
       return Optional.of(

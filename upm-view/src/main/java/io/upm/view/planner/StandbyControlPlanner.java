@@ -45,7 +45,6 @@ public record StandbyControlPlanner(StandbyObservation standby) {
       return new OperationPlan();
     }
     requireStandby();
-    standby.requireCapableAgents();
     Optional<String> limit =
         until
             .map(time -> "spec.standbyOf.until: " + time)
@@ -81,7 +80,6 @@ public record StandbyControlPlanner(StandbyObservation standby) {
 
   public OperationPlan hold() {
     requireFollowing();
-    standby.requireCapableAgents();
     return patch(fields().put("hold", true))
         .warn(
             "%s falls behind until you run: %s. If its source deletes the logs before that, it must be reseeded."
@@ -90,7 +88,6 @@ public record StandbyControlPlanner(StandbyObservation standby) {
 
   public OperationPlan advance(Instant until) {
     requireFollowing();
-    standby.requireCapableAgents();
     return patch(stopAt(until))
         .warn(
             "%s applies its source's commits up to %s, and no later ones. That can't be undone."

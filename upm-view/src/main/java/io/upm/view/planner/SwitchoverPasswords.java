@@ -11,13 +11,14 @@ import java.util.TreeMap;
 
 /** Finds the DatabaseUsers whose passwords don't follow a switchover by themselves. */
 record SwitchoverPasswords(StandbyPlanner.Side source, StandbyPlanner.Side standby) {
-  /** A standby of 0.3.0 may have the Secret of a Database's owner, but not its DatabaseUser. */
   List<String> warnings() {
     Map<String, DatabaseUser> declared = usersOf(standby);
     var warnings = new ArrayList<String>();
     usersOf(source)
         .forEach((name, user) ->
-            warning(user, declared.getOrDefault(name, user)).ifPresent(warnings::add));
+            Optional.ofNullable(declared.get(name))
+                .flatMap(next -> warning(user, next))
+                .ifPresent(warnings::add));
     return warnings;
   }
 
@@ -36,25 +37,15 @@ record SwitchoverPasswords(StandbyPlanner.Side source, StandbyPlanner.Side stand
                 next.getMetadata().getName(),
                 isGenerated(standby, next)
                     ? "the user gets a new password"
-                    : "the user is not applied there, or, with UPM 0.3.0, gets that Secret's password"));
+                    : "the user is not applied there"));
   }
 
   /** The Secret of a standby that lags gets the current password as its data catches up. */
   private boolean follows(DatabaseUser current, DatabaseUser next) {
     return isGenerated(source, current)
         && isGenerated(standby, next)
-        && supportsFollowing(source)
-        && supportsFollowing(standby)
         && source.store().encrypts()
         && standby.cluster().canDecrypt(standby.store(), source.cluster(), source.store());
-  }
-
-  /** The versions that pass on users' passwords also publish a read-only address. */
-  private static boolean supportsFollowing(StandbyPlanner.Side side) {
-    return side.cluster()
-        .find(Secret.class, Names.adminConnectionSecret(side.set().getMetadata().getName()))
-        .filter(secret -> secret.getData().containsKey(Names.KEY_READ_ONLY_HOST))
-        .isPresent();
   }
 
   private static boolean isGenerated(StandbyPlanner.Side side, DatabaseUser user) {

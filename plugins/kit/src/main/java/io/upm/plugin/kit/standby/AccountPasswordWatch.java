@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.records.standby.StandbyReply;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -64,7 +63,7 @@ final class AccountPasswordWatch {
   }
 
   private Map<String, String> differingFromSecret(StandbyUnit unit) {
-    return SharedPasswords.differing(inServer, new DesiredPasswords(unit.agent().accounts()));
+    return SharedPasswords.differing(inServer, unit.agent().accounts()::desired);
   }
 
   /** Whether the unit could take over without changing a password. */
@@ -128,7 +127,7 @@ final class AccountPasswordWatch {
   }
 
   private static Optional<Password> inSecret(StandbyUnit unit, String user) {
-    return new DesiredPasswords(unit.agent().accounts()).password(user);
+    return unit.agent().accounts().desired(user);
   }
 
   private boolean agreesWithServer(StandbyUnit unit) {

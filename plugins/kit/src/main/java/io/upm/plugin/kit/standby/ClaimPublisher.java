@@ -76,7 +76,16 @@ final class ClaimPublisher {
           .peer()
           .map(StandbyUnit::folderOf)
           .ifPresent(old -> {
-            PrimaryClaim claim = new RecordReader(unit, old).newestClaim();
+            var reader = new RecordReader(unit, old);
+            PrimaryClaim accepted = reader.newestClaim();
+            // Without a MAC, it is signed only if it says nothing but what this unit knows.
+            PrimaryClaim claim =
+                reader
+                    .unauthenticatedClaim()
+                    .filter(
+                        PrimaryClaim.withoutHandover(state.epoch(), unit.folder().toString())
+                            ::equals)
+                    .orElse(accepted);
             if (claim.names(unit.folder().toString()) && claim.epoch() == state.epoch()) {
               unit.records(old).publish(claim, unit);
             }

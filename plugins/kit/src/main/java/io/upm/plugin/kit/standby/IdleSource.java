@@ -45,14 +45,10 @@ final class IdleSource {
     return progress;
   }
 
-  /** A source of 0.3.0 can archive a log without reporting a change. */
   private static Optional<Map<String, String>> stateOf(
       Optional<SourceReport> report, StandbyUnit unit) {
     return report
-        .filter(one ->
-            one.isFresh(unit)
-                && one.successor().isEmpty()
-                && StandbyManifests.announces(one.manifest()))
+        .filter(one -> one.isFresh(unit) && one.successor().isEmpty())
         .map(one -> one.manifest().position());
   }
 }

@@ -22,12 +22,14 @@ final class OwnFolderWatch {
    *
    * @param hasRefusedClaim whether a claim that sorts after {@code claim} was skipped. It is read
    *     again in each round, because the store may have refused one request
+   * @param unauthenticatedClaim the newest of those that is intact, but has no valid MAC
    */
   record View(
       Instant time,
       boolean acceptsUnauthenticated,
       RecordReader.Accepted<PrimaryClaim> claim,
       boolean hasRefusedClaim,
+      Optional<PrimaryClaim> unauthenticatedClaim,
       List<RecordReader.Accepted<StandbyHeartbeat>> heartbeats,
       List<Place> registrations,
       boolean hasPasswords,
@@ -42,12 +44,14 @@ final class OwnFolderWatch {
                     && last.acceptsUnauthenticated() == unit.acceptsUnauthenticated())
             .isEmpty()) {
       view = Optional.empty();
-      View listed = list(unit);
-      view =
-          Optional.of(
-              listed.refusal().isPresent() && learnOfOlderPeers(unit) ? list(unit) : listed);
+      view = Optional.of(list(unit));
     }
     return view.orElseThrow();
+  }
+
+  /** Returns the last listing, unless it has failed. */
+  Optional<View> last() {
+    return view;
   }
 
   private boolean hasNewAnnouncement(StandbyUnit unit) {
@@ -76,20 +80,11 @@ final class OwnFolderWatch {
         unit.acceptsUnauthenticated(),
         claim,
         hasRefusedClaim,
+        reader.unauthenticatedClaim(),
         heartbeats,
         listing.registrations(),
         listing.hasPasswords(),
         reader.refusal());
-  }
-
-  /** A new volume learns from its primary's current report that the set has a standby of 0.3.0. */
-  private static boolean learnOfOlderPeers(StandbyUnit unit) {
-    boolean isReported =
-        reportOfOtherUnit(unit).filter(SourceReport::hasUnauthenticatedStandby).isPresent();
-    if (isReported) {
-      unit.olderPeers().note(OlderPeers.Trait.UNAUTHENTICATED, unit);
-    }
-    return isReported;
   }
 
   /** Returns the current report of the set's primary, if that is another unit. */

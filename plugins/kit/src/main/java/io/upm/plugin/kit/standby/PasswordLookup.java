@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.standby;
 
-import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.records.standby.PasswordQuery;
 import io.upm.records.standby.PasswordQueryCodec;
 import io.upm.spi.Password;
@@ -36,8 +35,7 @@ record PasswordLookup(StandbyUnit unit, ServerPasswords server, PasswordHistory 
   public List<Password> passwordsOf(String account) {
     Accounts own = unit.agent().accounts();
     return Stream.concat(
-            Stream.of(own, new DesiredPasswords(own))
-                .flatMap(one -> one.password(account).stream()),
+            Stream.<Accounts>of(own, own::desired).flatMap(one -> one.password(account).stream()),
             history.passwordsOf(account))
         .distinct()
         .toList();

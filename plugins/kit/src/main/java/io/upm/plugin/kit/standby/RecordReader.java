@@ -28,16 +28,10 @@ final class RecordReader {
   private final StandbyRecords records;
   private final boolean acceptsUnauthenticated;
   private Optional<String> refusal = Optional.empty();
+  private Optional<PrimaryClaim> unauthenticatedClaim = Optional.empty();
 
-  /** A record, with its folder and what it shows about its writer. */
-  record Accepted<T>(T value, Place folder, boolean isAuthentic, boolean announces) {
-    boolean has(OlderPeers.Trait trait) {
-      return switch (trait) {
-        case UNAUTHENTICATED -> !isAuthentic;
-        case UNANNOUNCED -> !announces;
-      };
-    }
-  }
+  /** A record, with its folder, and whether it has a valid MAC. */
+  record Accepted<T>(T value, Place folder, boolean isAuthentic) {}
 
   RecordReader(StandbyUnit unit, Place set) {
     this.unit = unit;
@@ -55,8 +49,7 @@ final class RecordReader {
             new Accepted<>(
                 PrimaryClaim.withoutHandover(0, records.set().toString()),
                 records.set(),
-                /* isAuthentic= */ true,
-                /* announces= */ true));
+                /* isAuthentic= */ true));
   }
 
   /** Whether the unit's set has claimed the primary role after an epoch. */
@@ -111,6 +104,11 @@ final class RecordReader {
     return read(records.reportFolder(), StandbyManifests::decodeReport);
   }
 
+  /** Returns the first claim that was skipped only because it has no valid MAC. */
+  Optional<PrimaryClaim> unauthenticatedClaim() {
+    return unauthenticatedClaim;
+  }
+
   /** Returns which record was skipped, and what the user can do. */
   Optional<String> refusal() {
     return refusal;
@@ -129,8 +127,10 @@ final class RecordReader {
             T value = StandbyRecords.decode(folder, manifest, decoder);
             boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
             if (isAuthentic || acceptsUnauthenticated) {
-              return Optional.of(
-                  new Accepted<>(value, folder, isAuthentic, StandbyManifests.announces(manifest)));
+              return Optional.of(new Accepted<>(value, folder, isAuthentic));
+            }
+            if (value instanceof PrimaryClaim claim && unauthenticatedClaim.isEmpty()) {
+              unauthenticatedClaim = Optional.of(claim);
             }
             if (needsMessage.test(value)) {
               throw PluginException.user(unauthenticated(folder));
@@ -147,7 +147,7 @@ final class RecordReader {
   }
 
   private String unauthenticated(Place folder) {
-    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. Unless your standby or source wrote it, delete it, and replace the bucket's access key. If that set has another key, add it as %s. If it has none or runs UPM 0.3.0, %s."
+    return "The record %s is ignored, because no key of this set's BackupStore authenticates it. Unless your standby or source wrote it, delete it, and replace the bucket's access key. If that set has another key, add it as %s. If it has none, or UPM 0.3.0 wrote the record, %s."
         .formatted(
             folder,
             Place.PREVIOUS_KEYS,

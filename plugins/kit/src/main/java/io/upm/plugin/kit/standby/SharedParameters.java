@@ -1,7 +1,6 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.records.manifest.KeyedDigests;
 import io.upm.spi.config.Impact;
@@ -64,7 +63,7 @@ final class SharedParameters {
         .orElse(Map.of());
   }
 
-  /** Returns a message if parameters differ. A source of 0.3.0 reports none. */
+  /** Returns a message if parameters differ. An engine need not report them. */
   static Optional<String> compare(StandbyUnit unit, SourceReport report) {
     if (!report.manifest().position().containsKey(KEY)) {
       return Optional.empty();
@@ -158,7 +157,7 @@ final class SharedParameters {
             ? own.equivalence().same(parameter, source, standby)
             : Stream.of(ParameterType.BOOLEAN, ParameterType.SIZE, ParameterType.DECIMAL)
                 .map(type -> Parameter.named(name, type).describe(""))
-                .anyMatch(guessed -> NormalValues.same(guessed, source, standby)));
+                .anyMatch(guessed -> guessed.same(source, standby)));
   }
 
   private static String show(Optional<String> value) {

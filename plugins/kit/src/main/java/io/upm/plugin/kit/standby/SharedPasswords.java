@@ -5,8 +5,6 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.backup.StoredFiles;
-import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.store.BackupManifest;
@@ -34,7 +32,7 @@ final class SharedPasswords {
   /** Keeps the checksum in the manifest from confirming a guess. No user has this name. */
   private static final String SALT = "/salt";
 
-  /** 0.3.0 looks this up in its Secret, so it must be a valid file name. No Secret has the key. */
+  /** No user has this name. */
   private static final String HISTORY = "upm:history";
 
   private PasswordHistory history = PasswordHistory.EMPTY;
@@ -64,12 +62,13 @@ final class SharedPasswords {
                 return List.of(
                     records
                         .bounded(() ->
-                            StoredFiles.put(
-                                records.store(),
-                                records.reportFolder().prefix() + OBJECT,
-                                new Encoding(Encoding.Compression.NONE, key, OBJECT),
-                                file,
-                                _ -> {}))
+                            records
+                                .store()
+                                .putFile(
+                                    records.reportFolder().prefix() + OBJECT,
+                                    new Encoding(Encoding.Compression.NONE, key, OBJECT),
+                                    file,
+                                    _ -> {}))
                         .at(OBJECT));
               });
     }
@@ -117,12 +116,8 @@ final class SharedPasswords {
                     return PropertyFiles.read(file);
                   }));
       objects = manifest.objects();
-      // A source of 0.3.0 publishes no history, so its standby collects one.
       history =
-          PasswordHistoryFile.add(
-              unit,
-              PasswordHistory.parse(passwords.getOrDefault(HISTORY, ""))
-                  .plus(PasswordHistory.of(current(), report.time())));
+          PasswordHistoryFile.add(unit, PasswordHistory.parse(passwords.getOrDefault(HISTORY, "")));
     }
   }
 
@@ -141,7 +136,7 @@ final class SharedPasswords {
     var candidates = new ArrayList<Accounts>();
     candidates.add(user ->
         Optional.ofNullable(shared.get(user)).map(Password::of).or(() -> own.password(user)));
-    candidates.addAll(List.of(own, new DesiredPasswords(own)));
+    candidates.addAll(List.of(own, own::desired));
     for (PasswordHistory.Item item : history(unit).newestFirst()) {
       candidates.add(user -> Optional.of(item.password()).filter(_ -> item.user().equals(user)));
     }

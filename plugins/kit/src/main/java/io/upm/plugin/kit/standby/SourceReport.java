@@ -20,7 +20,6 @@ public record SourceReport(BackupManifest manifest) {
   private static final String HIGHEST_EPOCH = "upm:highestEpoch";
 
   static final String CA = "upm:ca";
-  private static final String UNAUTHENTICATED_STANDBY = "upm:unauthenticatedStandby";
   private static final String ENCRYPTS = "upm:encrypts";
   private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
@@ -29,9 +28,6 @@ public record SourceReport(BackupManifest manifest) {
       long epoch, long highestEpoch, String successor, Optional<String> ca, StandbyUnit unit) {
     var values = new HashMap<>(Map.of(EPOCH, Long.toString(epoch), SUCCESSOR, successor));
     values.put(HIGHEST_EPOCH, Long.toString(highestEpoch));
-    values.put(
-        UNAUTHENTICATED_STANDBY,
-        Boolean.toString(unit.olderPeers().have(OlderPeers.Trait.UNAUTHENTICATED, unit)));
     values.put(ENCRYPTS, Boolean.toString(unit.encrypts()));
     ca.ifPresent(pem -> values.put(CA, pem));
     return values;
@@ -51,7 +47,7 @@ public record SourceReport(BackupManifest manifest) {
     return Long.parseLong(value(EPOCH));
   }
 
-  /** Returns the highest epoch of the source and its standbys; 0 for a source of 0.3.0. */
+  /** Returns the highest epoch of the source and its standbys; 0 in a stored report of 0.3.0. */
   long highestEpoch() {
     return value(HIGHEST_EPOCH).isEmpty() ? 0 : Long.parseLong(value(HIGHEST_EPOCH));
   }
@@ -62,10 +58,6 @@ public record SourceReport(BackupManifest manifest) {
 
   Optional<String> ca() {
     return Optional.of(value(CA)).filter(pem -> !pem.isEmpty());
-  }
-
-  boolean hasUnauthenticatedStandby() {
-    return Boolean.parseBoolean(value(UNAUTHENTICATED_STANDBY));
   }
 
   boolean encrypts() {

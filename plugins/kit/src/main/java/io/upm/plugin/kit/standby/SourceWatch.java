@@ -116,7 +116,6 @@ final class SourceWatch {
             : reader.refusal();
     if (report.isPresent()) {
       newestReport = Collections.max(List.of(newestReport, report.get().time()));
-      unit.olderPeers().observe(found.stream().toList(), unit);
       readPasswords(unit, report.get());
     }
   }
@@ -207,7 +206,7 @@ final class SourceWatch {
     return report.isPresent()
         ? unit.incompatibility(folder, report.get().manifest())
         : Optional.of(
-            "%s has not confirmed that it is the primary. If that takes more than a minute, check that it runs with UPM 0.3.0 or later, archives its logs continuously, and allows standbys in spec.backup.allowStandbys."
+            "%s has not confirmed that it is the primary. If that takes more than a minute, check that it runs, archives its logs continuously, and allows standbys in spec.backup.allowStandbys."
                 .formatted(folder));
   }
 }

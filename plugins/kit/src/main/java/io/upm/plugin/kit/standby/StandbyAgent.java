@@ -42,7 +42,6 @@ public final class StandbyAgent implements AutoCloseable {
   private final AgentContext agent;
   private final StandbyEngine engine;
   private final StandbyStateFile file = new StandbyStateFile();
-  private final OlderPeers olderPeers = new OlderPeers();
   private final StandbyRounds rounds = new StandbyRounds(file);
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread;
@@ -67,7 +66,7 @@ public final class StandbyAgent implements AutoCloseable {
 
   /** Seeds an empty volume if the set is a standby, and returns whether it is. */
   public boolean initialize(Instance instance) {
-    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
+    var unit = new StandbyUnit(instance, agent, engine);
     try {
       Optional<StandbySeeder> seeder =
           unit.desired()
@@ -89,7 +88,7 @@ public final class StandbyAgent implements AutoCloseable {
 
   /** Returns the seeder for a unit that has data. */
   StandbySeeder reseeder(Instance instance) {
-    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
+    var unit = new StandbyUnit(instance, agent, engine);
     return unit.desired()
         .map(peer -> new StandbySeeder(unit, peer))
         .filter(one -> !one.isSetServing())
@@ -120,7 +119,7 @@ public final class StandbyAgent implements AutoCloseable {
             || file.read(instance).filter(state -> !state.isSource()).isPresent())) {
       return health;
     }
-    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
+    var unit = new StandbyUnit(instance, agent, engine);
     Probe last = probe;
     probe = new Probe(unit, health, unit.now());
     if (last == null) {
@@ -163,7 +162,7 @@ public final class StandbyAgent implements AutoCloseable {
   }
 
   void takeOverFolder(Instance instance) {
-    var unit = new StandbyUnit(instance, agent, engine, olderPeers);
+    var unit = new StandbyUnit(instance, agent, engine);
     synchronized (rounds) {
       rounds.ownership().takeOver(unit, file.read(instance).map(StandbyState::epoch).orElse(0L));
     }
@@ -177,7 +176,7 @@ public final class StandbyAgent implements AutoCloseable {
       return PasswordQueryCodec.decode(request)
           .map(query ->
               PasswordLookup.serve(
-                  new StandbyUnit(instance, agent, engine, olderPeers),
+                  new StandbyUnit(instance, agent, engine),
                   query,
                   roundStatus.dataUntil().orElse(Instant.EPOCH)));
     }
@@ -187,8 +186,7 @@ public final class StandbyAgent implements AutoCloseable {
     if (hasChanged) {
       wakeUps.release();
     }
-    return Optional.of(
-        StandbyCodec.encodeReply(status(new StandbyUnit(instance, agent, engine, olderPeers))));
+    return Optional.of(StandbyCodec.encodeReply(status(new StandbyUnit(instance, agent, engine))));
   }
 
   private StandbyReply status(StandbyUnit unit) {

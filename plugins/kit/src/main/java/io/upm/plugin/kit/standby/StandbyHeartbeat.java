@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param requestedAt the source's epoch at which the unit asks for a handover; otherwise {@link
  *     #NO_REQUEST}
  * @param obstacle why it can't take over now; empty if it can
- * @param setId tells apart sets with the same folder; empty with UPM 0.3.0
+ * @param setId tells apart sets with the same folder; empty in a stored record of 0.3.0
  */
 public record StandbyHeartbeat(
     String set,

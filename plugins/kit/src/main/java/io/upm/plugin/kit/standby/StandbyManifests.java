@@ -15,11 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Converts the records in {@code <set>_standby/} to and from manifests, in a form that 0.3.0 reads
- * too. A record has one MAC for each key of its writer, because two clusters don't rotate their
- * keys at the same time. The decoders throw a {@link RuntimeException} for a damaged record.
+ * Converts the records in {@code <set>_standby/} to and from manifests. A record has one MAC for
+ * each key of its writer, because two clusters don't rotate their keys at the same time. The
+ * decoders throw a {@link RuntimeException} for a damaged record.
  */
 final class StandbyManifests {
+  /** Without it, a peer of 0.4.0 lists the folder in each round. */
   private static final String ANNOUNCES = "upm:announces";
 
   private StandbyManifests() {}
@@ -39,11 +40,6 @@ final class StandbyManifests {
   static boolean isAuthentic(Place folder, BackupManifest manifest, ActionContext secret) {
     return ManifestAuthentication.verify(folder, manifest, secret)
         == ManifestAuthentication.Verdict.AUTHENTIC;
-  }
-
-  /** Whether the record's writer {@linkplain StandbyRecords#announce announces} its claims. */
-  static boolean announces(BackupManifest manifest) {
-    return manifest.position().containsKey(ANNOUNCES);
   }
 
   static PrimaryClaim decodeClaim(BackupManifest manifest) {

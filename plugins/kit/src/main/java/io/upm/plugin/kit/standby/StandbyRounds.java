@@ -40,6 +40,7 @@ final class StandbyRounds {
   private Instant lastClaimCheck = Instant.EPOCH;
   private long claimedEpoch;
   private final OwnFolderWatch ownFolder = new OwnFolderWatch();
+  private final UnauthenticatedFence unauthenticatedFence = new UnauthenticatedFence();
   private final ClaimPublisher claims = new ClaimPublisher();
   private final OwnershipRounds ownership = new OwnershipRounds();
   private boolean isReportWithdrawn;
@@ -79,8 +80,8 @@ final class StandbyRounds {
   }
 
   /**
-   * Whether this is a new volume, and a refused claim may be that of a promoted standby of 0.3.0.
-   * The runtime then starts no new set, but keeps one serving.
+   * Whether this is a new volume, and a refused claim may be that of a promoted standby. The
+   * runtime then starts no new set, but keeps one serving.
    */
   boolean doubtsRole() {
     return doubtsRole;
@@ -88,6 +89,7 @@ final class StandbyRounds {
 
   Round run(StandbyUnit unit, Health health, RuntimePoll poll) {
     ownership.begin(unit);
+    unauthenticatedFence.load(unit);
     Optional<StandbyState> stored = file.read(unit.instance());
     if (unit.allowedStandbys() == AllowedStandbys.NONE
         && stored.stream().allMatch(StandbyState::isSource)
@@ -185,12 +187,22 @@ final class StandbyRounds {
   private Round runAsSource(StandbyUnit unit, StandbyState before, Health health) {
     follower = Optional.empty();
     OwnFolderWatch.View folder = ownFolder.read(unit, maxListingAge(unit, before, health));
-    StandbyState state =
-        file.write(unit.instance(), afterStoredClaim(before, folder.claim().value(), unit));
+    StandbyState state = file.write(unit.instance(), afterListing(before, folder, unit));
     hasReadClaims = true;
     return state.isSource()
         ? serveStandbys(unit, state, folder, health)
         : new Round(StandbyReply.NONE, Duration.ZERO);
+  }
+
+  private StandbyState afterListing(
+      StandbyState source, OwnFolderWatch.View folder, StandbyUnit unit) {
+    StandbyState next = afterStoredClaim(source, folder.claim().value(), unit);
+    return folder
+        .unauthenticatedClaim()
+        .filter(_ -> next.isSource() && unauthenticatedFence.applies(unit))
+        .filter(claim -> !claim.names(unit.folder().toString()))
+        .map(claim -> afterStoredClaim(next, claim.withoutFinalPosition(), unit))
+        .orElse(next);
   }
 
   private static StandbyState afterStoredClaim(
@@ -200,9 +212,7 @@ final class StandbyRounds {
   }
 
   private Duration maxListingAge(StandbyUnit unit, StandbyState state, Health health) {
-    if (!isPaired(unit, state)
-        || state.successor(unit.desired()).isPresent()
-        || unit.olderPeers().have(OlderPeers.Trait.UNANNOUNCED, unit)) {
+    if (!isPaired(unit, state) || state.successor(unit.desired()).isPresent()) {
       return Duration.ZERO;
     }
     return unit.engine().isWritable(health) ? PRIMARY_LISTING_INTERVAL : LISTING_INTERVAL;
@@ -218,17 +228,14 @@ final class StandbyRounds {
       StandbyUnit unit, StandbyState state, OwnFolderWatch.View folder, Health health) {
     SharedPasswords.remember(unit);
     hasStandbys = !folder.heartbeats().isEmpty();
-    // A set that was promoted has a peer even without heartbeats: its fenced source.
-    if (hasStandbys || state.epoch() == 0) {
-      unit.olderPeers().observe(folder.heartbeats(), unit);
-    }
     var status = new StandbyReply.Draft();
     status.refusal = folder.refusal();
     boolean isPaired = isPaired(unit, state);
+    unauthenticatedFence.observe(folder, isPaired, unit);
     if (isPaired && unit.desired().isEmpty() && unit.encrypts() && unit.acceptsUnauthenticated()) {
       status.notice =
           Optional.of(
-              "It accepts records that are not authenticated, so any writer of the bucket can fence it. When no standby runs UPM 0.3.0, set the BackupStore's spec.requireAuthentication.");
+              "It accepts records that are not authenticated, so any writer of the bucket can fence it. When all its standbys have its encryption key, remove spec.backup.allowStandbys.");
     }
     ownership.run(unit, state, folder);
     if (!ownership.mayWrite()) {
@@ -256,6 +263,7 @@ final class StandbyRounds {
 
   private Round runAsStandby(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
     publisher = Optional.empty();
+    unauthenticatedFence.end(unit);
     long primaryEpoch =
         poll.primaryEpoch() > before.epoch() ? poll.primaryEpoch() : readClaimedEpoch(unit, before);
     if (!file.read(unit.instance()).equals(Optional.of(before))) {
@@ -267,6 +275,7 @@ final class StandbyRounds {
         && !poll.forcesPromotionAt(before.epoch())) {
       var status = new StandbyReply.Draft();
       status.follower = FollowerStatus.FENCED;
+      status.notice = adviceForUnauthenticatedFence(unit, before);
       return new Round(status.build(), PRIMARY_INTERVAL);
     }
     Optional<StandbySettings> desired = unit.desired().filter(spec -> before.mayFollow(spec, unit));
@@ -281,6 +290,16 @@ final class StandbyRounds {
     return follower
         .orElseThrow()
         .run(unit, desired.map(before::withPeer).orElse(before), poll, primaryEpoch);
+  }
+
+  private Optional<String> adviceForUnauthenticatedFence(StandbyUnit unit, StandbyState fenced) {
+    return ownFolder
+        .last()
+        .flatMap(OwnFolderWatch.View::unauthenticatedClaim)
+        .filter(claim -> claim.epoch() == fenced.epoch() && !claim.names(unit.folder().toString()))
+        .map(claim ->
+            "The record that fences it is not authenticated, so first check whether %s was really promoted. If it wasn't, replace the bucket's access key."
+                .formatted(claim.primary()));
   }
 
   /**

@@ -23,8 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A unit with its current instance, and its access to the bucket. */
-record StandbyUnit(
-    Instance instance, AgentContext agent, StandbyEngine engine, OlderPeers olderPeers) {
+record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) {
   Instant now() {
     return agent.clock().instant();
   }
@@ -38,7 +37,7 @@ record StandbyUnit(
     return StandbyCodec.decodeSettings(instance.settings());
   }
 
-  /** Returns the UID of the UnitSet; empty with a runtime of 0.3.0. */
+  /** Returns the UID of the UnitSet; empty in a stored document of 0.3.0. */
   Optional<String> setId() {
     return StandbyCodec.decodeSetId(instance.settings());
   }
@@ -57,9 +56,7 @@ record StandbyUnit(
   }
 
   boolean acceptsUnauthenticated() {
-    return (olderPeers.have(OlderPeers.Trait.UNAUTHENTICATED, this)
-            || allowedStandbys() == AllowedStandbys.ANY
-            || !encrypts())
+    return (allowedStandbys() == AllowedStandbys.ANY || !encrypts())
         && !ManifestAuthentication.isRequired(context());
   }
 

@@ -3,7 +3,6 @@ package io.upm.plugin.kit.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.backup.MemoryBucket;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
@@ -104,6 +103,6 @@ class SharedParametersTest {
   }
 
   private static Optional<ConfiguredParameters> configured(Map<String, String> values) {
-    return Optional.of(new ConfiguredParameters(CATALOG, values, NormalValues::same));
+    return Optional.of(new ConfiguredParameters(CATALOG, values, Parameter::same));
   }
 }

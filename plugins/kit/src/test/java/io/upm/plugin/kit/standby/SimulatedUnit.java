@@ -75,7 +75,6 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   private final Path volume;
   private final ObjectStore bucket;
-  private OlderPeers olderPeers = new OlderPeers();
   private StandbyStateFile file = new StandbyStateFile();
   private StandbyRounds rounds = new StandbyRounds(file);
 
@@ -97,8 +96,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
             Map.of(),
             List.of()),
         this,
-        this,
-        olderPeers);
+        this);
   }
 
   String folder() {
@@ -110,7 +108,6 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   }
 
   void seedFrom(SimulatedUnit source) {
-    var _ = new RecordReader(unit(), source.unit().folder());
     settings.put(StandbyProtocol.SOURCE_SETTING, source.folder());
     file.write(unit().instance(), StandbyState.following(0, unit().desired().orElseThrow()));
   }
@@ -144,7 +141,6 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   }
 
   void restartAgent() {
-    olderPeers = new OlderPeers();
     file = new StandbyStateFile();
     rounds = new StandbyRounds(file);
   }

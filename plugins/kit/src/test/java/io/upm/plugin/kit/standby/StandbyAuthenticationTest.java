@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.records.manifest.SignedManifests;
@@ -43,7 +44,7 @@ class StandbyAuthenticationTest {
   private static final int DAY = 86_400;
 
   private final MemoryBucket bucket = new MemoryBucket();
-  private final Set<String> olderSets = new HashSet<>();
+  private final Set<String> unsignedSets = new HashSet<>();
   private final Map<String, Integer> requests = new HashMap<>();
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
   private SimulatedUnit east;
@@ -60,7 +61,7 @@ class StandbyAuthenticationTest {
   @Test
   void aForgedHeartbeatAndClaimFenceNoSetEvenAfterItsUpgrade() throws IOException {
     run(1, east);
-    upgrade(east, "east");
+    startOnVolumeOf030(east);
     run(40, east);
     bucket.publish(
         "east/db_standby/standbys/0/",
@@ -145,44 +146,108 @@ class StandbyAuthenticationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"east", "west"})
-  void aPairKeepsWorkingWhileOnlyOneClusterIsUpgraded(String first) throws IOException {
-    pairOlderSets();
-    upgrade(first.equals("east") ? east : west, first);
-    run(70, east, west);
-    now = now.plusSeconds(2 * DAY);
-    run(70, east, west);
-    assertThat(east.refusal + west.refusal).isEmpty();
-    assertThat(west.status).doesNotContainKey(StandbyProtocol.PROBLEM);
-    assertPromotionFences();
+  @ValueSource(strings = {"0.3.0", "0.4.0"})
+  void anUnsignedClaimKeepsAHibernatedSourceReadOnly(String lastRelease) throws IOException {
+    promoteWithoutMacWhileSourceIsStopped();
+    startOnVolumeOf030(east);
+    if (lastRelease.equals("0.4.0")) {
+      Files.writeString(
+          peersFile(east), "UNAUTHENTICATED=%1$s\nUNANNOUNCED=%1$s\n".formatted(Instant.EPOCH));
+    }
+    east.reachesBucket = false;
+    run(10, east);
+    east.restartAgent();
+    east.reachesBucket = true;
+    run(5, east);
+    assertThat(east.writable).isFalse();
+    assertThat(east.status.get(StandbyProtocol.NOTICE))
+        .contains("not authenticated", west.folder());
+    bucket.remove("east/db_standby/");
+    east.restartAgent();
+    run(70, east);
+    assertThat(east.state().isFenced()).isTrue();
   }
 
   @Test
-  void aDayAfterBothUpgradesOnlyAuthenticatedRecordsCount() throws IOException {
-    pairOlderSets();
-    upgrade(east, "east");
+  void aRequirementThatWasSetDuringTheHibernationDoesNotLiftTheFence() throws IOException {
+    promoteWithoutMacWhileSourceIsStopped();
+    east.settings.put(BackupManifest.REQUIRE_AUTHENTICATION_VARIABLE, "true");
+    startOnVolumeOf030(east);
+    run(5, east);
+    assertThat(ManifestAuthentication.isRequired(east.unit().context())).isTrue();
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test
+  void aClaimFromBeforeTheEncryptionStillFences() {
+    Stream.of(east, west).forEach(one -> one.settings.remove("encryption"));
+    unsignedSets.addAll(List.of("east", "west"));
+    pair();
+    promoteWest();
+    unsignedSets.clear();
+    east.settings.put("encryption", "AES256");
+    east.restartAgent();
+    run(5, east);
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test
+  void aSourceThatRefusesItsUnsignedStandbyIsStillFencedByIt() throws IOException {
+    pairWithoutMacs();
+    startOnVolumeOf030(east);
     run(70, east, west);
-    assertThat(east.status.get(StandbyProtocol.NOTICE)).contains("not authenticated");
-    upgrade(west, "west");
-    run(70, east, west);
-    now = now.plusSeconds(DAY);
+    assertThat(east.refusal).contains("/standbys/");
+    promoteWest();
+    run(35, east);
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test
+  void anUnsignedClaimHasNoEffectOnceBothSetsSign() throws IOException {
+    pairWithoutMacs();
+    startOnVolumeOf030(east);
+    startOnVolumeOf030(west);
     run(70, east, west);
     forgeClaim();
+    east.restartAgent();
     run(70, east);
     assertThat(east.writable).isTrue();
-    assertThat(west.unit().acceptsUnauthenticated()).isFalse();
+    assertThat(peersFile(east)).content().doesNotContain("UNAUTHENTICATED");
   }
 
   @Test
-  void aNewVolumeLearnsOfAnOlderStandbyFromItsPrimary() throws IOException {
-    pairOlderSets();
-    upgrade(east, "east");
-    run(70, east, west);
-    east = unit("new/east");
-    east.name = "db-1";
+  void theUserResumesASetThatAForgedHandoverHasFencedAtItsFirstStart() throws IOException {
+    run(1, east);
+    startOnVolumeOf030(east);
+    bucket.publish(
+        CLAIM,
+        west.unit()
+            .manifest(
+                StandbyCodec.encodeClaim(new PrimaryClaim(1, west.folder(), Optional.of("0")))));
+    run(35, east);
+    assertThat(east.state().isFenced()).isTrue();
+    assertThat(east.followed).isEmpty();
+
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(15, east);
     east.writable = true;
-    run(5, east, west);
-    assertPromotionFences();
+    run(15, east);
+    assertThat(east.state().isSource()).isTrue();
+    assertThat(east.refusal).isEmpty();
+    bucket.publish("east/db_standby/claims/0000000009-peer-0/", claim(9));
+    east.restartAgent();
+    run(70, east);
+    assertThat(east.writable).isTrue();
+  }
+
+  @Test
+  void aPromotedSetSignsItsUnsignedClaim() throws IOException {
+    promoteWithoutMacWhileSourceIsStopped();
+    startOnVolumeOf030(west);
+    run(15, west);
+    east = unit("new/east");
+    run(1, east);
+    assertThat(east.state().isFenced()).isTrue();
   }
 
   @Test
@@ -255,8 +320,8 @@ class StandbyAuthenticationTest {
   }
 
   @Test
-  void revertingAnyRefusesAnOlderStandbyAtOnce() {
-    pairOlderSets();
+  void revertingAnyRefusesAnUnsignedStandbyAtOnce() {
+    pairWithoutMacs();
     assertThat(east.refusal).isEmpty();
     east.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.AUTHENTICATED));
     run(3, east);
@@ -312,19 +377,34 @@ class StandbyAuthenticationTest {
     run(40, west, east);
   }
 
-  private void pairOlderSets() {
-    olderSets.addAll(List.of("east", "west"));
+  private void promoteWithoutMacWhileSourceIsStopped() {
+    pairWithoutMacs();
+    promoteWest();
+  }
+
+  private void promoteWest() {
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(150, west);
+    assertThat(west.state().isSource()).isTrue();
+  }
+
+  private void pairWithoutMacs() {
+    unsignedSets.addAll(List.of("east", "west"));
     Stream.of(east, west)
         .forEach(one -> one.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.ANY)));
     pair();
   }
 
   /** Starts this version on a volume that has only the files of 0.3.0. */
-  private void upgrade(SimulatedUnit unit, String name) throws IOException {
-    olderSets.remove(name);
-    Files.delete(volumes.resolve(name).resolve("standby-peers.properties"));
+  private void startOnVolumeOf030(SimulatedUnit unit) throws IOException {
+    unsignedSets.remove(unit.namespace);
+    Files.delete(peersFile(unit));
     unit.settings.putAll(StandbyCodec.encodeAllowed(AllowedStandbys.AUTHENTICATED));
     unit.restartAgent();
+  }
+
+  private Path peersFile(SimulatedUnit unit) {
+    return volumes.resolve(unit.namespace).resolve("standby-peers.properties");
   }
 
   private void forgeClaim() {
@@ -351,7 +431,7 @@ class StandbyAuthenticationTest {
     return unit;
   }
 
-  /** Counts a request, and stores the records of an older set as 0.3.0 writes them. */
+  /** Counts a request, and stores the records of the {@link #unsignedSets} without a MAC. */
   private Object request(Method method, Object[] arguments)
       throws ReflectiveOperationException, IOException {
     requests.merge(method.getName(), 1, Integer::sum);
@@ -363,13 +443,8 @@ class StandbyAuthenticationTest {
     }
     if (method.getName().equals("publish")
         && arguments[1] instanceof BackupManifest manifest
-        && olderSets.contains(manifest.namespace())) {
-      if (arguments[0].toString().endsWith("/changed/")) {
-        return manifest;
-      }
-      arguments[1] =
-          SignedManifests.without(
-              "upm:announces", SignedManifests.without(BackupManifest.MAC, manifest));
+        && unsignedSets.contains(manifest.namespace())) {
+      arguments[1] = SignedManifests.without(BackupManifest.MAC, manifest);
     }
     return method.invoke(bucket, arguments);
   }
