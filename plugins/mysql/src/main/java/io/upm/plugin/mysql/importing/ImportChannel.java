@@ -25,8 +25,6 @@ import java.util.stream.Collectors;
  * statement.
  */
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
-
-  private static final int HAS_GAPS = 1802;
   private static final int RELAY_LOG_READ_FAILURE = 13121;
 
   private static final Duration STATEMENT_TIMEOUT = Duration.ofMinutes(1);
@@ -64,8 +62,8 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     target.run(
         "CHANGE REPLICATION FILTER REPLICATE_WILD_DO_TABLE = (" + patterns + ")" + forChannel());
     // A channel keeps its account if the user trusts the owners only later.
-    if ((!servers.trustsOwners() || !isUnrestricted()) && !restrictTo(databases)) {
-      return;
+    if (!servers.trustsOwners() || !isUnrestricted()) {
+      restrictTo(databases);
     }
     try {
       target.run(
@@ -79,11 +77,6 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
     }
   }
 
-  /** Whether {@link #start} is needed. A channel of 0.3.0 runs without privilege checks. */
-  boolean needsStart() throws SQLException {
-    return !isRunning(status().orElseThrow()) || (!servers.trustsOwners() && isUnrestricted());
-  }
-
   private boolean isUnrestricted() throws SQLException {
     return !target
         .rows(
@@ -92,23 +85,13 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
         .isEmpty();
   }
 
-  /** Returns false if a channel of 0.3.0 must first finish the transactions that it has begun. */
-  private boolean restrictTo(ImportedDatabases databases) throws SQLException {
+  private void restrictTo(ImportedDatabases databases) throws SQLException {
     applier().restrictTo(databases);
-    try {
-      if (isUnrestricted()) {
-        target.run(
-            "CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = "
-                + applier().account()
-                + forChannel());
-      }
-      return true;
-    } catch (SQLException e) {
-      if (e.getErrorCode() != HAS_GAPS) {
-        throw e;
-      }
-      target.run("START REPLICA SQL_THREAD UNTIL SQL_AFTER_MTS_GAPS" + forChannel());
-      return false;
+    if (isUnrestricted()) {
+      target.run(
+          "CHANGE REPLICATION SOURCE TO PRIVILEGE_CHECKS_USER = "
+              + applier().account()
+              + forChannel());
     }
   }
 

@@ -116,7 +116,7 @@ public final class MysqlImporter implements Importer {
 
   private ImportStatus resume(ImportChannel channel, ImportedDatabases databases, SqlSession source)
       throws SQLException {
-    if (channel.needsStart()) {
+    if (!ImportChannel.isRunning(channel.status().orElseThrow())) {
       channel.start(databases);
     }
     while (true) {

@@ -161,9 +161,7 @@ public final class PostgresImporter implements Importer {
     Map<String, String> tables =
         target
             .row(
-                ("SELECT count(*) FILTER (WHERE srsubstate IN ('s', 'r')) AS copied, count(*) AS total FROM pg_subscription_rel"
-                        + " WHERE srrelid IS DISTINCT FROM to_regclass('%1$s.marker')")
-                    .formatted(name))
+                "SELECT count(*) FILTER (WHERE srsubstate IN ('s', 'r')) AS copied, count(*) AS total FROM pg_subscription_rel")
             .orElseThrow();
     if (isTrue(target, "bool_or(srsubstate <> 'r') FROM pg_subscription_rel")) {
       // The last tables become ready only when the source sends something.
@@ -253,9 +251,7 @@ public final class PostgresImporter implements Importer {
         SqlSession source = servers.openSource()) {
       dropSubscription(target);
       dropSlotAndPublication(source);
-      // An import that 0.2.0 has started has a marker table.
-      source.run(
-          "DROP TABLE IF EXISTS %1$s.marker; DROP SEQUENCE IF EXISTS %1$s.flush".formatted(name));
+      source.run("DROP SEQUENCE IF EXISTS %s.flush".formatted(name));
       target.run("DROP SCHEMA IF EXISTS %s CASCADE".formatted(name));
     }
     servers.deleteCaFile();

@@ -68,10 +68,6 @@ record SourceDefinitions(PostgresImportServers servers, ActionContext context, S
    * @throws PluginException of kind USER if an object has changed
    */
   void requireUnchanged(SqlSession target) throws SQLException {
-    // An import that 0.2.0 has started has only its fingerprint.
-    if (ImportCatalog.isTrue(target, "to_regclass('%s') IS NULL".formatted(table()))) {
-      return;
-    }
     try (DefinitionDigests present = dumpTo(dumpFile())) {
       List<String> changed = present.findChanged(table(), target);
       if (!changed.isEmpty()) {

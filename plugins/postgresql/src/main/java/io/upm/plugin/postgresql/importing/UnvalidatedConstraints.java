@@ -71,10 +71,10 @@ final class UnvalidatedConstraints {
 
   /**
    * The server runs the statements itself, because the driver would take an operator such as ? for
-   * a parameter. An import of 0.2.0 has no such table.
+   * a parameter.
    */
   private static String forEach(String column, String name) {
-    return "DO $$ DECLARE s text; BEGIN IF to_regclass('%2$s.constraints') IS NOT NULL THEN FOR s IN SELECT %1$s FROM %2$s.constraints LOOP EXECUTE s; END LOOP; END IF; END $$"
+    return "DO $$ DECLARE s text; BEGIN FOR s IN SELECT %1$s FROM %2$s.constraints LOOP EXECUTE s; END LOOP; END $$"
         .formatted(column, name);
   }
 }
