@@ -67,6 +67,16 @@ public final class FolderStore implements ObjectStore {
   }
 
   @Override
+  public Optional<StoredObject> putTar(
+      String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
+    StoredObject stored = put(key, encoding, writer, progress).object();
+    String name = String.valueOf(member.getFileName());
+    List<String> tar = List.of("tar", "-C", member.resolveSibling("").toString(), "-x", name);
+    get(stored, encoding, Feed.of(new ProcessSpec(tar, Map.of(), folder)), _ -> {});
+    return Optional.of(stored);
+  }
+
+  @Override
   public void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress) {
     check(object, encoding, progress);
     String first = shellCommand(reader.program()) + " <" + file(object.key());

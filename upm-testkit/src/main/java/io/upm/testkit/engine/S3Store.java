@@ -105,6 +105,14 @@ public final class S3Store implements ObjectStore {
   }
 
   @Override
+  public Optional<StoredObject> putTar(
+      String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
+    ObjectNode task = task("put", key, encoding).put("member", member.toString());
+    task.set("program", program(writer.program(), writer.input()));
+    return Optional.of(stored(key, run(task, progress)));
+  }
+
+  @Override
   public void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress) {
     ObjectNode task = expecting(task("get", object.key(), encoding), object);
     task.set("program", program(reader.program(), new byte[0]));
