@@ -42,10 +42,7 @@ public record Parameter(
    */
   public static final String THOUSANDS = "bytes; k is 1000, kb is 1024";
 
-  /**
-   * The unit of text that may have several lines, such as a script. Hosts before SPI 0.1.2 accept
-   * only one line.
-   */
+  /** The unit of text that may have several lines, such as a script. */
   public static final String LINES = "lines";
 
   private static final String BYTES = "bytes";

@@ -14,8 +14,7 @@ public interface Accounts {
 
   /**
    * The password that the mounted Secret has now. It differs from {@link #password} until this
-   * instance has applied a change, which other instances may have applied already. Older agents
-   * lack this method: catch {@link NoSuchMethodError}.
+   * instance has applied a change, which other instances may have applied already.
    */
   default Optional<Password> desired(String user) {
     return password(user);

@@ -18,7 +18,6 @@ public interface AgentContext {
   /**
    * Returns an object store for work that lasts as long as the engine runs, such as log archiving.
    * The plugin does that work on its own thread, which {@link EngineLifecycle#close} must stop.
-   * Agents of SPI 0.1.0 lack this method.
    *
    * @throws UnsupportedOperationException if the host is not an agent
    */

@@ -164,8 +164,7 @@ public interface EngineLifecycle extends AutoCloseable {
    * before it starts. A missing one never prevents the engine's start.
    *
    * <p>It may run concurrently with all other calls, also before {@link #initialize}, and must
-   * return quickly. Agents before SPI 0.1.3 never call it and lack {@link ImageRequirement}, so use
-   * that type only in code that this method calls.
+   * return quickly.
    */
   default List<ImageRequirement> imageRequirements(Instance instance) {
     return List.of();

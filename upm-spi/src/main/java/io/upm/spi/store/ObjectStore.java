@@ -52,16 +52,13 @@ public interface ObjectStore {
    */
   void unpack(StoredObject object, Encoding encoding, Path directory, LongConsumer progress);
 
-  /** Uploads a file, which must not change meanwhile. Agents before SPI 0.1.3 lack this method. */
+  /** Uploads a file, which must not change meanwhile. */
   default StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
     var cat = new ProcessSpec(List.of("cat", file.toString()), Map.of(), file.resolveSibling(""));
     return put(key, encoding, Feed.of(cat), progress).object();
   }
 
-  /**
-   * Writes an object to a file without flushing it. If that fails, the file may be incomplete.
-   * Agents before SPI 0.1.3 lack this method.
-   */
+  /** Writes an object to a file without flushing it. If that fails, the file may be incomplete. */
   default void getFile(StoredObject object, Encoding encoding, Path file, LongConsumer progress) {
     List<String> dd = List.of("dd", "of=" + file, "bs=1M", "iflag=fullblock", "status=none");
     get(
@@ -72,8 +69,7 @@ public interface ObjectStore {
   }
 
   /**
-   * Uploads the tar stream that a program writes, and extracts one member on the way. Agents before
-   * SPI 0.1.3 lack this method.
+   * Uploads the tar stream that a program writes, and extracts one member on the way.
    *
    * @param member the file to write, which has the member's name
    * @return empty if this store can't do that; the program has then not run
@@ -85,8 +81,7 @@ public interface ObjectStore {
 
   /**
    * Returns a store whose uploads may record XXH128 checksums instead of SHA-256, which can halve
-   * their CPU time. They start with {@code xxh128:}. Agents before SPI 0.1.3 lack this method, and
-   * can't read such objects.
+   * their CPU time. They start with {@code xxh128:}.
    */
   default ObjectStore withFastChecksums() {
     return this;
@@ -94,8 +89,7 @@ public interface ObjectStore {
 
   /**
    * Returns a store that marks its encrypted uploads as those of a manifest with a {@link
-   * BackupManifest#MAC}. The mark can't be removed without the encryption key. Agents before SPI
-   * 0.1.4 lack this method, but can read such objects.
+   * BackupManifest#MAC}. The mark can't be removed without the encryption key.
    */
   default ObjectStore forSignedManifests() {
     return this;
@@ -103,7 +97,7 @@ public interface ObjectStore {
 
   /**
    * Returns a store that refuses to read objects with that mark, because their manifest has lost
-   * its MAC. Agents before SPI 0.1.4 lack this method.
+   * its MAC.
    */
   default ObjectStore forUnsignedManifests() {
     return this;

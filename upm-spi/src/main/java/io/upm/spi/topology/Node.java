@@ -18,8 +18,7 @@ import java.util.Optional;
  *     accepts no writes
  * @param withdrawn whether it has a Unit but no running Pod, so that Services don't route to it.
  *     The process of a force-deleted Pod may still run, so this doesn't prove that either
- * @param tls how to verify its server; empty if its set doesn't request that. Runtimes before SPI
- *     0.1.4 lack it
+ * @param tls how to verify its server; empty if its set doesn't request that
  */
 public record Node(
     Endpoint endpoint,

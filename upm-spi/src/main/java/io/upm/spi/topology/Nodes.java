@@ -63,10 +63,7 @@ public interface Nodes {
     return Reading.unknown(now(), "there is no report of " + topology);
   }
 
-  /**
-   * Returns the node at an endpoint of a {@linkplain #report followed topology}. Runtimes before
-   * SPI 0.1.4 lack this method.
-   */
+  /** Returns the node at an endpoint of a {@linkplain #report followed topology}. */
   default Node followedNode(Endpoint endpoint) {
     return new Node(endpoint, false, Optional.empty());
   }

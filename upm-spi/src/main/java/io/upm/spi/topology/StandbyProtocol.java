@@ -5,9 +5,6 @@ package io.upm.spi.topology;
  * follow the source, and agree with it through the bucket on which set may accept writes. The
  * runtime calls the {@link TopologyManager} only while that is this set, so nothing else makes a
  * server writable. The kit's {@code StandbyAgent} implements the agent's side.
- *
- * <p>This class has only compile-time constants, so a plugin that uses it still loads in agents
- * before SPI 0.1.3.
  */
 public final class StandbyProtocol {
   /**

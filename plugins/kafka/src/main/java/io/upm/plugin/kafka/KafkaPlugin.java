@@ -56,7 +56,7 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public List<RevisedDefault> revisedDefaults() {
-    return KafkaRevisedDefaults.all();
+    return KafkaRevisedDefaults.ALL;
   }
 
   /** Each minor release has a new metadata.version, which the topology raises after a while. */

@@ -2,7 +2,6 @@ package io.upm.plugin.router;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -47,7 +46,7 @@ final class RouterConfig implements ConfigRenderer {
   @Override
   public List<ConfigFile> render(ConfigInput input) {
     Instance instance = input.instance();
-    Map<String, String> given = NormalValues.normalize(PARAMETERS, input.parameters());
+    Map<String, String> given = PARAMETERS.normalize(input.parameters());
     var lines = new ArrayList<>(general(instance));
     for (Parameter parameter : PARAMETERS.all()) {
       if (parameter.name().equals(READ_TIMEOUT)) {

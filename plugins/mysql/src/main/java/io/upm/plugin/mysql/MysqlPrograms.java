@@ -7,7 +7,6 @@ import io.upm.plugin.mysql.backup.FullBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
-import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.ImageRequirement;
 import java.util.List;
@@ -49,11 +48,6 @@ public final class MysqlPrograms {
             .forActions(LogicalBackup.NAME, FullBackup.NAME, RecoveryActions.EXPORT, IMPORT),
         program("sed").forActions(MysqlRestore.NAME, RestoreDatabase.NAME, IMPORT),
         program("cat")
-            .forActions(
-                BinlogBackup.NAME,
-                LogicalBackup.NAME,
-                FullBackup.NAME,
-                RecoveryActions.EXPORT,
-                IMPORT));
+            .forActions(LogicalBackup.NAME, FullBackup.NAME, RecoveryActions.EXPORT, IMPORT));
   }
 }

@@ -1,7 +1,6 @@
 package io.upm.plugin.pgbouncer;
 
 import io.upm.plugin.kit.client.FirstPassword;
-import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.client.SqlSession;
@@ -154,8 +153,7 @@ COMMIT
                 superuser,
                 limit,
                 (password, left) ->
-                    login(
-                        KnownTls.followedNode(nodes, primary), superuser.user(), password, left)));
+                    login(nodes.followedNode(primary), superuser.user(), password, left)));
   }
 
   private static SqlSession login(Node node, String user, Password password, Duration timeout)

@@ -6,8 +6,7 @@ import java.util.Locale;
 
 /**
  * The servers that this plugin runs. Valkey is a fork of Redis 7.2 whose version numbers overlap
- * those of Redis, so its versions end in {@code +valkey}. Older agents lack {@code
- * EngineVersion.qualifier}, so this class reads the suffix itself.
+ * those of Redis, so its versions end in {@code +valkey}.
  */
 public enum RedisEdition {
   REDIS("Redis", ""),
@@ -25,7 +24,7 @@ public enum RedisEdition {
   }
 
   public static RedisEdition of(EngineVersion version) {
-    return version.suffix().endsWith(VALKEY.suffix) ? VALKEY : REDIS;
+    return version.qualifier().equals(VALKEY.id()) ? VALKEY : REDIS;
   }
 
   /** Returns the name of a program in an instance's image, such as {@code valkey-cli} for "cli". */

@@ -115,8 +115,6 @@ public final class RedisEngine {
       EngineDescriptor.of("redis", "Redis")
           .series(EngineSeries.of("7.x", "7.0", "8.0", IMAGE))
           .series(EngineSeries.of("8.x", "8.0", "9.0", IMAGE))
-          // These come last, because a runtime of 0.2.0 takes the first series with matching
-          // numbers.
           .series(EngineSeries.of("valkey-8", "8.0+valkey", "9.0", VALKEY_IMAGE))
           .series(EngineSeries.of("valkey-9", "9.0+valkey", "10.0", VALKEY_IMAGE))
           .port(REDIS)

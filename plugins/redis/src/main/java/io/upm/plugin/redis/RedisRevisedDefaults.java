@@ -6,7 +6,7 @@ import io.upm.spi.engine.RevisedDefault;
 import java.util.List;
 import java.util.Map;
 
-/** The defaults that depend on a set's age. Agents use only the names. */
+/** The defaults that depend on a set's age. */
 final class RedisRevisedDefaults {
   static final String PEER_TLS = "PeerTls";
 

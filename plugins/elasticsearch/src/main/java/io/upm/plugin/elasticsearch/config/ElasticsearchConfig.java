@@ -5,7 +5,6 @@ import io.upm.plugin.elasticsearch.ElasticsearchEngine;
 import io.upm.plugin.elasticsearch.NodeMode;
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -105,7 +104,7 @@ public final class ElasticsearchConfig implements ConfigRenderer {
 
   private static List<Problem> checkParameters(ConfigInput input, NodeMode mode) {
     var problems = new ArrayList<Problem>();
-    Map<String, String> parameters = NormalValues.normalize(PARAMETERS, input.parameters());
+    Map<String, String> parameters = PARAMETERS.normalize(input.parameters());
     parameters.keySet().stream()
         .filter(name -> !name.equals(REQUIRE_TLS))
         .forEach(name ->
@@ -166,7 +165,7 @@ public final class ElasticsearchConfig implements ConfigRenderer {
 
   @Override
   public List<ConfigFile> render(ConfigInput input) {
-    var parameters = new TreeMap<>(NormalValues.normalize(PARAMETERS, input.parameters()));
+    var parameters = new TreeMap<>(PARAMETERS.normalize(input.parameters()));
     parameters.replaceAll(ElasticsearchConfig::typedValue);
     long memory = input.instance().limits().memoryMiB();
     long heap = memory == 0 ? 1024 : Math.min(MAX_HEAP_MIB, (memory - RESERVED_MIB) / 2);

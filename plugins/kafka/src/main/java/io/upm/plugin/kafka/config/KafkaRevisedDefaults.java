@@ -19,25 +19,23 @@ public final class KafkaRevisedDefaults {
           "controller_quorum_election_timeout_ms", "1000",
           "controller_quorum_election_backoff_max_ms", "1000");
 
-  private KafkaRevisedDefaults() {}
+  public static final List<RevisedDefault> ALL =
+      List.of(
+          new RevisedDefault(
+              "StandardTimeouts",
+              "Slow brokers and controllers keep their roles, and a failed broker's partitions wait longer.",
+              TIMEOUTS),
+          new RevisedDefault(
+                  "NodeTls",
+                  "Nodes and UPM connect to the nodes with TLS. ",
+                  Map.of(KafkaSettings.NODE_TLS, "true"))
+              .preventing("Records and metadata cross the network between the nodes unencrypted.")
+              .inModes(KafkaEngine.COMBINED, KafkaEngine.CONTROLLERS, KafkaEngine.BROKERS)
+              .withCertificate()
+              .impliedBy(Map.of(KafkaSettings.REQUIRE_TLS, "true"))
+              .afterStopAndStart());
 
-  /** This is not a constant, because an agent of 0.3.0 loads this class, and lacks that type. */
-  public static List<RevisedDefault> all() {
-    return List.of(
-        new RevisedDefault(
-            "StandardTimeouts",
-            "Slow brokers and controllers keep their roles, and a failed broker's partitions wait longer.",
-            TIMEOUTS),
-        new RevisedDefault(
-                "NodeTls",
-                "Nodes and UPM connect to the nodes with TLS. ",
-                Map.of(KafkaSettings.NODE_TLS, "true"))
-            .preventing("Records and metadata cross the network between the nodes unencrypted.")
-            .inModes(KafkaEngine.COMBINED, KafkaEngine.CONTROLLERS, KafkaEngine.BROKERS)
-            .withCertificate()
-            .impliedBy(Map.of(KafkaSettings.REQUIRE_TLS, "true"))
-            .afterStopAndStart());
-  }
+  private KafkaRevisedDefaults() {}
 
   /** Whether these settings, by Kafka's names, are all UPM's own defaults. */
   public static boolean containsAll(Map<String, String> settings) {

@@ -5,7 +5,6 @@ import io.upm.plugin.kafka.client.ScramUsers;
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.ConfigTemplates;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
@@ -224,7 +223,8 @@ public final class KafkaSettings implements ConfigRenderer {
   /** The user's parameters that the catalog lists, in Kafka's notation. */
   private static Map<String, String> listed(ConfigInput input) {
     var listed = new TreeMap<String, String>();
-    NormalValues.normalize(PARAMETERS, input.parameters())
+    PARAMETERS
+        .normalize(input.parameters())
         .forEach((name, value) ->
             OpenParameters.findListed(PARAMETERS, name)
                 .ifPresent(parameter -> listed.put(name, forKafka(parameter, value))));

@@ -6,6 +6,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.activity.EngineActivity;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
@@ -41,18 +42,18 @@ public record SessionAction(String name, String description, Signal signal)
     boolean send(Parameters session, ActionContext context);
   }
 
-  /** Its name equals {@code EngineActivity.CANCEL}, which older agents lack. */
   public static SessionAction cancel(Signal signal) {
     return new SessionAction(
-        "cancel-statement",
+        EngineActivity.CANCEL,
         "Cancels the running statement or task of a session, which stays connected.",
         signal);
   }
 
-  /** Its name equals {@code EngineActivity.TERMINATE}, which older agents lack. */
   public static SessionAction terminate(Signal signal) {
     return new SessionAction(
-        "terminate-session", "Disconnects a session. Its open transaction is rolled back.", signal);
+        EngineActivity.TERMINATE,
+        "Disconnects a session. Its open transaction is rolled back.",
+        signal);
   }
 
   @Override

@@ -94,15 +94,11 @@ public record LogArchiveSettings(Map<String, String> variables, Instance instanc
 
   /** Returns the bucket of another location, with this set's endpoint and Secret. */
   public ObjectStore store(AgentContext agent, Place place) {
-    try {
-      ActionContext secret = mountedSecret(agent);
-      return AuthenticatedStore.of(
-          agent.store(place.location(value(ENDPOINT), value(REGION), secret)),
-          place.bucket(),
-          secret);
-    } catch (NoSuchMethodError agentTooOld) {
-      throw PluginException.user("this unit's agent is too old; see its condition AgentCurrent");
-    }
+    ActionContext secret = mountedSecret(agent);
+    return AuthenticatedStore.of(
+        agent.store(place.location(value(ENDPOINT), value(REGION), secret)),
+        place.bucket(),
+        secret);
   }
 
   public WantedEncoding encoding(AgentContext agent) {

@@ -89,11 +89,7 @@ public final class AuthenticatedStore implements ObjectStore {
   }
 
   private ObjectStore storeForUpload(Encoding encoding) {
-    try {
-      return encoding.key().isPresent() ? store.forSignedManifests() : store;
-    } catch (NoSuchMethodError olderAgent) {
-      return store;
-    }
+    return encoding.key().isPresent() ? store.forSignedManifests() : store;
   }
 
   static boolean isStandbyRecord(String prefix) {

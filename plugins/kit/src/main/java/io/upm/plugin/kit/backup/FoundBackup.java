@@ -65,12 +65,6 @@ public record FoundBackup(
    */
   public static FoundBackup of(
       Place place, BackupManifest manifest, ObjectStore store, ActionContext context) {
-    if (manifest.objects().stream().anyMatch(StoredFiles::hasFastChecksum)
-        && !StoredFiles.agentHasFastChecksums()) {
-      throw PluginException.user(
-          "The agent in Pod %s is older than 0.3.0, and can't read backup %s. Restore it into a new set."
-              .formatted(context.instance().identity().unit(), place));
-    }
     String id = manifest.keyId();
     Optional<EncryptionKey> key =
         id.isEmpty() ? Optional.empty() : Place.decryptionKey(id, context);
@@ -134,11 +128,7 @@ public record FoundBackup(
 
   /** The encrypted objects show whether a manifest without a MAC ever had one. */
   private ObjectStore storeForReading() {
-    try {
-      return lacksMac() && key.isPresent() ? store.forUnsignedManifests() : store;
-    } catch (NoSuchMethodError olderAgent) {
-      return store;
-    }
+    return lacksMac() && key.isPresent() ? store.forUnsignedManifests() : store;
   }
 
   private static PluginException refusal(Place place, Outcome outcome) {
@@ -180,12 +170,12 @@ public record FoundBackup(
   }
 
   /**
-   * Writes an object to a file without flushing it. The engine's image must have {@code dd}.
+   * Writes an object to a file without flushing it.
    *
    * @param file a file in an existing directory
    */
   public void getFile(String name, Path file, LongConsumer progress) {
-    StoredFiles.get(storeForReading(), object(name), encoding(name), file, progress);
+    storeForReading().getFile(object(name), encoding(name), file, progress);
   }
 
   /**

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -123,7 +122,7 @@ public final class NewBackup implements AutoCloseable {
 
   /** Uploads further objects {@link ObjectStore#withFastChecksums}. */
   public void useFastChecksums() {
-    store = StoredFiles.withFastChecksums(store);
+    store = store.withFastChecksums();
   }
 
   /** Returns the object store, for reading other backups. */
@@ -152,28 +151,22 @@ public final class NewBackup implements AutoCloseable {
   }
 
   /**
-   * Stores a file, which must not change meanwhile. The engine's image must have {@code cat}.
+   * Stores a file, which must not change meanwhile.
    *
    * @param progress receives the number of bytes read so far
    */
   public void putFile(String name, Path file, LongConsumer progress) {
-    add(StoredFiles.put(store, place.prefix() + name, encoding.of(name), file, progress).at(name));
+    add(store.putFile(place.prefix() + name, encoding.of(name), file, progress).at(name));
   }
 
-  /**
-   * Stores a program's tar stream, and extracts the member with a file's name into that file.
-   *
-   * @return false if the agent can't do that; the program has then not run
-   */
-  public boolean putTar(String name, Feed writer, Path member, LongConsumer progress) {
-    try {
-      Optional<StoredObject> stored =
-          store.putTar(place.prefix() + name, encoding.of(name), writer, member, progress);
-      stored.ifPresent(object -> add(object.at(name)));
-      return stored.isPresent();
-    } catch (NoSuchMethodError olderAgent) {
-      return false;
-    }
+  /** Stores a program's tar stream, and extracts the member with a file's name into that file. */
+  public void putTar(String name, Feed writer, Path member, LongConsumer progress) {
+    add(
+        store
+            .putTar(place.prefix() + name, encoding.of(name), writer, member, progress)
+            .orElseThrow(
+                () -> new IllegalStateException("this object store can't read a tar stream"))
+            .at(name));
   }
 
   private static long size(Path file) {

@@ -175,15 +175,7 @@ public record Place(String bucket, String prefix) {
     if (token.isEmpty()) {
       return new StoreLocation(where, in, bucket, caCertificate, accessKey, secretKey);
     }
-    try {
-      return new StoreLocation(where, in, bucket, caCertificate, accessKey, secretKey, token.get());
-    } catch (NoSuchMethodError olderAgent) {
-      throw PluginException.user(
-          ("the Secret has a %s, but this unit's agent is too old to use it: see the"
-                      + " unit's condition")
-                  .formatted(SESSION_TOKEN)
-              + " AgentCurrent");
-    }
+    return new StoreLocation(where, in, bucket, caCertificate, accessKey, secretKey, token.get());
   }
 
   ObjectStore openStore(@Nullable String endpoint, @Nullable String region, ActionContext context) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.client;
 
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -10,7 +11,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509TrustManager;
@@ -44,7 +48,7 @@ public record ReportedCas(List<X509Certificate> certificates) implements X509Tru
   /** Returns the CAs of all these nodes, in a stable order. */
   public static ReportedCas ofAll(List<Node> nodes) {
     var all = new TreeSet<String>();
-    nodes.forEach(node -> all.addAll(KnownTls.cas(node)));
+    nodes.forEach(node -> all.addAll(ofNode(node)));
     return all.isEmpty() ? NONE : decode(String.join(",", all));
   }
 
@@ -129,5 +133,14 @@ public record ReportedCas(List<X509Certificate> certificates) implements X509Tru
     ForeignCertificateException() {
       super(REFUSED);
     }
+  }
+
+  /** Returns a node's reported and last known CAs, each as DER in base64. */
+  public static Set<String> ofNode(Node node) {
+    return Stream.of(node.fact(NodeTls.CAS_FACT), node.tls().map(NodeTls::cas))
+        .flatMap(Optional::stream)
+        .flatMap(cas -> Stream.of(cas.split(",", -1)))
+        .filter(ca -> !ca.isEmpty())
+        .collect(Collectors.toSet());
   }
 }

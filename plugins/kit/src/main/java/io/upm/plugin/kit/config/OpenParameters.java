@@ -10,10 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Separates the listed parameters of an open catalog from those that only match a wildcard. It
- * works in agents of any version, including those whose SPI takes a wildcard for an ordinary name.
- */
+/** Separates the listed parameters of an open catalog from those that only match a wildcard. */
 public final class OpenParameters {
   private OpenParameters() {}
 

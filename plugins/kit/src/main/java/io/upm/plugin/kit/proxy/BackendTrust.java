@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.proxy;
 
-import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Decision;
@@ -66,10 +65,10 @@ public final class BackendTrust {
   private static String desiredCas(Nodes nodes, FollowedTopology database) {
     List<Node> servers =
         database.endpoints().stream()
-            .map(endpoint -> KnownTls.followedNode(nodes, endpoint))
+            .map(nodes::followedNode)
             .filter(server -> server.managed() || !database.unreachable().contains(server.name()))
             .toList();
-    return servers.stream().anyMatch(server -> KnownTls.cas(server).isEmpty())
+    return servers.stream().anyMatch(server -> ReportedCas.ofNode(server).isEmpty())
         ? ""
         : ReportedCas.ofAll(servers).encode();
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A range of an engine's log whose accidents are all in the {@link AccidentJournal}. Each archived
  * log's manifest has the current range. So a log without accidents costs no request, and any unit
- * can continue the range. It stays true if an older agent copies it into a later manifest.
+ * can continue the range. It stays true if an older plugin has copied it into a later manifest.
  *
  * @param start a number that grows with the log, and is the same on all units
  * @param since when the recording began

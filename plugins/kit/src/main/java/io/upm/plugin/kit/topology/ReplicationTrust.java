@@ -1,7 +1,7 @@
 package io.upm.plugin.kit.topology;
 
 import io.upm.plugin.kit.PeerVerification;
-import io.upm.plugin.kit.client.KnownTls;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeTls;
 import java.util.Collections;
@@ -26,7 +26,7 @@ public record ReplicationTrust(List<Node> nodes) {
   private static final Pattern PLAIN_PATH = Pattern.compile("[\\w/.-]+");
 
   public ReplicationTrust {
-    nodes = nodes.stream().filter(node -> !KnownTls.cas(node).isEmpty()).toList();
+    nodes = nodes.stream().filter(node -> !ReportedCas.ofNode(node).isEmpty()).toList();
   }
 
   /** Returns the file with which the replica has to verify the source, if it has to. */
@@ -39,15 +39,15 @@ public record ReplicationTrust(List<Node> nodes) {
 
   /** The units of a set have no CA in common while a replaced one reaches them. */
   private static boolean shareTrust(Node replica, Node source) {
-    Optional<NodeTls> own = KnownTls.of(replica);
-    Optional<NodeTls> other = KnownTls.of(source);
+    Optional<NodeTls> own = replica.tls();
+    Optional<NodeTls> other = source.tls();
     return (own.isPresent() && other.isPresent() && own.get().secret().equals(other.get().secret()))
-        || !Collections.disjoint(KnownTls.cas(replica), KnownTls.cas(source));
+        || !Collections.disjoint(ReportedCas.ofNode(replica), ReportedCas.ofNode(source));
   }
 
   private static Optional<String> mountedCaFile(Node node) {
     Optional<String> reported = node.fact(PeerVerification.CA_FILE);
-    Optional<NodeTls> known = KnownTls.of(node);
+    Optional<NodeTls> known = node.tls();
     return reported.isPresent() || known.isEmpty()
         ? reported
         : Optional.of(known.get().directory() + PeerVerification.CA_FILE_SUFFIX);

@@ -9,9 +9,7 @@
  *   <li>reporting: {@link NodeReports}.
  * </ul>
  *
- * <p>Each engine defines its own order of decisions and its own safety argument. This package is
- * for the runtime only. Code that an agent loads must not use it, because it calls SPI methods that
- * old agents lack.
+ * <p>Each engine defines its own order of decisions and its own safety argument.
  */
 @NullMarked
 package io.upm.plugin.kit.topology;

@@ -2,7 +2,6 @@ package io.upm.plugin.mysql.action;
 
 import static java.util.Locale.ROOT;
 
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
 import io.upm.plugin.mysql.live.VariableChange;
@@ -37,7 +36,7 @@ final class LiveChanges {
   LiveChanges(Instance instance, Map<String, String> current, Map<String, String> requested) {
     ParameterCatalog catalog = MysqlParameters.of(instance.version());
     var dynamic = new TreeMap<String, String>();
-    Map<String, String> values = NormalValues.normalize(catalog, requested);
+    Map<String, String> values = catalog.normalize(requested);
     if (values.size() < requested.size()) {
       problems.add(
           new Problem(

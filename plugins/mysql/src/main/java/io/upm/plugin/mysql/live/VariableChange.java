@@ -1,6 +1,5 @@
 package io.upm.plugin.mysql.live;
 
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterType;
@@ -55,7 +54,7 @@ public record VariableChange(Parameter parameter, String before, @Nullable Strin
     } else {
       session.run(
           "SET GLOBAL %s = ?".formatted(variable()),
-          bindValue(parameter.type(), NormalValues.normalize(parameter, value)));
+          bindValue(parameter.type(), parameter.normalize(value)));
       if (name().equals(BufferPool.SIZE)) {
         BufferPool.awaitResize(
             session, Parameter.bytes(value).map(BigDecimal::toBigIntegerExact).orElseThrow());

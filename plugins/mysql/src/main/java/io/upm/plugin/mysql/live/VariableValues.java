@@ -1,6 +1,5 @@
 package io.upm.plugin.mysql.live;
 
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.mysql.config.DefaultTimeZone;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
@@ -53,7 +52,7 @@ public final class VariableValues {
 
   /** Whether two values mean the same to the server. */
   public static boolean same(Parameter parameter, String one, String other) {
-    return NormalValues.same(parameter, one, other)
+    return parameter.same(one, other)
         || parameter.name().equals(SQL_MODE)
             && modes(parameter, one).equals(modes(parameter, other))
         || parameter.name().equals(DefaultTimeZone.PARAMETER) && one.equalsIgnoreCase(other);
@@ -61,8 +60,7 @@ public final class VariableValues {
 
   private static Set<String> modes(Parameter parameter, String value) {
     var modes = new TreeSet<String>();
-    for (String mode :
-        NormalValues.normalize(parameter, value).toUpperCase(Locale.ROOT).split(",", -1)) {
+    for (String mode : parameter.normalize(value).toUpperCase(Locale.ROOT).split(",", -1)) {
       modes.add(mode);
       modes.addAll(COMBINATIONS.getOrDefault(mode, Set.of()));
     }

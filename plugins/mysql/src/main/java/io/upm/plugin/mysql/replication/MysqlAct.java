@@ -1,6 +1,6 @@
 package io.upm.plugin.mysql.replication;
 
-import io.upm.plugin.kit.client.KnownTls;
+import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.mysql.client.Channel;
@@ -141,7 +141,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
       return;
     }
     boolean hasCa =
-        nodes.find(step.node()).filter(node -> !KnownTls.cas(node).isEmpty()).isPresent();
+        nodes.find(step.node()).filter(node -> !ReportedCas.ofNode(node).isEmpty()).isPresent();
     tryEach(
         replicas,
         REPOINT_TIMEOUT,

@@ -2,7 +2,6 @@ package io.upm.plugin.mysql.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.FoundBackup;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.standby.ConfiguredParameters;
 import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.ServerPasswords;
@@ -33,6 +32,7 @@ import io.upm.plugin.mysql.provision.MysqlServerPasswords;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
@@ -135,7 +135,7 @@ public final class MysqlStandby implements StandbyEngine {
         .ifPresent(networks -> values.put(UpmParameters.SUPERUSER_NETWORKS, networks));
     return Optional.of(
         new ConfiguredParameters(
-            MysqlParameters.open(instance.version()), values, NormalValues::same));
+            MysqlParameters.open(instance.version()), values, Parameter::same));
   }
 
   @Override

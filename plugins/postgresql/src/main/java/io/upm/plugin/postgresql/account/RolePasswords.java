@@ -2,7 +2,6 @@ package io.upm.plugin.postgresql.account;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.Passfile;
-import io.upm.plugin.postgresql.client.PendingPasswords;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -34,7 +33,6 @@ public final class RolePasswords implements LiveAccounts {
   @Override
   public Optional<String> change(Instance instance, Accounts desired, Accounts previous) {
     String transaction = SystemRoles.transaction(instance, desired);
-    PendingPasswords.write(instance, desired);
     try (PostgresSession session = open(instance, desired)) {
       if (!session.inRecovery()) {
         session.run(transaction);

@@ -139,7 +139,7 @@ public final class RoleRepair implements AutoCloseable {
    */
   private String transactionWithNewestPasswords(Instance instance) {
     try {
-      return SystemRoles.transaction(instance, SystemRoles.desired(context.accounts()));
+      return SystemRoles.transaction(instance, context.accounts()::desired);
     } catch (PluginException invalidSecret) {
       return SystemRoles.transaction(instance, context.accounts());
     }
@@ -165,8 +165,8 @@ public final class RoleRepair implements AutoCloseable {
     Optional<Password> current = accounts.password(user);
     return current.isEmpty()
         || isMatch(user, new Match(verifier, current.get()))
-        || SystemRoles.desired(accounts)
-            .password(user)
+        || accounts
+            .desired(user)
             .filter(desired -> isMatch(user, new Match(verifier, desired)))
             .isPresent();
   }
@@ -182,8 +182,7 @@ public final class RoleRepair implements AutoCloseable {
 
   private boolean refusesDesiredPassword(Instance instance) {
     try {
-      PostgresSession.openLocal(instance, SystemRoles.desired(context.accounts()), CONNECT_TIMEOUT)
-          .close();
+      PostgresSession.openLocal(instance, context.accounts()::desired, CONNECT_TIMEOUT).close();
       return false;
     } catch (SQLException e) {
       return PostgresFailure.isWrongPassword(e);

@@ -8,6 +8,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
@@ -22,11 +23,9 @@ import java.util.concurrent.locks.LockSupport;
  * that restores them all. See {@link ShutdownPoint} for that target.
  */
 public final class FinishWalArchive implements AgentAction<FinishWalArchive.Parameters> {
-  /** Equals {@code BackupProfile.FINISH_ACTION}, which older agents lack. */
-  static final String NAME = "finish-log-archive";
+  static final String NAME = BackupProfile.FINISH_ACTION;
 
-  /** Equals {@code BackupProfile.FINAL_POSITION}. */
-  static final String FINAL_POSITION = "until";
+  static final String FINAL_POSITION = BackupProfile.FINAL_POSITION;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration OWN_ARCHIVER_AFTER = Duration.ofSeconds(10);

@@ -4,7 +4,6 @@ import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
-import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.recovery.AccidentJournal;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
@@ -347,8 +346,7 @@ public final class WalArchive {
 
   /** Whether the archive has a file of that name with the content of this upload. */
   boolean hasSame(String name, StoredObject upload) {
-    return published(group(name), name)
-        .contains(name + "-" + StoredFiles.checksum(upload).substring(0, 16));
+    return published(group(name), name).contains(name + "-" + hexChecksum(upload).substring(0, 16));
   }
 
   /** Publishes an object that was uploaded to its group as an archived file. */
@@ -363,7 +361,7 @@ public final class WalArchive {
     if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {
       publishOrKeep(place.below(KEYS).below(manifest.keyId()), manifest, _ -> true);
     }
-    String content = StoredFiles.checksum(manifest.objects().getFirst()).substring(0, 16);
+    String content = hexChecksum(manifest.objects().getFirst()).substring(0, 16);
     publishOrKeep(
         group(name).below(name + "-" + content),
         manifest,
@@ -373,7 +371,7 @@ public final class WalArchive {
 
   /**
    * A write-once bucket refuses to replace a manifest, and the earlier one then serves. Elsewhere
-   * it is replaced, because 0.3.0 reads its time, and a lifecycle rule would expire an old one.
+   * it is replaced, because a lifecycle rule would expire an old one.
    */
   private void publishOrKeep(
       Place folder, BackupManifest manifest, Predicate<BackupManifest> isUsable) {
@@ -449,5 +447,10 @@ public final class WalArchive {
 
   private static PluginException removed(String what) {
     return PluginException.retryable(what + " was removed from the archive in the meantime", null);
+  }
+
+  /** Returns the hexadecimal checksum of the original data, whichever its algorithm is. */
+  private static String hexChecksum(StoredObject object) {
+    return object.sha256().replace("xxh128:", "");
   }
 }

@@ -2,7 +2,6 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.RecentUploads;
-import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.standby.FolderGuard;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -60,8 +59,7 @@ final class WalUploader {
     this.clock = agent.clock();
     this.generation = ArchiveGeneration.of(ready.data());
     ObjectStore plain = settings.store(agent);
-    this.store =
-        FastChecksums.areChosen(ready.data()) ? StoredFiles.withFastChecksums(plain) : plain;
+    this.store = FastChecksums.areChosen(ready.data()) ? plain.withFastChecksums() : plain;
     this.encoding = settings.encoding(agent);
     this.archive = new WalArchive(settings.backupLocation(store), generation, store);
   }
@@ -151,7 +149,7 @@ final class WalUploader {
             file,
             encoding,
             folder,
-            () -> StoredFiles.put(store, folder + object, encoding.of(object), file, _ -> {}));
+            () -> store.putFile(folder + object, encoding.of(object), file, _ -> {}));
     if (!Files.getLastModifiedTime(file).equals(written)) {
       throw new IOException(name + " changed during its upload");
     }

@@ -71,15 +71,6 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
    */
   static final String BASE_MARKER_PREFIX = "from-";
 
-  /**
-   * The server's backup_manifest ends the stream, and is extracted on the way. It says where the
-   * backup ends, and an incremental backup needs it without the other files. This script does that
-   * for older agents. Values are passed as arguments.
-   */
-  private static final String EXTRACT_MANIFEST =
-      "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -xf - "
-          + PG_MANIFEST;
-
   private static final java.util.regex.Pattern RANGE =
       java.util.regex.Pattern.compile("^\\{ \"Timeline\": (\\d+),.* \"End-LSN\": \"([^\"]+)\"");
 
@@ -329,18 +320,9 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
                       bytes,
                       extraArguments.isEmpty() ? Math.max(bytes, dataBytes) : 0,
                       "uploading"));
-      if (backup.putTar(DATA, Feed.of(program), staging.resolve(PG_MANIFEST), progress)) {
-        return;
-      }
-      var command =
-          new ArrayList<>(
-              List.of(
-                  "bash", "-o", "pipefail", "-c", EXTRACT_MANIFEST, "backup", staging.toString()));
-      command.addAll(program.command());
-      var environment = new HashMap<>(program.environment());
-      environment.putAll(BaseFiles.TAR_OPTIONS);
-      Feed feed = Feed.of(new ProcessSpec(command, environment, program.directory()));
-      backup.put(DATA, feed, progress);
+      // The backup_manifest says where the backup ends. An incremental backup needs it without the
+      // other files.
+      backup.putTar(DATA, Feed.of(program), staging.resolve(PG_MANIFEST), progress);
     }
 
     /**

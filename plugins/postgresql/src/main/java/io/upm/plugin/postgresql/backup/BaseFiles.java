@@ -5,7 +5,6 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.BaseBackups;
@@ -17,14 +16,11 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.BackupDescriptor;
-import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.BackupManifest;
-import io.upm.spi.store.Feed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param full the full backup that an incremental one depends on
  */
 public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
-  /**
-   * Options for GNU tar. BusyBox's tar would refuse them as arguments, and ignores the variable.
-   */
-  static final Map<String, String> TAR_OPTIONS =
-      Map.of("TAR_OPTIONS", "--blocking-factor=256 --ignore-zeros");
-
   static BaseFiles find(SourceParameters parameters, ActionContext context) {
     return of(FoundBackup.find(parameters, PostgresEngine.DESCRIPTOR, context), context);
   }
@@ -128,17 +118,7 @@ public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     OwnerOnly.directory(folder);
     LongConsumer progress =
         bytes -> context.progress(new Progress(bytes, part.bytes(), "downloading"));
-    if (StoredFiles.agentHasFastChecksums()) {
-      part.unpack(BaseBackup.DATA, folder, progress);
-      return folder;
-    }
-    // Older agents refuse the member names of pg_basebackup that start with "./".
-    var tar =
-        new ProcessSpec(
-            List.of("tar", "-C", folder.toString(), "--no-same-owner", "-xf", "-"),
-            TAR_OPTIONS,
-            folder);
-    part.get(BaseBackup.DATA, Feed.of(tar), progress);
+    part.unpack(BaseBackup.DATA, folder, progress);
     return folder;
   }
 }

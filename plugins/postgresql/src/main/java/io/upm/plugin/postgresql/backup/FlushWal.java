@@ -11,6 +11,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,8 +22,7 @@ import java.util.Map;
  * commits an empty transaction, because a recovery reaches a time only at a later commit.
  */
 public final class FlushWal implements AgentAction<FlushWal.Parameters> {
-  /** Equals {@code BackupProfile.FLUSH_ACTION}, which older agents lack. */
-  static final String NAME = "flush-log-archive";
+  static final String NAME = BackupProfile.FLUSH_ACTION;
 
   private static final Duration SQL_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(1);

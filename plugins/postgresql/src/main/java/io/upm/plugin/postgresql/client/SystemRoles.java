@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.client;
 
-import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -72,11 +71,6 @@ public final class SystemRoles {
         + "SET LOCAL pg_stat_statements.track_utility = off; "
         + String.join("; ", statements(instance, accounts))
         + "; COMMIT";
-  }
-
-  /** Returns the passwords that the Secret has now. With an older agent, returns those in use. */
-  public static Accounts desired(Accounts accounts) {
-    return new DesiredPasswords(accounts);
   }
 
   /** Whether a value of {@code pg_authid.rolpassword} is the SCRAM verifier of a password. */

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.config;
 
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.spi.Problem;
@@ -123,7 +122,7 @@ public final class PostgresValues {
           parameter.name(),
           !units(parameter).isEmpty() && amount.matches()
               ? amount.group(1) + unit(parameter, amount.group(2))
-              : canonicalWord(parameter, NormalValues.normalize(parameter, value)));
+              : canonicalWord(parameter, parameter.normalize(value)));
     });
     return normalized;
   }
@@ -169,7 +168,7 @@ public final class PostgresValues {
     Optional<BigDecimal> amount = amount(parameter, one);
     return amount.isPresent()
         ? amount.equals(amount(parameter, other))
-        : NormalValues.same(parameter, one, other);
+        : parameter.same(one, other);
   }
 
   private static Map<String, Long> units(Parameter parameter) {

@@ -24,7 +24,6 @@ record PostgresImageRequirements(Instance instance) {
           .forEach(name -> all.add(postgresProgram(name).forFeature("replication")));
     }
     if (ArchiveSettings.of(instance).isEnabled()) {
-      all.add(ImageRequirement.program("cat").forFeature("WAL archiving"));
       Stream.concat(
               Stream.of(postgresProgram("pg_waldump")),
               Stream.of("grep", "tail", "cut").map(ImageRequirement::program))
@@ -36,10 +35,8 @@ record PostgresImageRequirements(Instance instance) {
   private List<ImageRequirement> forActions() {
     return List.of(
         postgresProgram("pg_basebackup").forActions(BaseBackups.METHOD),
-        ImageRequirement.program("bash").forActions(BaseBackups.METHOD, "restore-database"),
+        ImageRequirement.program("bash").forActions("restore-database"),
         ImageRequirement.program("head").forActions("restore-database"),
-        ImageRequirement.program("tee").forActions(BaseBackups.METHOD),
-        ImageRequirement.program("tar").forActions(BaseBackups.METHOD, "restore"),
         postgresProgram("pg_dump").forActions("logical-backup", "import-start"),
         postgresProgram("pg_dumpall").forActions("logical-backup"),
         postgresProgram("pg_restore").forActions("restore-database", "import-start"),

@@ -2,11 +2,9 @@ package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.client.PendingPasswords;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.HostRules;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.Password;
@@ -52,16 +50,13 @@ final class DonorLogin {
     return new WithAccounts(context, accounts);
   }
 
-  /**
-   * Older agents don't pass the Secret's passwords to actions, so the {@link PendingPasswords} are
-   * read too.
-   */
   private static Map<String, Password> newerPasswords(ActionContext context) {
-    var newer = new HashMap<>(PendingPasswords.read(context.instance()));
+    var newer = new HashMap<String, Password>();
     for (Account account : List.of(PostgresEngine.ADMIN, PostgresEngine.REPLICATION)) {
       String user = context.instance().user(account);
-      SystemRoles.desired(context.accounts())
-          .password(user)
+      context
+          .accounts()
+          .desired(user)
           .filter(desired -> !desired.equals(PostgresLogin.password(context.accounts(), user)))
           .ifPresent(desired -> newer.put(user, desired));
     }

@@ -469,7 +469,10 @@ class PostgresInUseIT {
     missed.stop();
     assertThat(changePasswords(loop.primary())).isEmpty();
 
-    missed.run("clone", copyOfPrimary());
+    missed.run(
+        "clone",
+        copyOfPrimary(),
+        missed.contextWithSecret(user -> Optional.of(Password.of("new: " + user))));
 
     missed.launch();
     for (PostgresUnit standby : loop.standbys()) {

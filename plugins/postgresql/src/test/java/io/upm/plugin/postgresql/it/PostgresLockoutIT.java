@@ -20,7 +20,6 @@ import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -256,7 +255,7 @@ class PostgresLockoutIT {
       var at = primary.endpoint();
       var wanted =
           new CloneStandby.Parameters(at.name(), "true", at.host(), "" + at.port(), "rewind", null);
-      assertThat(diverged.run("clone", wanted, withSecret(diverged, secret)).values())
+      assertThat(diverged.run("clone", wanted, diverged.contextWithSecret(secret)).values())
           .containsKey("divergedAt");
       diverged.launch();
 
@@ -281,25 +280,6 @@ class PostgresLockoutIT {
     } finally {
       unit.box().own();
     }
-  }
-
-  private static BenchContext withSecret(PostgresUnit unit, Accounts secret) {
-    return new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
-      @Override
-      public Accounts accounts() {
-        return new Accounts() {
-          @Override
-          public Optional<Password> password(String user) {
-            return unit.agent().accounts().password(user);
-          }
-
-          @Override
-          public Optional<Password> desired(String user) {
-            return secret.password(user);
-          }
-        };
-      }
-    };
   }
 
   private static ConditionFactory patiently() {

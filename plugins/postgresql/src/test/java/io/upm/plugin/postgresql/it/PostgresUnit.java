@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.PostgresPlugin;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -43,6 +44,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
@@ -339,6 +341,26 @@ public final class PostgresUnit implements AutoCloseable {
   /** Returns a new action context. */
   public BenchContext context() {
     return new BenchContext(instance, passwords, box);
+  }
+
+  /** Returns a context whose Secret has passwords that the unit has not applied yet. */
+  BenchContext contextWithSecret(Accounts secret) {
+    return new BenchContext(instance, passwords, box) {
+      @Override
+      public Accounts accounts() {
+        return new Accounts() {
+          @Override
+          public Optional<Password> password(String user) {
+            return agent.accounts().password(user);
+          }
+
+          @Override
+          public Optional<Password> desired(String user) {
+            return secret.password(user);
+          }
+        };
+      }
+    };
   }
 
   /** Returns the Secret's passwords, which tests may modify. */

@@ -1,7 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
 import io.upm.plugin.kit.client.FirstPassword;
-import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.NetworkFailure;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.proxysql.client.WireSession;
@@ -95,8 +94,7 @@ record SyncSessions(Nodes nodes, Duration timeout) {
   private WireSession login(Node node, WireSession.Peer peer, String user, Credential credential)
       throws SQLException {
     ReportedCas cas =
-        ReportedCas.of(
-            peer == WireSession.Peer.MYSQL ? KnownTls.followedNode(nodes, node.endpoint()) : node);
+        ReportedCas.of(peer == WireSession.Peer.MYSQL ? nodes.followedNode(node.endpoint()) : node);
     return new FirstPassword<>(SQLException.class, WireSession::isAccessDenied)
         .open(
             credential,

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 
 /**
  * Updates the users of processes that an older plugin has started, because an upgrade restarts
- * none. It adds the {@link SentinelAccount}, and revokes what lets an application steer Sentinels.
- * Each probe tries that until it has succeeded once.
+ * none, and a unit that was stopped starts with the plugin on its volume, whatever its age. It adds
+ * the {@link SentinelAccount}, and revokes what lets an application steer Sentinels. Each probe
+ * tries that until it has succeeded once.
  */
 public final class AclUpgrade {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -15,7 +15,7 @@ public final class SentinelAccount {
   /** No declared user can have this name. */
   public static final String USER = "upm+sentinel";
 
-  /** The health fact that says whether a unit has this user. The plugin of 0.3.0 omits it. */
+  /** The health fact that says whether a unit has this user. */
   public static final String FACT = "sentinelAccount";
 
   private static final String EVERYWHERE =

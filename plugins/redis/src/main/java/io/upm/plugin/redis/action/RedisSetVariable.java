@@ -2,7 +2,6 @@ package io.upm.plugin.redis.action;
 
 import io.upm.plugin.kit.action.VariableParameters;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.redis.config.RedisConfig;
 import io.upm.plugin.redis.config.RedisParameters;
 import io.upm.plugin.redis.config.RedisValue;
@@ -73,7 +72,7 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
   static List<ParameterChange> changes(
       Instance instance, Map<String, String> requested, Map<String, String> current) {
     ParameterCatalog catalog = RedisParameters.of(instance.version());
-    Map<String, String> all = NormalValues.normalize(catalog, requested);
+    Map<String, String> all = catalog.normalize(requested);
     if (all.size() < requested.size()) {
       throw Place.wrong("variables", String.join(", ", requested.keySet()), "each setting once");
     }

@@ -1,6 +1,5 @@
 package io.upm.plugin.redis.config;
 
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.spi.config.Parameter;
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -19,7 +18,7 @@ public final class RedisValue {
       // Normally in bytes already. A value from an older plugin version may have a suffix, which is
       // binary.
       case SIZE -> Parameter.bytes(text).map(BigDecimal::toPlainString).orElse(text);
-      case ENUMERATION -> NormalValues.normalize(parameter, text).toLowerCase(Locale.ROOT);
+      case ENUMERATION -> parameter.normalize(text).toLowerCase(Locale.ROOT);
       // A percentage of maxmemory or a size. Size suffixes have always been binary here.
       case STRING ->
           parameter.name().equals(StringParameterRules.MAXMEMORY_CLIENTS)

@@ -1,7 +1,6 @@
 package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.client.FirstPassword;
-import io.upm.plugin.kit.client.KnownTls;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.redis.RedisEngine;
@@ -14,6 +13,7 @@ import io.upm.plugin.redis.engine.RedisHealthFacts;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeTls;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -84,7 +84,8 @@ public final class RedisLogins {
         // Without a report, whoever answers on the plain port would get the password.
         .or(() ->
             Optional.of(RedisEngine.TLS.number())
-                .filter(_ -> isUnreported(node) && KnownTls.isRequired(node)));
+                .filter(
+                    _ -> isUnreported(node) && node.tls().filter(NodeTls::required).isPresent()));
   }
 
   /** Logs in with the current password, and falls back to previous ones. */

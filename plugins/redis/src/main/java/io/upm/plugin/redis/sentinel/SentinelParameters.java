@@ -1,7 +1,6 @@
 package io.upm.plugin.redis.sentinel;
 
 import io.upm.plugin.kit.ParameterTable;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -24,7 +23,7 @@ public final class SentinelParameters {
 
   /** All options for {@code SENTINEL SET}, in the form that a Sentinel reports them. */
   public static Map<String, String> options(Map<String, String> given) {
-    Map<String, String> values = NormalValues.normalize(ALL, given);
+    Map<String, String> values = ALL.normalize(given);
     return ALL.all().stream()
         .filter(parameter -> isOption(parameter.name()))
         .collect(

@@ -43,7 +43,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -69,7 +68,6 @@ final class RedisUnit implements AutoCloseable {
   private final EnginePlugin plugin;
   private boolean agent = true;
   private boolean hangs;
-  private Set<String> hiddenFacts = Set.of();
 
   private RedisUnit(EngineBox box, Instance instance, EnginePlugin plugin) {
     this.plugin = plugin;
@@ -242,16 +240,7 @@ final class RedisUnit implements AutoCloseable {
   }
 
   Health probe() {
-    Health health = lifecycle.probe(instance);
-    var facts = new HashMap<>(health.facts());
-    facts.keySet().removeAll(hiddenFacts);
-    return new Health(
-        health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
-  }
-
-  /** Omits facts from later probes, as an older plugin does. */
-  void hideFacts(String... names) {
-    hiddenFacts = Set.of(names);
+    return lifecycle.probe(instance);
   }
 
   /** Returns the lifecycle of a plugin that is loaded while the processes run. */

@@ -137,11 +137,6 @@ final class SentinelAccessIT {
   void sentinelsFailOverWithTheirOwnAccount(String image) {
     IntStream.range(0, 3).forEach(_ -> start(image));
     var loop = new RedisLoop(units, RedisEngine.SENTINEL_MODE);
-    units.getLast().hideFacts("sentinelAccount");
-    loop.settle();
-    awaitSentinelLogins("admin");
-
-    units.getLast().hideFacts();
     loop.settle();
     assertThat(units)
         .allMatch(

@@ -1,6 +1,5 @@
 package io.upm.plugin.zookeeper.config;
 
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ParameterType;
@@ -34,7 +33,7 @@ record NativeSettings(SortedMap<String, String> values) {
   private static final String SAFE_VALUE = "[ -~&&[^\\\\\"]]*";
 
   static NativeSettings of(Map<String, String> parameters) {
-    var values = new TreeMap<>(NormalValues.normalize(ZookeeperConfig.PARAMETERS, parameters));
+    var values = new TreeMap<>(ZookeeperConfig.PARAMETERS.normalize(parameters));
     values.keySet().removeAll(IN_TEMPLATES);
     values.replaceAll(NativeSettings::serverValue);
     return new NativeSettings(values);

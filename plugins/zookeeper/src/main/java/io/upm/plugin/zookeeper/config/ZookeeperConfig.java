@@ -4,7 +4,6 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.ConfigTemplates;
-import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.kit.config.OctalNumbers;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.spi.PluginException;
@@ -234,7 +233,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
     values.put("heap", String.valueOf(heap));
     // A snapshot is as large as the data, so a larger heap allows more log between two snapshots.
     values.put("log_kib", String.valueOf(Math.clamp(heap / 4, 256, 4096) * 1024L));
-    values.put("given", new TreeMap<>(NormalValues.normalize(PARAMETERS, input.parameters())));
+    values.put("given", new TreeMap<>(PARAMETERS.normalize(input.parameters())));
     values.put("admin", instance.user(ZookeeperEngine.ADMIN));
     values.put("config", instance.layout().config().toString());
     values.put("run", instance.layout().run().toString());
@@ -257,7 +256,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
   private static Map<String, Object> values(ConfigInput input) {
     var values = new HashMap<String, Object>();
     PARAMETERS.all().forEach(parameter -> values.put(parameter.name(), parameter.defaultValue()));
-    values.putAll(NormalValues.normalize(PARAMETERS, input.parameters()));
+    values.putAll(PARAMETERS.normalize(input.parameters()));
     long tick = number(values, "tick_time");
     values.replace(MIN_SESSION_TIMEOUT, "0", String.valueOf(2 * tick));
     values.replace(MAX_SESSION_TIMEOUT, "0", String.valueOf(20 * tick));

@@ -22,9 +22,7 @@ public record StoredData(
     Optional<String> startFailure,
     List<Integer> voters,
     long membersVersion) {
-  /**
-   * The value for a member that is serving, or whose agent has an older plugin or doesn't answer.
-   */
+  /** The value for a member that is serving, or whose agent doesn't answer. */
   public static final StoredData UNKNOWN =
       new StoredData(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0);
 

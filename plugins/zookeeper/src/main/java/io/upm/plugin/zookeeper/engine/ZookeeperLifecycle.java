@@ -206,9 +206,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     return List.of(
         ImageRequirement.program("java"),
         ImageRequirement.file(ZookeeperConfig.libraries(instance))
-            .withAdvice("Set ZOOKEEPER_HOME in spec.env to the folder that has ZooKeeper's lib."),
-        ImageRequirement.program("cat").forActions("backup"),
-        ImageRequirement.program("dd").forActions("restore"));
+            .withAdvice("Set ZOOKEEPER_HOME in spec.env to the folder that has ZooKeeper's lib."));
   }
 
   @Override

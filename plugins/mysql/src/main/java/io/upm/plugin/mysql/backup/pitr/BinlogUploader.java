@@ -4,7 +4,6 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.recovery.AccidentJournal;
 import io.upm.plugin.kit.recovery.AccidentRecorder;
@@ -296,8 +295,9 @@ final class BinlogUploader {
     Instant began = clock.instant();
     Place place = archive.newLink(start.position(BinlogArchive.GENERATION), sequence, began);
     StoredObject object =
-        StoredFiles.put(
-            archive.store(), place.prefix() + file.name(), encoding.of(file.name()), path, _ -> {});
+        archive
+            .store()
+            .putFile(place.prefix() + file.name(), encoding.of(file.name()), path, _ -> {});
     return new Upload(place, began, object.at(file.name()), times);
   }
 

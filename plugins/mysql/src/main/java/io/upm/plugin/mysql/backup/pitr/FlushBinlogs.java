@@ -7,6 +7,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,8 +16,7 @@ import java.util.function.Supplier;
 /** Makes the source's archiver store every commit up to now. */
 public record FlushBinlogs(Supplier<BinlogArchiver> archiver)
     implements AgentAction<FlushBinlogs.Parameters> {
-  /** Equals {@code BackupProfile.FLUSH_ACTION}, which older agents lack. */
-  private static final String NAME = "flush-log-archive";
+  private static final String NAME = BackupProfile.FLUSH_ACTION;
 
   /** The action has no parameters. */
   public record Parameters() {}

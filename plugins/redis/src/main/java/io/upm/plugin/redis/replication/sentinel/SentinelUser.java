@@ -3,7 +3,6 @@ package io.upm.plugin.redis.replication.sentinel;
 import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
-import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Node;
 import java.util.List;
@@ -15,25 +14,19 @@ import java.util.Optional;
  */
 public enum SentinelUser {
   OWN_ACCOUNT,
-  /** A node is external, or runs the plugin of 0.3.0. */
+  /** A node is external. */
   ADMINISTRATOR,
   /** A node has not reported, so each Sentinel keeps its user. */
   UNCHANGED;
 
   public static SentinelUser desiredFor(List<Node> nodes) {
-    if (nodes.stream().anyMatch(SentinelUser::lacksAccount)) {
+    if (nodes.stream().anyMatch(node -> !node.managed())) {
       return ADMINISTRATOR;
     }
     return nodes.stream()
             .allMatch(node -> node.fact(SentinelAccount.FACT).equals(Optional.of("true")))
         ? OWN_ACCOUNT
         : UNCHANGED;
-  }
-
-  private static boolean lacksAccount(Node node) {
-    return !node.managed()
-        || (node.fact(Health.RUNNING_VERSION).isPresent()
-            && node.fact(SentinelAccount.FACT).isEmpty());
   }
 
   boolean isUsedBy(RedisSession sentinel) throws RedisFailure {
