@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Gives a set the plugin's backup profile for new sets. Its Units remember that in an annotation,
- * because release 0.2.0 can't read a new field in the status. Has no side effects.
+ * which survives the loss of the set's status. Has no side effects.
  */
 public final class BackupDefaults {
   /** The key in a profile's archive settings whose variable gets {@link #VERSION}. */

@@ -110,7 +110,7 @@ record PolicyOperations(RequestedSet set) {
         Optional.empty(),
         fields -> {
           ObjectNode spec = HubJson.object();
-          // Null removes the field, which the tool of 0.2.0 doesn't know.
+          // False is the default, so it removes the field. Approved tickets cover this patch.
           Stream.of(form.names())
               .forEach(name ->
                   fields
