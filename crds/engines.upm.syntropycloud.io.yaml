@@ -115,6 +115,26 @@ spec:
               displayName:
                 description: Name of the engine as people write it.
                 type: string
+              editions:
+                description: Editions other than the default one.
+                items:
+                  properties:
+                    defaultVersion:
+                      description: Version of a new UnitSet that names none.
+                      type: string
+                    displayName:
+                      description: Name of the edition as people write it.
+                      type: string
+                    name:
+                      description: The value of a UnitSet's spec.edition.
+                      type: string
+                    series:
+                      description: Names of its release series.
+                      items:
+                        type: string
+                      type: array
+                  type: object
+                type: array
               minimumMemory:
                 description: "Minimum memory of a unit, as a quantity."
                 type: string
@@ -257,6 +277,101 @@ spec:
                       type: boolean
                   type: object
                 type: array
+              traits:
+                description: "Upgrade paths, system accounts, and the rules for a new set."
+                properties:
+                  accounts:
+                    additionalProperties:
+                      type: string
+                    description: "Default user of each system account, by the variable that renames it."
+                    type: object
+                  backupActions:
+                    additionalProperties:
+                      type: string
+                    description: "Action of a new set's scheduled backups, by mode."
+                    type: object
+                  databaseName:
+                    description: Names that a Database may have. Absent if any is allowed.
+                    properties:
+                      allowed:
+                        description: The same in words.
+                        type: string
+                      pattern:
+                        description: Regular expression of Java for the whole name.
+                        type: string
+                    type: object
+                  databaseTerm:
+                    description: The engine's word for what a Database declares.
+                    type: string
+                  requiredSettings:
+                    description: Environment variables that a set must have.
+                    items:
+                      properties:
+                        description:
+                          description: What its value means.
+                          type: string
+                        listedIn:
+                          description: Field of the other set's topology object that must list this set's units. Empty if there is none.
+                          type: string
+                        mode:
+                          description: Mode that requires it. Empty for an engine without modes.
+                          type: string
+                        relatedEngine:
+                          description: Engine of the UnitSet that the value names. Empty if it names none.
+                          type: string
+                        relatedModes:
+                          description: Modes that this other set may have. Empty if any is allowed.
+                          items:
+                            type: string
+                          type: array
+                        sharesAccounts:
+                          description: Whether both sets use the same system accounts.
+                          type: boolean
+                        variable:
+                          description: Name of the variable.
+                          type: string
+                      type: object
+                    type: array
+                  series:
+                    additionalProperties:
+                      properties:
+                        since:
+                          description: "First version of the series, with the edition's qualifier."
+                          type: string
+                        targets:
+                          description: This series and the later ones of its edition.
+                          items:
+                            properties:
+                              instead:
+                                description: What is allowed instead of a direct upgrade. Empty if that is possible.
+                                type: string
+                              series:
+                                description: Name of the series.
+                                type: string
+                            type: object
+                          type: array
+                      type: object
+                    description: "Upgrade paths, by the name of the release series."
+                    type: object
+                  stateless:
+                    description: "True if the engine has no accounts, topology or data, so that a new set needs no PVC."
+                    type: boolean
+                  userName:
+                    description: Names that a DatabaseUser may have. Absent if any is allowed.
+                    properties:
+                      allowed:
+                        description: The same in words.
+                        type: string
+                      pattern:
+                        description: Regular expression of Java for the whole name.
+                        type: string
+                    type: object
+                  verifiableBackups:
+                    description: Backup actions that support a test restore.
+                    items:
+                      type: string
+                    type: array
+                type: object
               type:
                 description: The value of a UnitSet's spec.type.
                 type: string

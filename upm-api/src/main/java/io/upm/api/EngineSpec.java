@@ -31,7 +31,12 @@ public record EngineSpec(
         @Nullable Provisioning databases,
     @JsonPropertyDescription(
             "Fields of a DatabaseUser. Absent if the engine has no declared users.")
-        @Nullable Provisioning users) {
+        @Nullable Provisioning users,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription("Editions other than the default one.")
+        List<EngineEdition> editions,
+    @JsonPropertyDescription("Upgrade paths, system accounts, and the rules for a new set.")
+        @Nullable EngineTraits traits) {
 
   public EngineSpec {
     series = Lists.copy(series);
@@ -39,6 +44,26 @@ public record EngineSpec(
     actions = Lists.copy(actions);
     topologies = Lists.copy(topologies);
     parameters = Lists.copy(parameters);
+    editions = Lists.copy(editions);
+  }
+
+  public EngineSpec with(List<EngineEdition> otherEditions, @Nullable EngineTraits otherTraits) {
+    return new EngineSpec(
+        type,
+        displayName,
+        plugin,
+        series,
+        defaults,
+        minimumMemory,
+        modes,
+        proxyFor,
+        actions,
+        topologies,
+        parameters,
+        databases,
+        users,
+        otherEditions,
+        otherTraits);
   }
 
   public boolean hasAction(String name) {

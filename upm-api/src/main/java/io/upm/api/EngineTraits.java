@@ -2,82 +2,90 @@ package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an Engine object says in an annotation, because hubs of version 0.2.0 refuse unknown fields
- * in its spec.
- *
- * @param databaseTerm the engine's word for what a Database declares
- * @param verifiableBackups the backup actions that support a test restore
- * @param series by the name of the release series
- * @param stateless whether it has no accounts, topology or data, so that a new set needs no PVC
- * @param accounts the default user of each system account, by the variable that renames it
- * @param backupActions the action of a new set's scheduled backups, by mode
- * @param databaseName the names that a Database may have; null for any
- * @param userName the names that a DatabaseUser may have; null for any
- */
+/** What clients need to know about an engine to check a new set, and to offer its upgrades. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record EngineTraits(
-    String databaseTerm,
-    List<String> verifiableBackups,
-    Map<String, SeriesTraits> series,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stateless,
-    Map<String, String> accounts,
-    Map<String, String> backupActions,
-    List<Setting> requiredSettings,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NameRule databaseName,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NameRule userName) {
-  public static final String ANNOTATION = Names.GROUP + "/traits";
+    @JsonPropertyDescription("The engine's word for what a Database declares.") String databaseTerm,
+    @JsonPropertyDescription("Backup actions that support a test restore.")
+        List<String> verifiableBackups,
+    @JsonPropertyDescription("Upgrade paths, by the name of the release series.")
+        Map<String, SeriesTraits> series,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        @JsonPropertyDescription(
+            "True if the engine has no accounts, topology or data, so that a new set needs no PVC.")
+        boolean stateless,
+    @JsonPropertyDescription(
+            "Default user of each system account, by the variable that renames it.")
+        Map<String, String> accounts,
+    @JsonPropertyDescription("Action of a new set's scheduled backups, by mode.")
+        Map<String, String> backupActions,
+    @JsonPropertyDescription("Environment variables that a set must have.")
+        List<Setting> requiredSettings,
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+        @JsonPropertyDescription("Names that a Database may have. Absent if any is allowed.")
+        @Nullable NameRule databaseName,
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+        @JsonPropertyDescription("Names that a DatabaseUser may have. Absent if any is allowed.")
+        @Nullable NameRule userName) {
 
   public EngineTraits {
-    accounts = new TreeMap<>(Objects.requireNonNullElse(accounts, Map.of()));
-    backupActions = new TreeMap<>(Objects.requireNonNullElse(backupActions, Map.of()));
+    verifiableBackups = Lists.copy(verifiableBackups);
+    series = Lists.copy(series);
+    accounts = Lists.copy(accounts);
+    backupActions = Lists.copy(backupActions);
     requiredSettings = Lists.copy(requiredSettings);
   }
 
-  /**
-   * An environment variable that a set must have, as the SPI's {@code RequiredSetting} describes
-   * it.
-   *
-   * @param mode empty for an engine without modes
-   */
+  /** An environment variable that a set must have, as the SPI's {@code RequiredSetting}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Setting(
-      String mode,
-      String variable,
-      String description,
-      String relatedEngine,
-      List<String> relatedModes,
-      boolean sharesAccounts,
-      String listedIn) {}
+      @JsonPropertyDescription("Mode that requires it. Empty for an engine without modes.")
+          String mode,
+      @JsonPropertyDescription("Name of the variable.") String variable,
+      @JsonPropertyDescription("What its value means.") String description,
+      @JsonPropertyDescription(
+              "Engine of the UnitSet that the value names. Empty if it names none.")
+          String relatedEngine,
+      @JsonPropertyDescription("Modes that this other set may have. Empty if any is allowed.")
+          List<String> relatedModes,
+      @JsonPropertyDescription("Whether both sets use the same system accounts.")
+          boolean sharesAccounts,
+      @JsonPropertyDescription(
+              "Field of the other set's topology object that must list this set's units. Empty if there is none.")
+          String listedIn) {
+    public Setting {
+      relatedModes = Lists.copy(relatedModes);
+    }
+  }
 
-  /**
-   * The names that the engine accepts.
-   *
-   * @param pattern a regular expression of Java for the whole name
-   * @param allowed the same in words
-   */
+  /** The names that the engine accepts. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record NameRule(String pattern, String allowed) {}
+  public record NameRule(
+      @JsonPropertyDescription("Regular expression of Java for the whole name.") String pattern,
+      @JsonPropertyDescription("The same in words.") String allowed) {}
 
-  /**
-   * The upgrade paths of a release series.
-   *
-   * @param since its first version, with the edition's qualifier
-   */
+  /** The upgrade paths of a release series. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record SeriesTraits(String since, List<UpgradeTarget> targets) {}
+  public record SeriesTraits(
+      @JsonPropertyDescription("First version of the series, with the edition's qualifier.")
+          String since,
+      @JsonPropertyDescription("This series and the later ones of its edition.")
+          List<UpgradeTarget> targets) {
+    public SeriesTraits {
+      targets = Lists.copy(targets);
+    }
+  }
 
-  /**
-   * The same release series, or a later one of its edition.
-   *
-   * @param instead what is allowed instead of a direct upgrade; empty if that is possible
-   */
+  /** The same release series, or a later one of its edition. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record UpgradeTarget(String series, String instead) {}
+  public record UpgradeTarget(
+      @JsonPropertyDescription("Name of the series.") String series,
+      @JsonPropertyDescription(
+              "What is allowed instead of a direct upgrade. Empty if that is possible.")
+          String instead) {}
 }

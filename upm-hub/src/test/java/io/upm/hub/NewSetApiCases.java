@@ -4,10 +4,8 @@ import static io.upm.hub.ApiProbe.CLUSTER;
 import static io.upm.hub.ApiProbe.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem.Reason;
-import io.upm.hub.api.HubJson;
 import io.upm.hub.recorded.RecordedHub;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -23,8 +21,8 @@ abstract class NewSetApiCases extends OnRecordedHub {
 
   @AfterEach
   void removeTheTraits() {
-    annotate("etcd-1.0.0", "null");
-    annotate("postgresql-0.2.0", "null");
+    setTraits("etcd-1.0.0", "null");
+    setTraits("postgresql-0.2.0", "null");
   }
 
   @Test
@@ -207,12 +205,10 @@ abstract class NewSetApiCases extends OnRecordedHub {
   private void describe(String engine, String traits) {
     String all =
         json("{'databaseTerm':'database','verifiableBackups':[],'series':{},%s}".formatted(traits));
-    annotate(engine, HubJson.MAPPER.getNodeFactory().textNode(all).toString());
+    setTraits(engine, all);
   }
 
-  private void annotate(String engine, String value) {
-    patch(
-        "engines/" + engine,
-        "{'metadata':{'annotations':{'%s':%s}}}".formatted(EngineTraits.ANNOTATION, value));
+  private void setTraits(String engine, String value) {
+    patch("engines/" + engine, "{'spec':{'traits':%s}}".formatted(value));
   }
 }

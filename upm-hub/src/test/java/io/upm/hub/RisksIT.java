@@ -3,8 +3,6 @@ package io.upm.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.recorded.RecordedCluster;
@@ -189,13 +187,11 @@ class RisksIT extends WithTickets {
                 .ok()
                 .toString();
     assertThat(plan.get()).contains("step verified-backup:").doesNotContain("step backup:");
-    String annotation = "{'metadata':{'annotations':{'" + EngineTraits.ANNOTATION + "':%s}}}";
+    String traits = "{'spec':{'traits':%s}}";
     patch(
         "engines/postgresql-0.2.0",
-        annotation.formatted(
-            TextNode.valueOf(
-                json(
-                    "{'databaseTerm':'database','verifiableBackups':[],'series':{'17':{'since':'17','targets':[{'series':'18','instead':'a preparation'}]}}}"))));
+        traits.formatted(
+            "{'databaseTerm':'database','verifiableBackups':[],'series':{'17':{'since':'17','targets':[{'series':'18','instead':'a preparation'}]}}}"));
     try {
       eventually(() ->
           assertThat(plan.get()).contains("step backup:").doesNotContain("step verified-backup:"));
@@ -204,7 +200,7 @@ class RisksIT extends WithTickets {
               .at("/schema/properties/version/x-targets/0"),
           "{'series':'18','instead':'a preparation'}");
     } finally {
-      patch("engines/postgresql-0.2.0", annotation.formatted("null"));
+      patch("engines/postgresql-0.2.0", traits.formatted("null"));
     }
   }
 

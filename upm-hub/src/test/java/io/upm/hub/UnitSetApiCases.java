@@ -119,7 +119,7 @@ abstract class UnitSetApiCases extends OnRecordedHub {
   }
 
   @Test
-  void offersAndCreatesTheEditionsOfAnEngine() {
+  void offersAndCreatesTheEditionsOfAnEngineFromRelease040() {
     String editions =
         "[{'name':'fork','displayName':'Fork','defaultVersion':'8.1.1','series':['8.x']}]";
     String annotation = "{'metadata':{'annotations':{'upm.syntropycloud.io/editions':%s}}}";

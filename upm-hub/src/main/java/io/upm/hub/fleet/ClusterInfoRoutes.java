@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
@@ -18,7 +17,6 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
-import io.upm.view.planner.KnownEngine;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +47,6 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
 
   private record EngineItem(
       @JsonUnwrapped EngineSpec spec,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions,
       @Nullable String databaseTerm,
       @Nullable Boolean stateless,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> verifiableModes,
@@ -217,8 +214,10 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
                     one.topologies(),
                     /* parameters= */ List.of(),
                     one.databases(),
-                    one.users()))
-            .map(spec -> engineItem(cluster, spec))
+                    one.users(),
+                    one.editions(),
+                    one.traits()))
+            .map(ClusterInfoRoutes::engineItem)
             .toList());
   }
 
@@ -227,7 +226,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
     return ApiReply.ok(
         engines
             .find(cluster, call.path("engine"), call.query("pluginVersion").orElse(""))
-            .map(spec -> engineItem(cluster, spec))
+            .map(ClusterInfoRoutes::engineItem)
             .orElseThrow(() -> ApiProblem.notFound("Engine", call.path("engine"))));
   }
 
@@ -238,12 +237,10 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
         .toList();
   }
 
-  private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
-    Optional<KnownEngine> known = engines.describe(cluster, spec.type(), spec.plugin().version());
-    Optional<EngineTraits> traits = known.flatMap(KnownEngine::traits);
+  private static EngineItem engineItem(EngineSpec spec) {
+    Optional<EngineTraits> traits = Optional.ofNullable(spec.traits());
     return new EngineItem(
-        spec,
-        known.map(KnownEngine::editions).orElse(List.of()),
+        spec.with(spec.editions(), /* otherTraits= */ null),
         traits.map(EngineTraits::databaseTerm).orElse(null),
         traits.map(EngineTraits::stateless).orElse(null),
         traits.map(ClusterInfoRoutes::verifiableModes).orElse(List.of()),

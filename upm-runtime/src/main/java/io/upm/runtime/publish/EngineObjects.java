@@ -12,6 +12,7 @@ import io.upm.api.Names;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ServedKinds;
+import io.upm.view.planner.EngineMigration;
 import io.upm.view.planner.KnownEngine;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ final class EngineObjects implements AutoCloseable {
   private void write(String name, KnownEngine engine, @Nullable EngineResource live) {
     EngineSpec spec = engine.spec();
     Map<String, String> existing = live == null ? Map.of() : live.getMetadata().getAnnotations();
-    Map<String, String> annotations = engine.annotate(existing);
+    Map<String, String> annotations = EngineMigration.annotate(existing, spec);
     var desired = new EngineResource();
     desired.setSpec(spec);
     EngineResource current = live;

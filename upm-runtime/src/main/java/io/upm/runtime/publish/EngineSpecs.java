@@ -60,11 +60,7 @@ public final class EngineSpecs {
             loaded.key().id(), loaded.key().version(), version.active(), version.bundled());
     return loaded.call(
         "describe",
-        plugin ->
-            new KnownEngine(
-                of(plugin, loaded.codec(), info, version.defaultVersions()),
-                editions(plugin, version.defaultVersions()),
-                Optional.of(traits(plugin))));
+        plugin -> new KnownEngine(of(plugin, loaded.codec(), info, version.defaultVersions())));
   }
 
   static EngineSpec of(
@@ -98,7 +94,9 @@ public final class EngineSpecs {
             .map(entry -> parameter(entry.getKey(), List.copyOf(entry.getValue())))
             .toList(),
         actions.provisioning(Subject.DATABASE, hasOwners(plugin)).orElse(null),
-        actions.provisioning(Subject.USER, /* owner= */ false).orElse(null));
+        actions.provisioning(Subject.USER, /* owner= */ false).orElse(null),
+        editions(plugin, versions),
+        traits(plugin));
   }
 
   static List<EngineEdition> editions(EnginePlugin plugin, DefaultVersions versions) {

@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,25 +92,23 @@ class EnginePublisherIT {
   }
 
   @Test
-  void publishesEditionsInAnAnnotationAndFollowsTheirDefaultVersion() {
+  void publishesEditionsAndFollowsTheirDefaultVersion() {
     var spec = EngineSpecs.of(plugins.loadedVersions().getFirst()).spec();
     for (String version : List.of("1.1", "1.2")) {
       try (var objects = new EngineObjects(client, () -> {})) {
         objects.sync(
             List.of(
                 new KnownEngine(
-                    spec,
-                    List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))),
-                    Optional.empty())));
+                    spec.with(
+                        List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))),
+                        spec.traits()))));
       }
 
-      assertThat(
-              engine("toy-1.0.0")
-                  .require()
-                  .getMetadata()
-                  .getAnnotations()
-                  .get(EngineEdition.ANNOTATION))
-          .contains("\"defaultVersion\":\"%s\"".formatted(version));
+      EngineResource stored = engine("toy-1.0.0").require();
+      assertThat(stored.getSpec().editions())
+          .map(EngineEdition::defaultVersion)
+          .containsExactly(version);
+      assertThat(stored.getSpec().traits()).isNotNull().isEqualTo(spec.traits());
     }
   }
 

@@ -213,7 +213,7 @@ public final class NewSetRequest {
             tuning);
     spec.setAll(
         CreatePlanner.spec(
-            request, Optional.of(new KnownEngine(engine, editions, Optional.empty()))));
+            request, Optional.of(new KnownEngine(engine.with(editions, /* otherTraits= */ null)))));
     command
         .option("--edition", edition())
         .option("--version", version)
