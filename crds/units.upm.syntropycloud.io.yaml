@@ -48,6 +48,60 @@ spec:
         properties:
           spec:
             properties:
+              checkedUnit:
+                description: "Only in the temporary Unit of an upgrade check: the unit whose configuration it renders, without starting an engine."
+                properties:
+                  cpuMillis:
+                    description: "Its CPU limit after the upgrade, in millicores. It is 0 without a limit."
+                    type: integer
+                  memoryBytes:
+                    description: "Its memory limit after the upgrade, in bytes. It is 0 without a limit."
+                    type: integer
+                  peers:
+                    description: All units of its set.
+                    items:
+                      properties:
+                        host:
+                          description: Its DNS name.
+                          type: string
+                        name:
+                          description: Name of the Unit.
+                          type: string
+                        ordinal:
+                          description: Its ordinal.
+                          type: integer
+                      required:
+                      - host
+                      - name
+                      type: object
+                    type: array
+                  set:
+                    description: Name of its UnitSet.
+                    type: string
+                  unit:
+                    description: The unit itself.
+                    properties:
+                      host:
+                        description: Its DNS name.
+                        type: string
+                      name:
+                        description: Name of the Unit.
+                        type: string
+                      ordinal:
+                        description: Its ordinal.
+                        type: integer
+                    required:
+                    - host
+                    - name
+                    type: object
+                  version:
+                    description: Engine version that the unit has now.
+                    type: string
+                required:
+                - set
+                - unit
+                - version
+                type: object
               configTemplateName:
                 description: "ConfigMap with engine parameters for several units. Each key is a parameter's name, or the engine's type with a YAML map of parameters. It is ignored while it doesn't exist."
                 type: string
@@ -65,6 +119,33 @@ spec:
                     description: "How long a terminated Pod is kept before it is replaced, in multiples of 10 s. Defaults to 1."
                     minimum: 1.0
                     type: integer
+                type: object
+              failedTemplate:
+                description: Why UPM has rolled this unit back to its previous template. It stays until the UnitSet's spec changes.
+                properties:
+                  cause:
+                    description: Why it failed.
+                    type: string
+                  dataVersion:
+                    description: This Unit's status.dataVersion when it was rolled back.
+                    type: string
+                  inputs:
+                    description: Hash of the template and the parameters that failed.
+                    type: string
+                  restart:
+                    description: "The set's annotation upm.io/restartedAt at that time, which shows whether a retry has failed too."
+                    type: string
+                  unit:
+                    description: The unit whose start failed.
+                    type: string
+                  version:
+                    description: Engine version that failed.
+                    type: string
+                required:
+                - cause
+                - inputs
+                - unit
+                - version
                 type: object
               hibernate:
                 description: "If true, the engine is shut down and the Pod is deleted. The volumes are kept."
@@ -122,13 +203,83 @@ spec:
                     minLength: 1
                     type: string
                 type: object
+              revisedDefaults:
+                description: "The plugin's revised defaults that the UnitSet was created with or has adopted. UPM records their values here, so that no other version of the plugin changes them."
+                items:
+                  properties:
+                    name:
+                      description: "Name of the default, as in the annotation upm.io/adopt-defaults."
+                      type: string
+                    parameters:
+                      additionalProperties:
+                        type: string
+                      description: Its parameters by name.
+                      type: object
+                  required:
+                  - name
+                  type: object
+                type: array
               sharedConfigName:
                 description: "ConfigMap with settings shared by several sets. Its key <type>_ports is a JSON list of {name, containerPort} that overrides the engine's port numbers."
                 type: string
+              standbyOf:
+                description: Copy of the UnitSet's spec.standbyOf. Change it there.
+                properties:
+                  address:
+                    description: "HOST or HOST:PORT of the source's read-write Service. With it, the units stream from the source, and use the bucket only while that fails."
+                    maxLength: 260
+                    minLength: 1
+                    type: string
+                  delay:
+                    description: "How far the standby stays behind, such as 30m or 1d, and at most 7d. It can't be combined with address."
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                  detach:
+                    description: "If true, the standby becomes an independent writable set, which changes nothing for the source. It stays that when the field is removed. False makes it a standby again, and moves its data aside."
+                    type: boolean
+                  hold:
+                    description: "If true, the standby applies no more logs. This overrides delay and until."
+                    type: boolean
+                  source:
+                    description: "Folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME. It is accessed with the endpoint and the Secret of spec.backup.store."
+                    maxLength: 800
+                    minLength: 1
+                    type: string
+                  until:
+                    description: "The standby applies the commits up to this time, and stays there, for example 2027-01-02T15:04:05Z. Once the time is past, it overrides delay."
+                    maxLength: 48
+                    minLength: 1
+                    type: string
+                required:
+                - source
+                type: object
               startup:
                 default: true
                 description: "Whether the engine runs. If false, the engine is stopped, and the Pod, its agent and its volumes are kept."
                 type: boolean
+              storagePolicy:
+                description: Copy of the UnitSet's spec.storagePolicy. Change it there. It has no effect without a UnitSet.
+                properties:
+                  allowReplacement:
+                    description: "If true, a replicated set with at least three units can get smaller volumes or another storage class. UPM deletes the PVCs of one replica at a time, and re-clones it."
+                    type: boolean
+                  growUpTo:
+                    description: "If set, each volume grows by itself up to this size, such as 500Gi. Its storage class must allow expansion."
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                  minFreePercent:
+                    description: A volume grows when less than this percentage of it is free. Defaults to 20.
+                    maximum: 75.0
+                    minimum: 5.0
+                    type: integer
+                  stepPercent:
+                    description: "By which percentage a volume grows at a time. Defaults to 25, doubled for each expansion in the last 24 hours, up to 200."
+                    maximum: 100.0
+                    minimum: 10.0
+                    type: integer
+                type: object
               template:
                 description: "Pod template. The annotation kubectl.kubernetes.io/default-container names the engine's container, which defaults to the first one. UPM adds the agent to it."
                 properties:
@@ -4634,6 +4785,59 @@ spec:
               hostIP:
                 description: Address of that node.
                 type: string
+              logArchive:
+                description: "The set's archived logs, if this unit archives them as the primary, or did so last. The UnitSet has the resulting recovery window in status.coverage.window."
+                properties:
+                  gaps:
+                    description: The periods whose logs are missing.
+                    items:
+                      properties:
+                        from:
+                          description: When it began.
+                          type: string
+                        until:
+                          description: When it ended. Absent while it lasts.
+                          type: string
+                      type: object
+                    type: array
+                  lastObserved:
+                    description: "Present once the unit has stopped reporting, as when it is down or hibernated. The other fields were last true at this time."
+                    type: string
+                  oldestBackup:
+                    description: The oldest usable backup in the bucket. Absent if the primary has not checked the backups.
+                    properties:
+                      inherited:
+                        description: "Whether another set may have taken it, such as the source of a promoted standby."
+                        type: boolean
+                      primaryElsewhere:
+                        description: The periods since then in which another set was the primary.
+                        items:
+                          properties:
+                            from:
+                              description: When it began.
+                              type: string
+                            until:
+                              description: When it ended. Absent while it lasts.
+                              type: string
+                          type: object
+                        type: array
+                      time:
+                        description: The time that it restores. Absent if the bucket has no backup.
+                        type: string
+                    type: object
+                  reportedSince:
+                    description: Since when the unit reports on the archive. Absent once it has stopped.
+                    type: string
+                  state:
+                    description: "Current: archiving keeps up. Failing: the archive has stopped growing. Unknown: the primary couldn't check it."
+                    type: string
+                  until:
+                    description: Where a failing archive ends. Absent if it doesn't continue the newest backup.
+                    type: string
+                type: object
+              minimumMemory:
+                description: "Memory limit that the unit's data needs, if its plugin reports that. A lower limit in the UnitSet is refused."
+                type: string
               nodeName:
                 description: "Node that the Pod runs on, or last ran on."
                 type: string
@@ -4706,6 +4910,9 @@ spec:
                 type: string
               role:
                 description: Role as reported by the engine.
+                type: string
+              runningVersion:
+                description: "Version that the server itself reports. With a custom image, it may differ from the declared one. Absent without a Pod."
                 type: string
               waitingFor:
                 description: What the unit is waiting for. Absent if it is not waiting.

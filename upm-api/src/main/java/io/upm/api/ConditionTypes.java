@@ -67,7 +67,7 @@ public final class ConditionTypes {
    */
   public static final String HEALTHY = "Healthy";
 
-  /** Present on a Unit once its server has reported a version. The message is that version. */
+  /** Repeats a Unit's {@code status.runningVersion} as its message. */
   public static final String RUNNING_VERSION = "RunningVersion";
 
   /**
@@ -75,13 +75,10 @@ public final class ConditionTypes {
    */
   public static final String UNMASKED_OUTPUT = "UnmaskedOutput";
 
-  /** Present on a Unit whose data needs a certain memory limit. The message is that quantity. */
+  /** Repeats a Unit's {@code status.minimumMemory} as its message. */
   public static final String MINIMUM_MEMORY = "MinimumMemory";
 
-  /**
-   * How far a primary's log archive reaches. The message is {@code now}, {@code backup}, {@code
-   * unknown} or a time.
-   */
+  /** Repeats a Unit's {@code status.logArchive} as text, while the Unit reports it. */
   public static final String RESTORABLE_UNTIL = "RestorableUntil";
 
   /** Replaces {@link #RESTORABLE_UNTIL} when the reports end. Its time is that of the last one. */

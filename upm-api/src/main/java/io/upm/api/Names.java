@@ -132,13 +132,13 @@ public final class Names {
   /** On a BackupSchedule: continuous archiving has replaced it, so even its last backup expires. */
   public static final String ANNOTATION_SUPERSEDED = "upm.io/superseded";
 
-  /** On a Unit: its set's {@code spec.storagePolicy}, as JSON. */
+  /** On a Unit from UPM 0.4.0 or earlier: its {@code spec.storagePolicy}, as JSON. */
   public static final String ANNOTATION_STORAGE_POLICY = "upm.io/storage-policy";
 
   /** On a PVC: UPM deletes it to replace the unit's volumes. */
   public static final String ANNOTATION_REPLACING = "upm.io/replacing";
 
-  /** On a Unit: its set's {@code spec.standbyOf}, as JSON. */
+  /** On a Unit: its {@code spec.standbyOf} as JSON, which is the form of UPM 0.4.0. */
   public static final String ANNOTATION_STANDBY_OF = "upm.io/standby-of";
 
   /** On a Unit: its set's {@code spec.backup.allowStandbys}. */
@@ -156,14 +156,8 @@ public final class Names {
   /** On the objects of an upgrade check: the UnitSet that is checked. */
   public static final String LABEL_CHECK_OF = "upm.io/upgrade-check-of";
 
-  /** On a check Unit: the unit whose upgrade it checks, as JSON. */
-  public static final String ANNOTATION_CHECKED_UNIT = "upm.io/checked-unit";
-
   /** On a Unit, until it is ready with a new template: what it last served with, as JSON. */
   public static final String ANNOTATION_PREVIOUS_TEMPLATE = "upm.io/previous-template";
-
-  /** On a Unit that was rolled back, until the spec changes: why its start failed, as JSON. */
-  public static final String ANNOTATION_FAILED_TEMPLATE = "upm.io/failed-template";
 
   /** On a UnitSet: the kinds of data that a move or a switchover to a standby may leave out. */
   public static final String ANNOTATION_OMIT = "upm.io/omit";
@@ -315,7 +309,7 @@ public final class Names {
    */
   public static final String ANNOTATION_INHERITED_DEFAULTS = "upm.io/inherited-defaults";
 
-  /** On a Unit: the parameter defaults that its set was created with or has adopted, as JSON. */
+  /** On a Unit: its {@code spec.revisedDefaults} as JSON, which is the form of UPM 0.4.0. */
   public static final String ANNOTATION_DEFAULT_PARAMETERS = "upm.io/defaults-parameters";
 
   /** On a Pod: the progress of a node that builds its image, as the local node does. */
@@ -373,10 +367,7 @@ public final class Names {
   /** On a Unit: the SharedPodTemplates that have reached its set, as JSON. */
   public static final String ANNOTATION_SHARED_TEMPLATES = "upm.io/shared-pod-templates";
 
-  /**
-   * The API group of kinds after 0.2.0, whose tool takes every unknown kind of {@link #GROUP} for a
-   * topology.
-   */
+  /** The API group of the kinds Recovery and SharedPodTemplate. */
   public static final String PLATFORM_GROUP = "platform." + GROUP;
 
   /** Version of the kind Recovery. */

@@ -87,7 +87,21 @@ public record UnitSpec(
         @Nullable RestoreFromSpec restoreFrom,
     @JsonPropertyDescription(
             "If true, the engine is shut down and the Pod is deleted. The volumes are kept.")
-        @Nullable Boolean hibernate) {
+        @Nullable Boolean hibernate,
+    @JsonPropertyDescription("Copy of the UnitSet's spec.standbyOf. Change it there.")
+        @Nullable StandbyOfSpec standbyOf,
+    @JsonPropertyDescription(
+            "Copy of the UnitSet's spec.storagePolicy. Change it there. It has no effect without a UnitSet.")
+        @Nullable StoragePolicySpec storagePolicy,
+    @JsonPropertyDescription(
+            "The plugin's revised defaults that the UnitSet was created with or has adopted. UPM records their values here, so that no other version of the plugin changes them.")
+        List<RevisedDefaultSpec> revisedDefaults,
+    @JsonPropertyDescription(
+            "Why UPM has rolled this unit back to its previous template. It stays until the UnitSet's spec changes.")
+        @Nullable FailedTemplateSpec failedTemplate,
+    @JsonPropertyDescription(
+            "Only in the temporary Unit of an upgrade check: the unit whose configuration it renders, without starting an engine.")
+        @Nullable CheckedUnitSpec checkedUnit) {
 
   /** The object whose deletion also deletes the PVCs. */
   public enum ClaimOwner {
@@ -124,6 +138,39 @@ public record UnitSpec(
   public UnitSpec {
     parameters = Lists.copy(parameters);
     volumeClaimTemplates = Lists.copy(volumeClaimTemplates);
+    revisedDefaults = Lists.copy(revisedDefaults);
+  }
+
+  public UnitSpec withRevisedDefaults(List<RevisedDefaultSpec> recorded) {
+    return with(recorded, failedTemplate);
+  }
+
+  public UnitSpec withFailedTemplate(FailedTemplateSpec failure) {
+    return with(revisedDefaults, failure);
+  }
+
+  private UnitSpec with(List<RevisedDefaultSpec> recorded, @Nullable FailedTemplateSpec failure) {
+    return new UnitSpec(
+        unbindNode,
+        startup,
+        sharedConfigName,
+        configTemplateName,
+        configValueName,
+        mode,
+        parameters,
+        template,
+        volumeClaimTemplates,
+        podUpdatePolicy,
+        volumeClaimRetention,
+        maintenance,
+        failedPodRecoveryPolicy,
+        restoreFrom,
+        hibernate,
+        standbyOf,
+        storagePolicy,
+        recorded,
+        failure,
+        checkedUnit);
   }
 
   public boolean running() {

@@ -59,6 +59,15 @@ public record UnitStatus(
             "The oldest version that can open the unit's data, if its plugin reports that."
                 + " An older spec.version is refused, unless the unit can be re-cloned.")
         @Nullable String dataVersion,
+    @JsonPropertyDescription(
+            "Version that the server itself reports. With a custom image, it may differ from the declared one. Absent without a Pod.")
+        @Nullable String runningVersion,
+    @JsonPropertyDescription(
+            "Memory limit that the unit's data needs, if its plugin reports that. A lower limit in the UnitSet is refused.")
+        @Nullable String minimumMemory,
+    @JsonPropertyDescription(
+            "The set's archived logs, if this unit archives them as the primary, or did so last. The UnitSet has the resulting recovery window in status.coverage.window.")
+        @Nullable LogArchiveStatus logArchive,
     @JsonPropertyDescription("The agent in the Pod.") @Nullable AgentStatus agent,
     @JsonPropertyDescription("What the unit is waiting for. Absent if it is not waiting.")
         @Nullable WaitingFor waitingFor,

@@ -3,19 +3,22 @@ package io.upm.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
+import io.upm.api.LogArchiveStatus;
 import io.upm.api.Unit;
 import io.upm.records.catalog.ArchiveReport;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.SetHistory;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.catalog.ArchiveConditions;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredSet;
+import io.upm.view.unit.EngineReport;
+import io.upm.view.unit.LogArchiveCodec;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -212,13 +215,7 @@ class RecoveryWindowTest {
   }
 
   private static Unit lostAt(int hour, String report) {
-    Condition kept =
-        ArchiveConditions.keepLast(
-                primary(report).getFirst().getStatus().conditions(),
-                Optional.of(Instant.parse(hour(hour))))
-            .orElseThrow();
-    return Serialization.unmarshal(
-        "status: {conditions: [%s]}".formatted(Serialization.asJson(kept)), Unit.class);
+    return unitWith(archive(report).lastObservedAt(hour(hour)));
   }
 
   private static Optional<RecoveryWindow> window(List<Unit> units, Backup... backups) {
@@ -230,11 +227,25 @@ class RecoveryWindowTest {
   }
 
   private static List<Unit> primary(String end) {
-    return List.of(
-        Serialization.unmarshal(
-            "status: {conditions: [{type: RestorableUntil, status: 'True', message: '%s'}]}"
-                .formatted(end),
-            Unit.class));
+    return List.of(unitWith(archive(end)));
+  }
+
+  private static LogArchiveStatus archive(String report) {
+    return LogArchiveCodec.toStatus(ArchiveReportCodec.parse(report, null), hour(0));
+  }
+
+  private static Unit unitWith(LogArchiveStatus archive) {
+    var report = new EngineReport(Optional.empty(), Optional.empty(), Optional.of(archive));
+    return Serialization.unmarshal(
+        Serialization.asJson(
+            Map.of(
+                "status",
+                Map.of(
+                    "logArchive",
+                    archive,
+                    "conditions",
+                    report.conditions(List.of(), 1L, Instant.EPOCH)))),
+        Unit.class);
   }
 
   private static Backup logs(int hour, String values) {

@@ -44,7 +44,11 @@ class CatalogKeysTest {
     assertThat(filesWith("\\.(LAST_)?RESTORABLE_UNTIL|estorableUntil\""))
         .map(CatalogKeysTest::name)
         .containsExactlyInAnyOrder(
-            "Health", "ConditionTypes", "ArchiveReportCodec", "ArchiveConditions");
+            "Health",
+            "ConditionTypes",
+            "ArchiveReportCodec",
+            "EngineReport",
+            "UnitStatusMigration");
   }
 
   @Test

@@ -30,14 +30,18 @@ public final class ArchiveReportCodec {
 
   /** Adds a primary's report to its health. */
   public static Health addTo(Health health, ArchiveReport report) {
+    return health.withFact(Health.RESTORABLE_UNTIL, format(report));
+  }
+
+  /** Returns the text that {@link #parse} reads. */
+  public static String format(ArchiveReport report) {
     String end =
         switch (report.state()) {
           case CURRENT -> NOW;
           case FAILING, STORED -> Objects.toString(report.until(), BACKUP);
           case UNCHECKED, UNKNOWN -> UNKNOWN;
         };
-    return health.withFact(
-        Health.RESTORABLE_UNTIL, end + formatGaps(report.gaps()) + formatStart(report.start()));
+    return end + formatGaps(report.gaps()) + formatStart(report.start());
   }
 
   private static String formatStart(ArchiveReport.@Nullable Start start) {

@@ -27,6 +27,13 @@ public final class RefusableWrites {
     } catch (ForeignObjectException e) {
       failures.add(e.getMessage() + ".");
     } catch (KubernetesClientException e) {
+      // A server-side apply of an unknown field has the code 500, and no reason.
+      if (reason(e).contains("field not declared in schema")) {
+        failures.add(
+            "Kubernetes refused %s: %s. Its CRD is older than the runtime. With the runtime's chart, run: kubectl apply --server-side --force-conflicts -f charts/upm/crds/"
+                .formatted(description, reason(e)));
+        return;
+      }
       if (!REFUSALS.contains(e.getCode()) || DeletedResources.isNamespaceTerminating(e)) {
         throw e;
       }

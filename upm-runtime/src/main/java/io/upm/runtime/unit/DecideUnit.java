@@ -213,7 +213,7 @@ public final class DecideUnit {
     }
     boolean podExists = !(step instanceof PodStep.Create);
     return pod()
-        .filter(pod -> podExists && CheckedUnit.of(unit).isEmpty())
+        .filter(pod -> podExists && unit.getSpec().checkedUnit() == null)
         .map(pod -> PodResources.limits(pod, valid.subject().container().type()))
         .map(limits -> valid.document().withLimits(UnitDocuments.documentLimits(limits)))
         .orElse(valid.document());

@@ -1,12 +1,10 @@
 package io.upm.runtime.unit;
 
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Names;
-import io.upm.api.RunningVersion;
 import io.upm.runtime.agent.ContainerFindings;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
+import io.upm.view.unit.EngineReport;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,15 +19,14 @@ final class ImageConditions {
 
   private ImageConditions() {}
 
-  /** Returns the condition {@code RunningVersion}, which stays while the Pod's engine is down. */
-  static Optional<DesiredCondition> runningVersion(UnitView view) {
+  /** Returns the server's version, which stays while the Pod's engine is down. */
+  static Optional<String> runningVersion(UnitView view) {
     boolean keepsPrevious =
         AgentState.of(view) != AgentState.ABSENT
             && view.currentReport().filter(report -> report.health().ready()).isEmpty();
     return reportedVersion(view)
         .map(EngineVersion::toString)
-        .or(() -> RunningVersion.of(view.unit()).filter(_ -> keepsPrevious))
-        .map(version -> DesiredCondition.is(ConditionTypes.RUNNING_VERSION, "Observed", version));
+        .or(() -> EngineReport.of(view.unit()).runningVersion().filter(_ -> keepsPrevious));
   }
 
   /** Returns a message if the server belongs to another release series than the spec says. */

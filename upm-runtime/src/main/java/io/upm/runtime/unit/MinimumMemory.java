@@ -1,9 +1,5 @@
 package io.upm.runtime.unit;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
-import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.EngineContainer;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetSpec;
@@ -13,6 +9,7 @@ import io.upm.runtime.validation.Sizes;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Health;
+import io.upm.view.unit.EngineReport;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -21,20 +18,17 @@ import java.util.Optional;
 /**
  * Keeps a memory limit from being lowered below what a Unit's data needs, because its engine would
  * be killed at every start. Has no side effects.
- *
- * <p>The need is kept in a condition, because UPM 0.2.0 refuses unknown status fields.
  */
 public final class MinimumMemory {
   private MinimumMemory() {}
 
-  /** Returns the condition. It stays while the engine isn't ready, also without a Pod. */
-  static Optional<DesiredCondition> condition(UnitView view) {
+  /** Returns the need as a quantity. It stays while the engine isn't ready, also without a Pod. */
+  static Optional<String> quantity(UnitView view) {
     Optional<Health> ready =
         view.currentReport().map(AgentView.Report::health).filter(Health::ready);
-    return (ready.isPresent()
-            ? ready.map(health -> health.facts().get(Health.MINIMUM_MEMORY))
-            : recorded(view.unit()))
-        .map(quantity -> DesiredCondition.is(ConditionTypes.MINIMUM_MEMORY, "Observed", quantity));
+    return ready.isPresent()
+        ? ready.map(health -> health.facts().get(Health.MINIMUM_MEMORY))
+        : recorded(view.unit());
   }
 
   /** Returns a problem if the spec lowers the limit of one of these Units too far. */
@@ -66,8 +60,6 @@ public final class MinimumMemory {
   }
 
   private static Optional<String> recorded(Unit unit) {
-    return Optional.ofNullable(unit.getStatus())
-        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.MINIMUM_MEMORY))
-        .map(Condition::getMessage);
+    return EngineReport.of(unit).minimumMemory();
   }
 }

@@ -84,7 +84,7 @@ final class StartFailure {
   private static boolean isWatched(Unit unit) {
     Map<String, String> annotations =
         Objects.requireNonNullElse(unit.getMetadata().getAnnotations(), Map.of());
-    return annotations.containsKey(Names.ANNOTATION_CHECKED_UNIT)
+    return unit.getSpec().checkedUnit() != null
         || (annotations.containsKey(Names.ANNOTATION_PREVIOUS_TEMPLATE)
             && unit.getSpec().running());
   }

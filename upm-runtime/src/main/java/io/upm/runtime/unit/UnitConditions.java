@@ -259,7 +259,7 @@ public final class UnitConditions {
    */
   private boolean isConfigReportStale(AgentView.Report report) {
     boolean isValidated =
-        view.unit().getSpec().running() || CheckedUnit.of(view.unit()).isPresent();
+        view.unit().getSpec().running() || view.unit().getSpec().checkedUnit() != null;
     return isValidated && report.config().revision() < report.revision();
   }
 

@@ -9,7 +9,6 @@ import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ResourceSpec;
-import io.upm.api.StandbyOfSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.VolumeNames;
@@ -19,7 +18,6 @@ import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.ResourceRules;
 import io.upm.runtime.validation.StandbyValues;
@@ -44,7 +42,9 @@ public final class UnitDocuments {
   /** Builds a Unit's instance document, with revision 0. */
   public static InstanceDocument of(UnitSubject subject) {
     InstanceDocument own = ofOwnIdentity(subject);
-    return CheckedUnit.of(subject.unit()).map(checked -> checked.applyTo(own)).orElse(own);
+    return Optional.ofNullable(subject.unit().getSpec().checkedUnit())
+        .map(checked -> CheckedUnit.applyTo(own, checked))
+        .orElse(own);
   }
 
   private static InstanceDocument ofOwnIdentity(UnitSubject subject) {
@@ -52,9 +52,7 @@ public final class UnitDocuments {
     EngineContainer container = subject.container();
     Limits limits = limits(container.container());
     var settings = new TreeMap<>(container.settings());
-    JsonAnnotations.read(unit, Names.ANNOTATION_STANDBY_OF, StandbyOfSpec.class)
-        .map(StandbyValues::settings)
-        .ifPresent(settings::putAll);
+    UnitSpecMigration.standbyOf(unit).map(StandbyValues::settings).ifPresent(settings::putAll);
     Optional.ofNullable(unit.getMetadata().getAnnotations())
         .map(all -> all.get(Names.ANNOTATION_ALLOW_STANDBYS))
         .flatMap(AllowedStandbys::parse)

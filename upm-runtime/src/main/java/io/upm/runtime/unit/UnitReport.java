@@ -6,18 +6,20 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.EngineContainer;
 import io.upm.api.FailureCause;
+import io.upm.api.LogArchiveStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
 import io.upm.api.UnitStatus.Phase;
+import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
 import io.upm.view.Fields;
-import io.upm.view.catalog.ArchiveConditions;
+import io.upm.view.unit.EngineReport;
+import io.upm.view.unit.LogArchiveCodec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,13 +60,7 @@ final class UnitReport {
     StartFailure.condition(view, decision, desired).ifPresent(desired::add);
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
-    ImageConditions.runningVersion(view).ifPresent(desired::add);
-    MinimumMemory.condition(view).ifPresent(desired::add);
     UnmaskedOutput.condition(view).ifPresent(desired::add);
-    Optional<DesiredCondition> archive =
-        view.currentReport()
-            .flatMap(report -> ArchiveConditions.toCondition(report.health().facts()));
-    archive.ifPresent(desired::add);
     List<Condition> conditions =
         new ArrayList<>(
             Conditions.merge(
@@ -77,9 +73,11 @@ final class UnitReport {
                 generation,
                 view.now()));
     OomCondition.of(view).ifPresent(conditions::add);
-    if (archive.isEmpty() && last != null && !isArchivingOff()) {
-      lastArchiveReport(last.conditions()).ifPresent(conditions::add);
-    }
+    var engine =
+        new EngineReport(
+            ImageConditions.runningVersion(view), MinimumMemory.quantity(view), logArchive());
+    conditions.addAll(
+        engine.conditions(last == null ? List.of() : last.conditions(), generation, view.now()));
     AgentFields reported = fromAgent();
     return new UnitStatus(
         generation,
@@ -99,9 +97,23 @@ final class UnitReport {
         LostData.dataId(view),
         reported.preparedFor(),
         dataVersion(),
+        engine.runningVersion().orElse(null),
+        engine.minimumMemory().orElse(null),
+        engine.logArchive().orElse(null),
         reported.agent(),
         waitingFor(conditions),
         conditions);
+  }
+
+  private Optional<LogArchiveStatus> logArchive() {
+    Optional<LogArchiveStatus> previous = EngineReport.of(unit).logArchive();
+    String since = previous.map(LogArchiveStatus::reportedSince).orElseGet(() -> time(view.now()));
+    return view.currentReport()
+        .flatMap(report -> ArchiveReportCodec.textIn(report.health()))
+        .map(text ->
+            LogArchiveCodec.toStatus(
+                ArchiveReportCodec.parse(text, /* lastObserved= */ null), since))
+        .or(() -> previous.filter(_ -> !isArchivingOff()).map(this::keepAsLastReport));
   }
 
   /** Whether the Unit lacks the variable with which its engine's agent archives logs. */
@@ -122,7 +134,10 @@ final class UnitReport {
   }
 
   /** Users need the recovery window most while the primary is down. */
-  private Optional<Condition> lastArchiveReport(List<Condition> previous) {
+  private LogArchiveStatus keepAsLastReport(LogArchiveStatus previous) {
+    if (previous.lastObserved() != null || agentState == AgentState.CONNECTING) {
+      return previous;
+    }
     // The runtime may have been down itself when the server failed.
     Optional<Instant> lostAt =
         pod().stream()
@@ -135,9 +150,11 @@ final class UnitReport {
                 view.agent()
                     .filter(agent -> agent.report().isPresent())
                     .map(agent -> agent.connected() ? view.now() : agent.since()));
-    return ArchiveConditions.findCurrent(previous)
-        .filter(_ -> agentState == AgentState.CONNECTING)
-        .or(() -> ArchiveConditions.keepLast(previous, lostAt));
+    // If the end of the reports is unknown, their start is the only safe time.
+    return previous.lastObservedAt(
+        lostAt
+            .map(UnitReport::time)
+            .orElse(Objects.requireNonNullElse(previous.reportedSince(), time(Instant.EPOCH))));
   }
 
   private @Nullable String failureCause() {

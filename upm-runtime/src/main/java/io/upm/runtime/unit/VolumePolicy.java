@@ -3,13 +3,11 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
-import io.upm.api.Names;
 import io.upm.api.Reasons;
 import io.upm.api.StoragePolicySpec;
 import io.upm.api.Unit;
 import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.agent.ContainerFindings.DiskSpace;
-import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.validation.Sizes;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -80,7 +78,7 @@ public final class VolumePolicy {
   }
 
   private static Optional<StoragePolicySpec> growthPolicy(UnitView view) {
-    return policy(view.unit()).filter(policy -> policy.growUpTo() != null);
+    return UnitSpecMigration.storagePolicy(view.unit()).filter(policy -> policy.growUpTo() != null);
   }
 
   private static Optional<DiskSpace> diskSpaceOfPvc(UnitView view, String claimName) {
@@ -115,7 +113,7 @@ public final class VolumePolicy {
           "PVC %1$s has another size or storage class than the spec. It is kept, because another tool may be filling it. If none is, run: kubectl delete pvc %1$s -n %2$s"
               .formatted(name, view.unit().getMetadata().getNamespace()));
     }
-    Optional<StoragePolicySpec> policy = policy(view.unit());
+    Optional<StoragePolicySpec> policy = UnitSpecMigration.storagePolicy(view.unit());
     if (policy.filter(StoragePolicySpec::replaces).isPresent()
         && needsReplacement(template, live)) {
       return findObstacleToShrinking(view, template, live)
@@ -220,10 +218,6 @@ public final class VolumePolicy {
   private static Optional<DiskSpace> reportedSpace(UnitView view, VolumeClaimTemplate template) {
     return view.currentReport()
         .map(report -> report.container().volumes().get(template.metadata().name()));
-  }
-
-  private static Optional<StoragePolicySpec> policy(Unit unit) {
-    return JsonAnnotations.read(unit, Names.ANNOTATION_STORAGE_POLICY, StoragePolicySpec.class);
   }
 
   private static Optional<DesiredCondition> not(String reason, String message) {

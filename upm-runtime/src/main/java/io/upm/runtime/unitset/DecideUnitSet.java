@@ -9,6 +9,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.engine.ImageName;
+import io.upm.runtime.unit.UnitSpecMigration;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.spi.topology.Backend;
@@ -104,6 +105,7 @@ public final class DecideUnitSet {
     rollback.applyTo(units);
     DefaultsTable.of(view).recordOn(units);
     RememberedData.passOn(view, units);
+    units.forEach(UnitSpecMigration::annotateForRollback);
     List<String> names =
         IntStream.range(0, count).mapToObj(at -> Names.unit(plan.name(), at)).toList();
     var outside = new ExternalAddresses(view.services(), view.units(), plan.needsRelays());

@@ -1,13 +1,12 @@
 package io.upm.runtime.unitset;
 
-import io.upm.api.Names;
+import io.upm.api.RevisedDefaultSpec;
 import io.upm.api.Unit;
-import io.upm.runtime.kube.JsonAnnotations;
+import io.upm.runtime.unit.UnitSpecMigration;
 import io.upm.spi.engine.RevisedDefault;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -15,15 +14,7 @@ import java.util.stream.Stream;
  * The plugin's revised defaults that a set has. Its Units record the values, so that neither an
  * upgrade nor a rollback of the plugin changes them.
  */
-record DefaultParameters(List<Revision> revisions) {
-  /** The values of one revised default. */
-  record Revision(String name, Map<String, String> parameters) {
-    Revision {
-      Objects.requireNonNull(name, "name");
-      parameters = new TreeMap<>(Objects.requireNonNullElse(parameters, Map.of()));
-    }
-  }
-
+record DefaultParameters(List<RevisedDefaultSpec> revisions) {
   DefaultParameters {
     revisions = List.copyOf(revisions);
   }
@@ -31,19 +22,13 @@ record DefaultParameters(List<Revision> revisions) {
   /** A record only grows, so the longest one is the newest. */
   static DefaultParameters recordedOn(List<Unit> units) {
     return units.stream()
-        .flatMap(unit ->
-            JsonAnnotations.read(unit, Names.ANNOTATION_DEFAULT_PARAMETERS, DefaultParameters.class)
-                .stream())
+        .map(unit -> new DefaultParameters(UnitSpecMigration.revisedDefaults(unit)))
         .max(Comparator.comparingInt(one -> one.revisions().size()))
         .orElse(new DefaultParameters(List.of()));
   }
 
   void recordOn(Unit unit) {
-    if (!revisions.isEmpty()) {
-      unit.getMetadata()
-          .getAnnotations()
-          .put(Names.ANNOTATION_DEFAULT_PARAMETERS, JsonAnnotations.write(this));
-    }
+    unit.setSpec(unit.getSpec().withRevisedDefaults(revisions));
   }
 
   boolean has(RevisedDefault offered) {
@@ -51,8 +36,10 @@ record DefaultParameters(List<Revision> revisions) {
   }
 
   DefaultParameters with(Stream<RevisedDefault> adopted) {
-    Stream<Revision> added =
-        adopted.filter(one -> !has(one)).map(one -> new Revision(one.name(), one.parameters()));
+    Stream<RevisedDefaultSpec> added =
+        adopted
+            .filter(one -> !has(one))
+            .map(one -> new RevisedDefaultSpec(one.name(), one.parameters()));
     return new DefaultParameters(Stream.concat(revisions.stream(), added).toList());
   }
 

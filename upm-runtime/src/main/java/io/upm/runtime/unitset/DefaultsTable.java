@@ -71,7 +71,7 @@ public record DefaultsTable(
     return isNewOrAdopts(ZONE_SPREAD) || units.stream().anyMatch(Placement::spreadsOverZones);
   }
 
-  /** Annotates the desired Units with the defaults that the set has. */
+  /** Records the defaults that the set has in the desired Units. */
   public void recordOn(List<Unit> desired) {
     desired.forEach(parameters()::recordOn);
     if (hasBackupMethod()) {

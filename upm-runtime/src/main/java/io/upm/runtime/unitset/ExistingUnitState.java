@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
-import io.upm.api.RunningVersion;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
@@ -18,6 +17,7 @@ import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.runtime.validation.Sizes;
 import io.upm.runtime.validation.UnitData;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.view.unit.EngineReport;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,8 @@ public final class ExistingUnitState {
   /** An engine reports only numbers, so the edition's suffix comes from the declared version. */
   private static ExistingImage image(Unit unit, EngineVersion declared) {
     EngineVersion running =
-        RunningVersion.of(unit)
+        EngineReport.of(unit)
+            .runningVersion()
             .flatMap(EngineVersion::tryParse)
             .map(reported -> new EngineVersion(reported.numbers(), declared.suffix()))
             .orElse(declared);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.FailedTemplateSpec;
 import io.upm.api.Names;
 import io.upm.api.PodTemplate;
 import io.upm.api.Reasons;
@@ -32,11 +33,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives a unit that can't start its previous template back. Has no side effects.
  *
- * <p>All state is in two annotations of the Unit, so it changes together with the template. A
- * serving Unit that gets a new template records its {@link Previous} one until it is ready again.
- * If its start fails and its data are unchanged, it goes back, and records the {@link Failure}. So
- * do the units that wait with the new template. The failure stops the rollout until the spec
- * changes.
+ * <p>All state is in the Unit, so it changes together with the template. A serving Unit that gets a
+ * new template records its {@link Previous} one until it is ready again. If its start fails and its
+ * data are unchanged, it goes back, and records a {@link FailedTemplateSpec}. So do the units that
+ * wait with the new template. The failure stops the rollout until the spec changes.
  */
 final class Rollback {
   /** All annotations of an object are limited to 256 KiB. */
@@ -75,34 +75,6 @@ final class Rollback {
     }
   }
 
-  /**
-   * Why a Unit went back.
-   *
-   * @param inputs identifies the template and the parameters that failed
-   * @param version the version that failed
-   * @param unit the unit whose start failed
-   * @param dataVersion that of the annotated Unit when it went back
-   * @param restart the set's last restart request, so that a client can tell whether its retry has
-   *     failed too
-   */
-  record Failure(
-      String inputs,
-      String version,
-      String unit,
-      String cause,
-      @Nullable String dataVersion,
-      @Nullable String restart) {
-    static Optional<Failure> of(Unit unit) {
-      return JsonAnnotations.read(unit, Names.ANNOTATION_FAILED_TEMPLATE, Failure.class);
-    }
-
-    String describe(String set) {
-      return ("%s could not start, and was rolled back with its data unchanged: %s. Revert or fix"
-              + " the spec. To try it again as it is, run: upm restart %s")
-          .formatted(unit, Conditions.withoutPeriod(cause), set);
-    }
-  }
-
   private final ObservedSet view;
   private final SetPlan plan;
   private final Set<Integer> updateNow;
@@ -133,17 +105,17 @@ final class Rollback {
     return current
         .map(unit -> newFailure(unit, unit))
         .or(() -> view.units().stream().flatMap(unit -> standingFailure(unit).stream()).findFirst())
-        .map(
-            failure -> RolloutHold.failed(all, Reasons.ROLLED_BACK, failure.describe(plan.name())));
+        .map(failure ->
+            RolloutHold.failed(all, Reasons.ROLLED_BACK, describe(failure, plan.name())));
   }
 
   /** Returns the failure of the spec's version, for a set whose spec has become invalid since. */
   static Optional<String> describeFailureOfVersion(ObservedSet view) {
     return view.units().stream()
-        .flatMap(unit -> Failure.of(unit).stream())
+        .flatMap(unit -> failureOf(unit).stream())
         .filter(failure -> view.set().getSpec().hasVersion(failure.version()))
         .findFirst()
-        .map(failure -> failure.describe(view.set().getMetadata().getName()));
+        .map(failure -> describe(failure, view.set().getMetadata().getName()));
   }
 
   /** Changes the desired Units: rolls back those that have to, and keeps the records of all. */
@@ -157,25 +129,25 @@ final class Rollback {
   static void addLogExcerpts(
       ObservedSet view, List<Unit> desired, Function<Unit, Optional<String>> excerptOf) {
     for (Unit live : view.units()) {
-      if (Failure.of(live).isPresent()
+      if (failureOf(live).isPresent()
           || startFailure(live).filter(one -> Reasons.CRASHED.equals(one.getReason())).isEmpty()) {
         continue;
       }
       for (Unit unit : desired) {
-        Failure.of(unit)
+        failureOf(unit)
             .filter(failure -> failure.unit().equals(nameOf(live)))
             .flatMap(failure ->
                 excerptOf
                     .apply(live)
                     .map(log ->
-                        new Failure(
+                        new FailedTemplateSpec(
                             failure.inputs(),
                             failure.version(),
                             failure.unit(),
                             "%s. Engine log: %s".formatted(failure.cause(), log),
                             failure.dataVersion(),
                             failure.restart())))
-            .ifPresent(failure -> annotate(unit, Names.ANNOTATION_FAILED_TEMPLATE, failure));
+            .ifPresent(failure -> recordFailure(unit, failure));
       }
     }
   }
@@ -184,14 +156,14 @@ final class Rollback {
     Optional<Previous> previous = Previous.of(live);
     if (previous.isPresent() && goesBack(live)) {
       restore(desired, previous.get(), live);
-      annotate(desired, Names.ANNOTATION_FAILED_TEMPLATE, newFailure(failed.orElseThrow(), live));
+      recordFailure(desired, newFailure(failed.orElseThrow(), live));
       return;
     }
-    Optional<Failure> standing = standingFailure(live);
+    Optional<FailedTemplateSpec> standing = standingFailure(live);
     if (standing.isPresent()) {
       // The parameters may be what has failed.
       setTemplate(desired, live.getSpec().template(), live.getSpec().parameters());
-      annotate(desired, Names.ANNOTATION_FAILED_TEMPLATE, standing.get());
+      recordFailure(desired, standing.get());
       return;
     }
     boolean hasStarted = UnitState.isUpdated(live) && UnitState.isReady(live);
@@ -265,19 +237,19 @@ final class Rollback {
   }
 
   /** One more attempt may have converted the data meanwhile. The unit can then only go forward. */
-  private Optional<Failure> standingFailure(Unit unit) {
-    return Failure.of(unit)
+  private Optional<FailedTemplateSpec> standingFailure(Unit unit) {
+    return failureOf(unit)
         .filter(failure -> UpgradeTarget.inputs(plan).equals(failure.inputs()))
         .filter(failure -> !isConverted(unit, UnitObjects.version(unit), failure.dataVersion()));
   }
 
-  private Failure newFailure(Unit cause, Unit annotated) {
-    return new Failure(
+  private FailedTemplateSpec newFailure(Unit cause, Unit rolledBack) {
+    return new FailedTemplateSpec(
         hasCurrentTemplate(cause) ? UpgradeTarget.inputs(plan) : UnitObjects.inputsHash(cause),
         UnitObjects.version(cause),
         nameOf(cause),
         startFailure(cause).orElseThrow().getMessage(),
-        annotated.getStatus().dataVersion(),
+        rolledBack.getStatus().dataVersion(),
         plan.restartRequestedAt());
   }
 
@@ -383,11 +355,26 @@ final class Rollback {
             spec.maintenance(),
             spec.failedPodRecoveryPolicy(),
             spec.restoreFrom(),
-            spec.hibernate()));
+            spec.hibernate(),
+            spec.standbyOf(),
+            spec.storagePolicy(),
+            spec.revisedDefaults(),
+            spec.failedTemplate(),
+            spec.checkedUnit()));
   }
 
-  private static void annotate(Unit unit, String key, Record value) {
-    unit.getMetadata().getAnnotations().put(key, JsonAnnotations.write(value));
+  private static Optional<FailedTemplateSpec> failureOf(Unit unit) {
+    return Optional.ofNullable(unit.getSpec().failedTemplate());
+  }
+
+  private static void recordFailure(Unit desired, FailedTemplateSpec failure) {
+    desired.setSpec(desired.getSpec().withFailedTemplate(failure));
+  }
+
+  private static String describe(FailedTemplateSpec failure, String set) {
+    return ("%s could not start, and was rolled back with its data unchanged: %s. Revert or fix"
+            + " the spec. To try it again as it is, run: upm restart %s")
+        .formatted(failure.unit(), Conditions.withoutPeriod(failure.cause()), set);
   }
 
   private static String nameOf(Unit unit) {

@@ -38,11 +38,10 @@ public final class SetLimits {
 
   private record UnitSize(long template, long metadata, long spec) {
     static UnitSize of(Unit unit) {
-      JsonNode spec = CanonicalJson.tree(unit.getSpec());
+      JsonNode spec = ((ObjectNode) CanonicalJson.tree(unit.getSpec())).without("failedTemplate");
       JsonNode metadata = CanonicalJson.tree(unit.getMetadata());
       if (metadata.path("annotations") instanceof ObjectNode annotations) {
-        annotations.remove(
-            List.of(Names.ANNOTATION_PREVIOUS_TEMPLATE, Names.ANNOTATION_FAILED_TEMPLATE));
+        annotations.remove(Names.ANNOTATION_PREVIOUS_TEMPLATE);
       }
       return new UnitSize(
           SizeLimits.bytes(spec.path("template")),

@@ -9,7 +9,6 @@ import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.EngineContainer;
 import io.upm.api.Names;
-import io.upm.api.RunningVersion;
 import io.upm.api.StorageSpec;
 import io.upm.api.SyncState;
 import io.upm.api.Unit;
@@ -20,6 +19,7 @@ import io.upm.api.UnitStatus;
 import io.upm.runtime.validation.ResourceRules;
 import io.upm.runtime.validation.Sizes;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.view.unit.EngineReport;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,8 @@ final class SetReport {
   private static Optional<String> runningVersion(Unit unit) {
     String qualifier =
         EngineVersion.tryParse(UnitObjects.version(unit)).map(EngineVersion::qualifier).orElse("");
-    return RunningVersion.of(unit)
+    return EngineReport.of(unit)
+        .runningVersion()
         .map(version -> qualifier.isEmpty() ? version : version + "+" + qualifier);
   }
 

@@ -103,7 +103,12 @@ public final class UnitObjects {
             null,
             null,
             restore,
-            desired.hibernate() ? Boolean.TRUE : null));
+            desired.hibernate() ? Boolean.TRUE : null,
+            plan.spec().standbyOf(),
+            plan.spec().storagePolicy(),
+            /* revisedDefaults= */ List.of(),
+            /* failedTemplate= */ null,
+            /* checkedUnit= */ null));
     return unit;
   }
 
@@ -185,12 +190,6 @@ public final class UnitObjects {
           Names.ANNOTATION_DEFAULTS,
           JsonAnnotations.write(plan.defaults(), plan.set().unknownStatus().in("defaults")));
     }
-    Optional.ofNullable(plan.spec().storagePolicy())
-        .ifPresent(policy ->
-            annotations.put(Names.ANNOTATION_STORAGE_POLICY, JsonAnnotations.write(policy)));
-    Optional.ofNullable(plan.spec().standbyOf())
-        .ifPresent(
-            field -> annotations.put(Names.ANNOTATION_STANDBY_OF, JsonAnnotations.write(field)));
     Optional.ofNullable(plan.spec().backup())
         .map(SetBackupSpec::allowStandbys)
         .ifPresent(allowed -> annotations.put(Names.ANNOTATION_ALLOW_STANDBYS, allowed));

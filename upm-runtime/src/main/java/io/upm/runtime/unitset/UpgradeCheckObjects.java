@@ -27,7 +27,6 @@ import io.upm.api.UnitSpec;
 import io.upm.api.UpgradeStatus;
 import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.kube.CanonicalJson;
-import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.kube.PropagatedLabels;
 import io.upm.runtime.unit.CheckedUnit;
 import io.upm.runtime.unit.pod.InheritedMetadata;
@@ -106,11 +105,7 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
     ObjectMeta metadata = metadata(checkName(live) + (size == PodSize.SMALL ? "" : "r"));
     // The user's own labels and annotations may be what admission or network policies require.
     metadata.getLabels().putAll(PropagatedLabels.forOwned(plan().set().getMetadata().getLabels()));
-    var annotations = InheritedMetadata.inheritable(upgraded.getMetadata().getAnnotations());
-    annotations.put(
-        Names.ANNOTATION_CHECKED_UNIT,
-        JsonAnnotations.write(CheckedUnit.describe(UnitObjects.version(live), upgraded)));
-    metadata.setAnnotations(annotations);
+    metadata.setAnnotations(InheritedMetadata.inheritable(upgraded.getMetadata().getAnnotations()));
     UnitSpec spec = upgraded.getSpec();
     var unit = new Unit();
     unit.setMetadata(metadata);
@@ -130,7 +125,12 @@ record UpgradeCheckObjects(UpgradeTarget target, UpgradeStatus attempt) {
             /* maintenance= */ null,
             /* failedPodRecoveryPolicy= */ null,
             /* restoreFrom= */ null,
-            /* hibernate= */ null));
+            /* hibernate= */ null,
+            /* standbyOf= */ null,
+            /* storagePolicy= */ null,
+            /* revisedDefaults= */ List.of(),
+            /* failedTemplate= */ null,
+            CheckedUnit.describe(UnitObjects.version(live), upgraded)));
     return unit;
   }
 

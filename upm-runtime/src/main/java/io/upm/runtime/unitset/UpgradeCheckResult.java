@@ -7,7 +7,6 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Unit;
 import io.upm.api.UpgradeStatus.Phase;
-import io.upm.runtime.unit.CheckedUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +49,8 @@ record UpgradeCheckResult(Phase phase, String message) {
   }
 
   private static UpgradeCheckResult of(Unit unit) {
-    String checked = CheckedUnit.of(unit).map(one -> one.identity().unit()).orElse("");
+    String checked =
+        Optional.ofNullable(unit.getSpec().checkedUnit()).map(one -> one.unit().name()).orElse("");
     if (!UnitState.isObserved(unit)) {
       return new UpgradeCheckResult(
           Phase.CHECKING, "the Pod that checks %s is being created".formatted(checked));

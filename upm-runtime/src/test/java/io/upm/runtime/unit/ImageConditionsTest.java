@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
-import io.upm.api.RunningVersion;
 import io.upm.records.standby.FolderCodec;
 import io.upm.runtime.agent.ContainerFindings;
 import io.upm.spi.instance.Health;
@@ -121,7 +120,7 @@ class ImageConditionsTest {
 
   private Optional<String> shownVersion() {
     views.unit.setStatus(views.status());
-    return RunningVersion.of(views.unit);
+    return Optional.ofNullable(views.unit.getStatus().runningVersion());
   }
 
   private String problem() {

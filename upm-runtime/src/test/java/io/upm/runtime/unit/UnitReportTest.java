@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
+import io.upm.api.LogArchiveStatus;
 import io.upm.api.TestManifests;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
@@ -80,6 +81,33 @@ class UnitReportTest {
 
     views.agentReports(archiving);
     assertThat(Conditions.find(views.status().conditions(), "LastRestorableUntil")).isEmpty();
+  }
+
+  @Test
+  void storesWhatOnlyTheConditionsOfAHibernatedUnitKnowAsFields() {
+    var views =
+        new UnitViews(
+            "spec/hibernate=true",
+            """
+            status={conditions: [
+              {type: MinimumMemory, status: 'True', message: 408Mi, lastTransitionTime: '2026-11-20T00:00:00Z'},
+              {type: LastRestorableUntil, status: 'True', message: 'now oldest=2026-11-01T00:00:00Z', lastTransitionTime: '2026-11-20T01:00:00Z'}]}\
+            """);
+
+    UnitStatus migrated = views.status();
+
+    assertThat(migrated.minimumMemory()).isEqualTo("408Mi");
+    assertThat(migrated.logArchive())
+        .isEqualTo(
+            new LogArchiveStatus(
+                "Current",
+                null,
+                List.of(),
+                new LogArchiveStatus.OldestBackup("2026-11-01T00:00:00Z", false, List.of()),
+                null,
+                "2026-11-20T01:00:00Z"));
+    views.unit.setStatus(migrated);
+    assertThat(views.status()).isEqualTo(migrated);
   }
 
   @Test

@@ -5,18 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
+import io.upm.api.CheckedUnitSpec;
 import io.upm.api.Names;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.api.UpgradeStatus;
 import io.upm.api.UpgradeStatus.Phase;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.CheckedUnit;
 import io.upm.spi.action.BackupProfile;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -201,9 +202,9 @@ class DecideUpgradeTest implements DecideUpgrade.Steps {
         .allMatch(one -> one.getPersistentVolumeClaim() == null);
     assertThat(unit.getSpec().running()).isFalse();
     assertThat(unit.getMetadata().getLabels()).doesNotContainKey(Names.LABEL_SET);
-    CheckedUnit checked = CheckedUnit.of(unit).orElseThrow();
-    assertThat(checked.identity().unit()).isEqualTo("db-1");
-    assertThat(checked.limits().memoryBytes()).isEqualTo(4L << 30);
+    CheckedUnitSpec checked = Objects.requireNonNull(unit.getSpec().checkedUnit());
+    assertThat(checked.unit().name()).isEqualTo("db-1");
+    assertThat(checked.memoryBytes()).isEqualTo(4L << 30);
   }
 
   private void startBackup() {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.FailedTemplateSpec;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.runtime.unit.pod.PodObjects;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RollbackTest {
@@ -43,13 +46,15 @@ class RollbackTest {
   void revertingTheSpecClearsTheFailureAndReplacesNoPod() {
     world.broken.add("acme:2.0.0");
     world.edit(MAJOR).run();
+    var templates = world.units.values().stream().map(PodObjects::templateHash).toList();
 
     world.edit().step();
 
-    assertThat(world.changing()).isEmpty();
+    assertThat(world.units.values()).map(PodObjects::templateHash).isEqualTo(templates);
     assertThat(degraded()).startsWith("Healthy");
     assertThat(world.unit(2).getMetadata().getAnnotations())
-        .doesNotContainKeys(Names.ANNOTATION_FAILED_TEMPLATE, Names.ANNOTATION_PREVIOUS_TEMPLATE);
+        .doesNotContainKey(Names.ANNOTATION_PREVIOUS_TEMPLATE);
+    assertThat(world.unit(2).getSpec().failedTemplate()).isNull();
   }
 
   @Test
@@ -79,7 +84,8 @@ class RollbackTest {
 
     assertThat(versions()).containsOnly("2.0.0");
     assertThat(world.unit(2).getMetadata().getAnnotations())
-        .doesNotContainKeys(Names.ANNOTATION_FAILED_TEMPLATE, Names.ANNOTATION_PREVIOUS_TEMPLATE);
+        .doesNotContainKey(Names.ANNOTATION_PREVIOUS_TEMPLATE);
+    assertThat(world.unit(2).getSpec().failedTemplate()).isNull();
   }
 
   @Test
@@ -90,8 +96,8 @@ class RollbackTest {
     world.edit(MAJOR, "metadata/annotations={upm.io/restartedAt: now}").run();
 
     assertThat(world.units.values())
-        .flatMap(unit -> Rollback.Failure.of(unit).stream().toList())
-        .extracting(Rollback.Failure::restart)
+        .flatMap(unit -> Stream.ofNullable(unit.getSpec().failedTemplate()).toList())
+        .extracting(FailedTemplateSpec::restart)
         .containsExactly("now");
   }
 

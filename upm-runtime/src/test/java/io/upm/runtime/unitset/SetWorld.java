@@ -291,6 +291,9 @@ final class SetWorld {
         data.get(name),
         prepared.get(name),
         dataVersions.get(name),
+        runningVersion.orElse(null),
+        minimumMemory.orElse(null),
+        null,
         null,
         null,
         Stream.concat(

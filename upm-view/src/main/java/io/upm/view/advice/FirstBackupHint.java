@@ -7,8 +7,8 @@ import io.upm.view.Snapshot;
 import io.upm.view.StatusRemedy;
 import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView.Concern;
-import io.upm.view.catalog.ArchiveConditions;
 import java.util.List;
+import io.upm.view.unit.EngineReport;
 import java.util.Optional;
 
 /**
@@ -20,7 +20,7 @@ public record FirstBackupHint(Snapshot snapshot) {
   /** Returns a problem of a unit, with a hint to wait if it is about the missing backup. */
   public Concern withHintToWait(Unit unit, Concern concern) {
     if (!concern.condition().equals(ConditionTypes.HEALTHY + "=False")
-        || !ArchiveConditions.reportsNoBackup(unit)) {
+        || !EngineReport.of(unit).lacksBackup()) {
       return concern;
     }
     return inProgress()

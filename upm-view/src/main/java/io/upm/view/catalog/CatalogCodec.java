@@ -16,6 +16,7 @@ import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.catalog.StoredBackup.Content;
+import io.upm.view.unit.EngineReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -146,7 +147,7 @@ public final class CatalogCodec {
             .filter(status -> status.completionTime() != null)
             .max(Comparator.comparing(status -> Objects.toString(status.completionTime(), "")));
     Optional<ArchiveReport> report =
-        ArchiveConditions.fromUnits(units)
+        EngineReport.archiveOf(units)
             .filter(one ->
                 one.lastObserved() == null
                     || set.logsUntil().filter(one.lastObserved()::isBefore).isEmpty())

@@ -1,15 +1,15 @@
 package io.upm.view.operation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.FailedTemplateSpec;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSpec;
 import io.upm.api.UpgradeStatus;
 import io.upm.view.Fields;
 import io.upm.view.ViewException;
@@ -34,8 +34,6 @@ public final class HaltedRollout {
           Reasons.IRREVERSIBLE_UPGRADE,
           Reasons.ROLLED_BACK,
           Reasons.START_FAILED);
-
-  private static final JsonMapper JSON = new JsonMapper();
 
   private HaltedRollout() {}
 
@@ -99,13 +97,10 @@ public final class HaltedRollout {
   }
 
   private static String restartOfRollback(Unit unit) {
-    try {
-      return JSON.readTree(annotation(unit, Names.ANNOTATION_FAILED_TEMPLATE))
-          .path("restart")
-          .asText();
-    } catch (JsonProcessingException e) {
-      return "";
-    }
+    return Optional.ofNullable(unit.getSpec())
+        .map(UnitSpec::failedTemplate)
+        .map(FailedTemplateSpec::restart)
+        .orElse("");
   }
 
   /** Returns why a unit can't start with its current template. */

@@ -11,8 +11,8 @@ import io.upm.api.Conditions;
 import io.upm.api.DefaultsAdoption;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
-import io.upm.api.RunningVersion;
 import io.upm.api.StandbyReasons;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpmResource;
@@ -36,6 +36,7 @@ import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
 import io.upm.view.advice.WaitingRollout;
 import io.upm.view.coverage.CoverageWarning;
+import io.upm.view.unit.EngineReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class StatusAssembly {
         spec.pause(),
         stoppedState(),
         set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_MOVED_TO, ""),
-        RunningVersion.ofAll(snapshot.units()).orElse(""));
+        EngineReport.runningVersions(snapshot.units()).orElse(""));
   }
 
   /** Returns how the user has stopped the whole set; empty if it should run. */

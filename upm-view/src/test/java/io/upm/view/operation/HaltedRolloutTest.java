@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.upm.api.FailedTemplateSpec;
 import io.upm.api.Names;
+import io.upm.api.Unit;
 import io.upm.view.HaltedSets;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
@@ -16,7 +18,6 @@ import io.upm.view.advice.ProblemFinder;
 import io.upm.view.status.StatusAssembly;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,12 +71,12 @@ class HaltedRolloutTest {
   @Test
   void aRetryThatFailsAgainEndsTheWait() {
     Snapshot again = HaltedSets.with(halted("RolledBack"), RESTARTED);
-    again
-        .units()
-        .getFirst()
-        .getMetadata()
-        .setAnnotations(
-            Map.of(Names.ANNOTATION_FAILED_TEMPLATE, "{\"restart\":\"%s\"}".formatted(NOW)));
+    Unit unit = again.units().getFirst();
+    unit.setSpec(
+        unit.getSpec()
+            .withFailedTemplate(
+                new FailedTemplateSpec(
+                    "hash", "2.0.0", "db-0", "the cause", null, NOW.toString())));
 
     assertThatThrownBy(() -> SetChangeProgress.isDone(again)).hasMessageContaining("the cause");
   }

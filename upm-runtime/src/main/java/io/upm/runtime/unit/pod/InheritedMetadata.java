@@ -34,8 +34,6 @@ public final class InheritedMetadata {
           Names.ANNOTATION_PREVIOUS_DATA,
           Names.ANNOTATION_HAD_DATA,
           Names.ANNOTATION_PREVIOUS_TEMPLATE,
-          Names.ANNOTATION_FAILED_TEMPLATE,
-          Names.ANNOTATION_CHECKED_UNIT,
           Names.ANNOTATION_CHECK_UPGRADE,
           Names.ANNOTATION_SKIP_UPGRADE_CHECK,
           Names.ANNOTATION_ALLOW_IRREVERSIBLE,
