@@ -4780,7 +4780,7 @@ spec:
                 description: Number of engine starts since its container started.
                 type: integer
               failureCause:
-                description: "Machine-readable cause why the engine isn't running. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't write to the data volume. StartRefused: its configuration or its data were refused. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. Absent for other causes."
+                description: "Machine-readable cause why the engine isn't running. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't write to the data volume. StartRefused: its configuration or its data were refused. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. StorageClassMissing: a PVC has no existing StorageClass. Absent for other causes."
                 type: string
               hostIP:
                 description: Address of that node.

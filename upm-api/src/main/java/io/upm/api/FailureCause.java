@@ -9,7 +9,8 @@ public enum FailureCause {
   ENGINE_KILLED("EngineKilled"),
   VOLUME_ACCESS_DENIED("VolumeAccessDenied"),
   START_REFUSED("StartRefused"),
-  LIMIT_RANGE_TOO_LOW("LimitRangeTooLow");
+  LIMIT_RANGE_TOO_LOW("LimitRangeTooLow"),
+  STORAGE_CLASS_MISSING("StorageClassMissing");
 
   private final String value;
 

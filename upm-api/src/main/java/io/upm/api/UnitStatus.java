@@ -29,7 +29,7 @@ public record UnitStatus(
                 + " SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't"
                 + " write to the data volume. StartRefused: its configuration or its data"
                 + " were refused. LimitRangeTooLow: the namespace's default"
-                + " limits are below the engine's minimum. Absent for other causes.")
+                + " limits are below the engine's minimum. StorageClassMissing: a PVC has no existing StorageClass. Absent for other causes.")
         @Nullable String failureCause,
     @JsonPropertyDescription("Role as reported by the engine.") @Nullable String role,
     @JsonPropertyDescription("Number of engine starts since its container started.")

@@ -37,6 +37,16 @@ final class PodStartupProblem {
         .flatMap(status -> problem.unscheduled(status).or(() -> problem.containerProblem(status)));
   }
 
+  /** Whether the problem is a PVC without an existing StorageClass. */
+  static boolean lacksStorageClass(UnitView view) {
+    return !view.placement().missingStorageClasses().isEmpty()
+        && view.children()
+            .pod()
+            .map(Pod::getStatus)
+            .flatMap(new PodStartupProblem(view)::unscheduled)
+            .isPresent();
+  }
+
   /** Whether the Pod is still pending, so that no agent can be running in it yet. */
   static boolean isStarting(UnitView view) {
     return view.children()

@@ -158,7 +158,13 @@ final class UnitReport {
   }
 
   private @Nullable String failureCause() {
-    if (agentState == AgentState.CONNECTING && last != null) {
+    String missingClass = FailureCause.STORAGE_CLASS_MISSING.value();
+    if (PodStartupProblem.lacksStorageClass(view)) {
+      return missingClass;
+    }
+    if (agentState == AgentState.CONNECTING
+        && last != null
+        && !missingClass.equals(last.failureCause())) {
       return last.failureCause();
     }
     if (DefaultLimits.areTooLow(view)) {

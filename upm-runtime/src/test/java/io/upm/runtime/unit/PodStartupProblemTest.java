@@ -121,7 +121,10 @@ class PodStartupProblemTest {
                 .build());
     assertThat(agent().getMessage()).contains("unbound immediate");
 
+    assertThat(views.status().failureCause()).isNull();
+
     views.place = classless("fast-ssd");
+    assertThat(views.status().failureCause()).isEqualTo("StorageClassMissing");
     assertThat(agent().getMessage())
         .isEqualTo(
             "PVC solo-0-data requests StorageClass \"fast-ssd\", which doesn't exist;"

@@ -20,15 +20,6 @@ public enum Hint {
       "ImagePull|ErrImage|InvalidImageName|ImageInspectError",
       "Select an image that exists (spec.version, spec.edition), or add"
           + " credentials for its registry (spec.imagePullSecrets): EDIT"),
-  STORAGE_CLASS(
-      "StorageClass",
-      "To list the storage classes, run: kubectl get storageclass. Then set one"
-          + " in spec.storages: EDIT"),
-  VOLUME_OWNER(
-      "may not write to its data volume",
-      "In the storage system, make the engine's user the owner of the volume. To"
-          + " find the volume, run: WHERE get pvc --selector"
-          + " unit-operator/RESOURCE.name=SELF"),
   QUOTA(
       "exceeded quota: (?<name>[\\w-]+(\\.[\\w-]+)*)",
       "Raise the quota: WHERE edit resourcequota NAME. Or request less in"
@@ -62,7 +53,7 @@ public enum Hint {
       "Add a node without the taint, or remove the taint from a node that may run"
           + " databases. To see the taints, run: kubectl describe nodes"),
   MEMORY(
-      "OOMKilled|ended by signal 9\\b",
+      "OOMKilled",
       "Unless someone killed the engine, it ran out of memory. Raise"
           + " spec.resources.limits.memory: EDIT"),
   SERVICE_ACCOUNT(
@@ -83,7 +74,14 @@ public enum Hint {
       "(?<kind>\\w+) \"(?<name>[\\w.-]+)\" already exists and doesn't belong to this object",
       "UPM needs that name, and changes no object of another owner. Check what it is: WHERE describe KIND NAME. Only if nothing needs it, delete it: WHERE delete KIND NAME"),
 
-  // The hints below are selected by a condition and its reason.
+  // The hints below are selected by a condition and its reason, or by a failure cause.
+  STORAGE_CLASS(
+      "To list the storage classes, run: kubectl get storageclass. Then set one"
+          + " in spec.storages: EDIT"),
+  VOLUME_OWNER(
+      "In the storage system, make the engine's user the owner of the volume. To"
+          + " find the volume, run: WHERE get pvc --selector"
+          + " unit-operator/RESOURCE.name=SELF"),
   SPEC("Correct the field named above: EDIT"),
   REFUSED("UPM keeps retrying. If the spec causes the error, fix it: EDIT"),
   REVERT("If the last change caused this, revert it: EDIT"),
@@ -192,10 +190,7 @@ public enum Hint {
   private final @Nullable Pattern messagePattern;
   private final String advice;
 
-  /**
-   * Creates a hint for matching messages from Kubernetes, or from an older agent that reports no
-   * cause.
-   */
+  /** Creates a hint for a message of Kubernetes. Only {@link #NAME_TAKEN} matches one of UPM. */
   Hint(String messagePattern, String advice) {
     this.messagePattern = Pattern.compile(messagePattern);
     this.advice = advice;

@@ -6,21 +6,14 @@ import io.upm.api.Reasons;
 import io.upm.view.advice.ProblemFinder.Subject;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Selects the {@link Hint} for a condition by its type, its reason and the object's status fields.
- * Messages are matched only if they come from Kubernetes, or from an older agent or runtime.
+ * Messages are matched only if they come from Kubernetes, and for {@link Hint#NAME_TAKEN}.
  */
 final class HintSelector {
   /** The reason of a Unit's Ready condition while its Kubernetes node is not ready. */
   static final String NODE_NOT_READY = "NodeNotReady";
-
-  /**
-   * Extracts the plugin id from a message if status has none, as with an older runtime or without a
-   * UnitSet.
-   */
-  private static final Pattern PLUGIN = Pattern.compile("plugin ([\\w-]+)@");
 
   private HintSelector() {}
 
@@ -52,7 +45,7 @@ final class HintSelector {
                   "NAME",
                   subject.secret().isEmpty() ? "get secrets" : "edit secret " + subject.secret()));
       case UPGRADE -> hint.render(subject, Map.of("VERSION", subject.facts().version()));
-      case ROLLBACK -> hint.render(subject, Map.of("NAME", pluginId(subject, message)));
+      case ROLLBACK -> hint.render(subject, Map.of("NAME", pluginId(subject)));
       default -> hint.render(subject);
     };
   }
@@ -66,21 +59,24 @@ final class HintSelector {
   }
 
   private static Optional<Hint> select(FailureCause cause, String condition) {
-    boolean aboutEngine = condition.equals(ConditionTypes.ENGINE_RUNNING);
+    boolean aboutEngine =
+        condition.equals(ConditionTypes.ENGINE_RUNNING)
+            || condition.equals(ConditionTypes.START_FAILED);
+    boolean aboutPod =
+        condition.equals(ConditionTypes.AGENT_CONNECTED)
+            || condition.equals(ConditionTypes.START_FAILED);
     boolean aboutConfig = condition.equals(ConditionTypes.CONFIG_APPLIED);
     return switch (cause) {
       case ENGINE_KILLED -> Optional.of(Hint.MEMORY).filter(_ -> aboutEngine);
       case VOLUME_ACCESS_DENIED -> Optional.of(Hint.VOLUME_OWNER).filter(_ -> aboutEngine);
+      case STORAGE_CLASS_MISSING -> Optional.of(Hint.STORAGE_CLASS).filter(_ -> aboutPod);
       case START_REFUSED -> Optional.empty();
       case LIMIT_RANGE_TOO_LOW -> Optional.of(Hint.SPEC).filter(_ -> aboutConfig);
     };
   }
 
-  private static String pluginId(Subject subject, String message) {
-    if (!subject.facts().pluginId().isEmpty()) {
-      return subject.facts().pluginId();
-    }
-    return PLUGIN.matcher(message).results().map(one -> one.group(1)).findFirst().orElse("--help");
+  private static String pluginId(Subject subject) {
+    return subject.facts().pluginId().isEmpty() ? "--help" : subject.facts().pluginId();
   }
 
   private static Hint select(String condition, String reason) {

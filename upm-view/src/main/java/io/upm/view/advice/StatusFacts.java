@@ -44,4 +44,9 @@ public record StatusFacts(
     }
     return NONE;
   }
+
+  /** Returns a Unit's facts with the plugin of its set. */
+  public StatusFacts withPluginOf(UnitSet set) {
+    return new StatusFacts(failureCause, deletedClaims, of(set).pluginId(), version);
+  }
 }

@@ -198,9 +198,7 @@ public final class StatusAssembly {
     var firstBackup = new FirstBackupHint(snapshot);
     for (var unit : snapshot.units()) {
       ProblemFinder.inConditions(
-              ProblemFinder.Subject.of(unit),
-              PodWarnings.conditionsWithWarning(snapshot.warnings(), unit),
-              false)
+              subjectOf(unit), PodWarnings.conditionsWithWarning(snapshot.warnings(), unit), false)
           .forEach(concern -> concerns.add(firstBackup.withHintToWait(unit, concern)));
     }
     snapshot
@@ -365,6 +363,11 @@ public final class StatusAssembly {
         .flatMap(unit -> Stream.ofNullable(unit.getStatus()))
         .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.OOM_KILLED).stream())
         .map(condition -> Fields.text(condition.getMessage()));
+  }
+
+  private ProblemFinder.Subject subjectOf(Unit unit) {
+    var subject = ProblemFinder.Subject.of(unit);
+    return snapshot.set().map(subject.facts()::withPluginOf).map(subject::with).orElse(subject);
   }
 
   private List<Concern> concernsOf(GenericKubernetesResource topology) {

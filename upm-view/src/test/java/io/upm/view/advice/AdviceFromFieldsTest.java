@@ -78,6 +78,21 @@ class AdviceFromFieldsTest {
   }
 
   @Test
+  void listsTheStorageClassesIfOneIsMissing() {
+    assertThat(
+            advice(
+                """
+                failureCause: StorageClassMissing
+                conditions:
+                - {type: Ready, status: "False", reason: AgentNotConnected, message: x}
+                - {type: AgentConnected, status: "False", reason: PodNotRunning, message: x}
+                """))
+        .singleElement()
+        .asString()
+        .contains("kubectl get storageclass");
+  }
+
+  @Test
   void doesNotBlameParametersForALimitRange() {
     assertThat(
             advice(

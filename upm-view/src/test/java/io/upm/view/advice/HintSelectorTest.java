@@ -42,16 +42,14 @@ class HintSelectorTest {
       EngineRunning       | DataLost           |                    | get backups
       EngineRunning       | Crashed            | it ended           | upm logs orders-1 -n shop
       EngineRunning       | Starting           |                    | Wait a moment
-      EngineRunning       | Blocked            | the engine may not write to its data volume /d | get pvc --selector unit-operator/unit.name=orders-1
+      EngineRunning       | Blocked            |                    | upm logs orders-1 -n shop
       Ready               | Hibernating        |                    | Wait a moment
       EngineRunning       | Stopped            |                    | upm start unit/orders-1
       AgentConnected      | PodNotRunning      | ErrImagePull: x:9  | spec.version
-      AgentConnected      | PodNotRunning      | claim c asks for StorageClass "fast", which isn't there | kubectl get storageclass
       AgentConnected      | PodNotRunning      | 0/3 nodes are available: 3 Insufficient memory. | Add a node, or lower the requests
       AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b} | remove the taint
       AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b}, 2 node(s) didn't match pod anti-affinity rules | let units share a node
       AgentConnected      | PodNotRunning      | CrashLoopBackOff; it ended with exit code 137, OOMKilled | spec.resources.limits.memory
-      EngineRunning       | Crashed            | the engine was ended by signal 9 | spec.resources.limits.memory
       AgentConnected      | PodNotRunning      | 1 node(s) didn't match Pod's node affinity/selector | spec.nodeAffinityPreset
       AgentConnected      | PodNotRunning      | 1 node(s) didn't match pod anti-affinity rules | let units share a node
       AgentConnected      | PodNotRunning      | CreateContainerConfigError: secret "s" not found | Create secret s, or refer to another one: kubectl -n shop edit unitset orders
@@ -89,7 +87,7 @@ class HintSelectorTest {
       Degraded            | UnitNotReady       | nobody knows       | caused this, revert it
       Degraded            | ScaleInRefused     |                    | --to orders-1-0
       Degraded            | CertManagerMissing |                    | Install cert-manager
-      Degraded            | PluginFault        | plugin acme@1.0 failed | upm plugin rollback acme
+      Degraded            | PluginFault        |                    | upm plugin rollback --help
       ResourceReady       | SyncResourceFailed | Service "a" already exists and doesn't belong to this object | kubectl -n shop delete service a
       ResourceReady       | SyncResourceFailed | exceeded quota: q, | edit resourcequota q
       Ready               | TopologyNotReady   | Service "a" already exists and doesn't belong to this object | kubectl -n shop describe service a
