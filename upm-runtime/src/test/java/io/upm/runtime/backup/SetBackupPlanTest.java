@@ -13,6 +13,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.testing.AcmeEngine;
+import io.upm.runtime.unit.UnitViews;
 import io.upm.runtime.unitset.DefaultsTable;
 import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.Problem;
@@ -228,7 +229,7 @@ class SetBackupPlanTest {
   void onlyASetThatWasCreatedWithTheNewProfileKeepsGettingIt() {
     engine.backupProfileOfNewSets(new BackupProfile("copy", "polish", Map.of("destination", "TO")));
     UnitSet set = set("backup: {store: s3}");
-    List<Unit> units = List.of(new Unit());
+    List<Unit> units = List.of(TestManifests.unit(UnitViews.BY_HAND));
     new DefaultsTable(set, Optional.of(engine), units, DefaultsStatus.NONE).recordOn(units);
     assertThat(
             DefaultsTable.effectiveSet(set, Optional.of(engine), units, DefaultsStatus.NONE)
@@ -262,7 +263,7 @@ class SetBackupPlanTest {
         };
 
     assertThat(variables.apply(List.of())).containsExactly("DEFAULTS=2");
-    assertThat(variables.apply(List.of(new Unit())))
+    assertThat(variables.apply(List.of(TestManifests.unit(UnitViews.BY_HAND))))
         .containsExactly("TO=s3://b-1/a/b/", "CIPHER=AES256", "KEYS=/BACKUP_STORE");
   }
 
