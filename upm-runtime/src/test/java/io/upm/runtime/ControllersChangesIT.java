@@ -71,7 +71,9 @@ class ControllersChangesIT extends WithControllers {
 
     scene.cluster().apply("db", "spec/version='1.9.9'");
     await().atMost(SOON).until(() -> scene.images().contains("acme:1.9.9"));
-    assertThat(scene.condition("db", "Progressing")).contains("the check of version 1.9.9");
+    await()
+        .atMost(SOON)
+        .until(() -> scene.condition("db", "Progressing").contains("the check of version 1.9.9"));
     assertThat(scene.uids()).containsAllEntriesOf(before);
 
     scene
