@@ -47,7 +47,7 @@ public record SetBackupSpec(
         @Nullable String fullEvery,
     @Size(min = 1, max = 32)
         @JsonPropertyDescription(
-            "Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the unauthenticated records of a standby or source with UPM 0.3.0. None refuses all standbys.")
+            "Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the records of a standby or source without encryption. None refuses all standbys.")
         @Nullable String allowStandbys) {
   /** The value of logSchedule with which the agents archive logs by themselves. */
   public static final String CONTINUOUS = "continuous";

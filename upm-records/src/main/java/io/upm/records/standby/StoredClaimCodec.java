@@ -14,6 +14,15 @@ public final class StoredClaimCodec {
   /** The folder of the claims among those records. */
   public static final String CLAIMS = "claims";
 
+  /** The folder of the standbys' heartbeats. */
+  public static final String STANDBYS = "standbys";
+
+  /**
+   * Each record since 0.4.0 has this key. Without it, a peer of 0.4.0 lists the folder in each
+   * round.
+   */
+  public static final String ANNOUNCES = "upm:announces";
+
   private static final String SINCE = "claimSince";
   private static final String FORKED_AT = "claimForkedAt";
 

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
  * @param remedy complete sentences that say what to do, with any commands on lines of their own
  */
 public record UpgradeObstacle(String object, String problem, String remedy) {
-  static UpgradeObstacle of(HasMetadata object, String problem, String remedy) {
+  public static UpgradeObstacle of(HasMetadata object, String problem, String remedy) {
     return new UpgradeObstacle(
         "%s %s/%s"
             .formatted(

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.records.manifest.SignedManifests;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.records.standby.StoredClaimCodec;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.store.BackupManifest;
@@ -20,9 +21,6 @@ import java.util.Optional;
  * decoders throw a {@link RuntimeException} for a damaged record.
  */
 final class StandbyManifests {
-  /** Without it, a peer of 0.4.0 lists the folder in each round. */
-  private static final String ANNOUNCES = "upm:announces";
-
   private StandbyManifests() {}
 
   static BackupManifest seal(Place folder, BackupManifest manifest, ActionContext secret) {
@@ -32,7 +30,7 @@ final class StandbyManifests {
   /** Adds what every record says about its writer. */
   static Map<String, String> withWriter(Map<String, String> values) {
     var all = new HashMap<>(values);
-    all.put(ANNOUNCES, "true");
+    all.put(StoredClaimCodec.ANNOUNCES, "true");
     return all;
   }
 

@@ -35,7 +35,7 @@ public record StandbyRecords(Place set, ObjectStore store, Duration timeout) {
   static final Duration MAX_LAG = Duration.ofDays(14);
 
   private static final String CLAIMS = StoredClaimCodec.CLAIMS;
-  private static final String STANDBYS = "standbys";
+  private static final String STANDBYS = StoredClaimCodec.STANDBYS;
   private static final String SETS = "sets";
 
   /** The store retries for much longer, and a promotion must not wait for a lost bucket. */

@@ -62,9 +62,15 @@ final class UnauthenticatedFence {
   void observe(OwnFolderWatch.View folder, boolean isPaired, StandbyUnit unit) {
     if (isPaired && !unit.encrypts()) {
       save(Peers.UNAUTHENTICATED, unit);
-    } else if (folder.refusal().isEmpty() || ManifestAuthentication.isRequired(unit.context())) {
+    } else if (ManifestAuthentication.isRequired(unit.context())
+        || (folder.refusal().isEmpty() && !hasSilentPeer(folder, isPaired))) {
       end(unit);
     }
+  }
+
+  /** A promoted set's fenced source sends no heartbeat, so nothing shows that it would sign. */
+  private static boolean hasSilentPeer(OwnFolderWatch.View folder, boolean isPaired) {
+    return isPaired && folder.heartbeats().isEmpty();
   }
 
   void end(StandbyUnit unit) {

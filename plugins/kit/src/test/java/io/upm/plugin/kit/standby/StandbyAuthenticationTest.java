@@ -241,6 +241,23 @@ class StandbyAuthenticationTest {
   }
 
   @Test
+  void aPromotedSetIsFencedWhenItsSilentSourceIsResumedWithoutAMac() throws IOException {
+    promoteWithoutMacWhileSourceIsStopped();
+    startOnVolumeOf030(west);
+    west.writable = true;
+    run(70, west);
+    assertThat(west.writable).isTrue();
+
+    bucket.publish(
+        "west/db_standby/claims/0000000002-peer-0/",
+        east.unit()
+            .manifest(StandbyCodec.encodeClaim(PrimaryClaim.withoutHandover(2, east.folder()))));
+    run(70, west);
+
+    assertThat(west.writable).isFalse();
+  }
+
+  @Test
   void aPromotedSetSignsItsUnsignedClaim() throws IOException {
     promoteWithoutMacWhileSourceIsStopped();
     startOnVolumeOf030(west);

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.runtime.preflight.UpgradeObstacle;
 import org.junit.jupiter.api.Test;
 
-class PreflightCommandTest {
+class PrivilegedPreflightTest {
   @Test
   void namesOnlyTheLinksBelowTheFloor() throws Exception {
     var clusters =
@@ -17,7 +17,7 @@ class PreflightCommandTest {
                  {"name": "west", "linkVersion": "0.4.0"}]
                 """);
 
-    assertThat(PreflightCommand.oldLinks(clusters.valueStream().toList()))
+    assertThat(PrivilegedPreflight.oldLinks(clusters.valueStream().toList()))
         .extracting(UpgradeObstacle::object)
         .containsExactly("Cluster east");
   }
