@@ -75,7 +75,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellchec
     hack/package-cli hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
   [readme]="$INSTALLED_INPUTS README.md examples/demo.yaml examples/redis-cluster.yaml images hack/upm"
   [dockerfile]="$INSTALLED_INPUTS Dockerfile .dockerignore mvnw pom.xml images/hub images/lay-out hack/package-cli hack/upm/check-dockerfile"
-  [upgrade]="$INSTALLED_INPUTS hack/upm/check-upgrade hack/upm/check-upgrade-defaults.sh hack/upm/previous-release"
+  [upgrade]="$INSTALLED_INPUTS hack/upm/check-upgrade hack/upm/check-upgrade-defaults.sh hack/upm/installed-release.sh hack/upm/previous-release"
   [gitops]="examples/gitops hack/gitops-health hack/go.sh crds upm-hub/src/test/resources/recorded"
   [musl]="$INSTALLED_INPUTS images/musl hack/upm/checks.sh"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
