@@ -289,7 +289,7 @@ archive_logs() {
     take_backup mysql binlog-backup
   else
     file=$(client "$PREVIOUS" "$1" <<<"SELECT pg_walfile_name(pg_switch_wal());" | grep -oE '[0-9A-F]{24}') &&
-      eventually says " true" client "$PREVIOUS" "$1" --command "SELECT (last_archived_wal >= '$file')::text FROM pg_stat_archiver"
+      eventually compgen -G "$UPM_STATE/s3/data/backups/$BUCKET_FOLDER/encrypted/default/postgresql_wal/*/*/$file-*/manifest.json"
   fi
 }
 
