@@ -1,0 +1,1 @@
+bLpZg2g4uSCh/YqiM3a+NCAXwbmPafgwgdk5RJeQQsATaVLfZJChnQFNRUsCZYyQxpk7pi7HjhJByFDaPnkMAw==
