@@ -88,26 +88,35 @@ stand_in_exact_values() {
     END { print "imageOverrides:"; for (engine in lines) printf "  %s:\n%s", engine, lines[engine] }'
 }
 
-# install_from CHECKOUT [SUFFIX]: the suffix tells the images apart while this checkout still has the version of the last release.
-install_from() {
-  local image archive name version images=(agent runtime) values=(--set replicas=1 --values "$WORK/images.yaml")
-  version=$(version_of "$1")
+# load_release CHECKOUT [SUFFIX]: the suffix tells the images apart while this checkout still has the version of the last release.
+load_release() {
+  local image archive name images=(agent runtime)
+  if is_at_least 0.2.0 "$1"; then images=(agent "runtime --untrained" "hub --untrained"); fi
+  for image in "${images[@]}"; do
+    # shellcheck disable=SC2086 # a name and its option
+    archive=$("$1/images/build" $image | tail -n 1) && node load-image "$archive" || return 1
+    name=upm.local/upm-${image%% *}:$(version_of "$1")
+    node tag-image "$name" "$name${2:-}" || return 1
+  done
+}
+
+# upgrade_chart CHECKOUT [SUFFIX]
+upgrade_chart() {
+  local tag values=(--set replicas=1 --values "$WORK/images.yaml")
+  tag=$(version_of "$1")${2:-}
   if is_at_least 0.2.0 "$1"; then
-    images=(agent "runtime --untrained" "hub --untrained")
-    values+=(--set "hub.enabled=true,hub.image.reference=upm.local/upm-hub:$version${2:-},leaseSeconds=15")
+    values+=(--set "hub.enabled=true,hub.image.reference=upm.local/upm-hub:$tag,leaseSeconds=15")
     stand_in_series_values >"$WORK/images.yaml"
   else
     stand_in_exact_values >"$WORK/images.yaml"
   fi
-  for image in "${images[@]}"; do
-    # shellcheck disable=SC2086 # a name and its option
-    archive=$("$1/images/build" $image | tail -n 1) && node load-image "$archive" || return 1
-    name=upm.local/upm-${image%% *}:$version
-    node tag-image "$name" "$name${2:-}" || return 1
-  done
-  kubectl apply --server-side --force-conflicts -f "$1/charts/upm/crds/" &&
-    helm upgrade --install upm "$1/charts/upm" --namespace upm-system --create-namespace --skip-crds --wait --timeout 10m "${values[@]}" \
-      --set "image.reference=upm.local/upm-runtime:$version${2:-},agentImage.reference=upm.local/upm-agent:$version${2:-}" &&
+  helm upgrade --install upm "$1/charts/upm" --namespace upm-system --create-namespace --skip-crds --wait --timeout 10m "${values[@]}" \
+    --set "image.reference=upm.local/upm-runtime:$tag,agentImage.reference=upm.local/upm-agent:$tag"
+}
+
+# install_from CHECKOUT [SUFFIX]
+install_from() {
+  load_release "$@" && kubectl apply --server-side --force-conflicts -f "$1/charts/upm/crds/" && upgrade_chart "$@" &&
     # With several objects, kubectl doesn't wait for their creation.
     kubectl wait --for=create crd/mysqlreplications.upm.syntropycloud.io --timeout=3m || return 1
   if is_at_least 0.1.0-2 "$1"; then kubectl wait --for=create crd/postgresreplications.upm.syntropycloud.io --timeout=3m; fi
@@ -169,6 +178,21 @@ spec:
   units: $2
   resources: {requests: {cpu: 50m, memory: $memory}, limits: {memory: $memory}}
   ${fields//$'\n'/$'\n'  }
+YAML
+}
+
+create_router() {
+  load_stand_in mysql-router && kubectl apply -f - <<YAML && await_set mysql-router
+apiVersion: upm.syntropycloud.io/v1alpha2
+kind: UnitSet
+metadata: {name: mysql-router}
+spec:
+  type: mysql-router
+  version: "$(stand_in_version mysql-router)"
+  units: 1
+  env: [{name: MYSQL_SERVICE_NAME, value: mysql}]
+  resources: {requests: {cpu: 50m, memory: 256Mi}, limits: {memory: 256Mi}}
+  storages: [{name: data, mountPath: /DATA_MOUNT, size: 1Gi}]
 YAML
 }
 

@@ -227,7 +227,7 @@ collect_inputs() {
     authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-cli upm-scenarios plugins/kit" ;;
     musl) add_module_sources agent/instance-manager ;;
     release | readme) add_module_sources "$INSTALLED_MODULES" ;;
-    upgrade) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql; add_engine_inputs postgresql ;;
+    upgrade) add_module_sources "$INSTALLED_MODULES"; for tag in "${ENGINES[@]}"; do add_engine_inputs "$tag"; done ;;
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;
   esac
