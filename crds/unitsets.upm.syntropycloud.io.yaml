@@ -61,7 +61,7 @@ spec:
                     minLength: 1
                     type: string
                   allowStandbys:
-                    description: "Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the unauthenticated records of a standby or source with UPM 0.3.0. None refuses all standbys."
+                    description: "Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the records of a standby or source without encryption. None refuses all standbys."
                     maxLength: 32
                     minLength: 1
                     type: string

@@ -157,7 +157,7 @@ apply_set() {
   case $1 in
     valkey) fields+=$'\nedition: valkey' ;;
     redis-cluster) fields+=$'\ntopology: {mode: cluster}' ;;
-    elasticsearch) fields+=$'\nparameters: {node.store.allow_mmap: false}' ;;
+    elasticsearch) fields+=$'\nparameters: {node.store.allow_mmap: false, cluster.routing.allocation.disk.threshold_enabled: false}' ;;
     opensearch) fields+=$'\nedition: opensearch\nparameters: {node.store.allow_mmap: false}' ;;
   esac
   if is_at_least 0.2.0; then

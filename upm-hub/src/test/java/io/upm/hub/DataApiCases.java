@@ -548,6 +548,34 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aNewUserDoesNotReplaceAnOwner() {
+    String owner =
+        named(viewer.get(ORDERS + "/database-users"), "orders-shop-owner")
+            .path("inEngine")
+            .asText();
+
+    assertThat(developer.post(ORDERS + "/database-users", Map.of("name", owner)).invalidField())
+        .isEqualTo("name");
+  }
+
+  @Test
+  void aDeclaredOwnerKeepsItsGrantsAndOutlivesItsDatabase() {
+    String databases = ORDERS + "/databases";
+    Map<String, String> ledger = Map.of("name", "ledger", "owner", "clerk");
+    assertThat(developer.post(databases + "?dryRun=true", ledger).text())
+        .contains("If the engine already has an account clerk, UPM takes it over");
+    developer.post(ORDERS + "/database-users", Map.of("name", "clerk")).ok();
+    assertThat(developer.post(databases + "?dryRun=true", ledger).text())
+        .contains("The user clerk exists, and keeps its password and its grants");
+    developer.post(databases, ledger).ok();
+
+    assertProblem(
+        developer.delete(ORDERS + "/database-users/orders-clerk?drop=true&dryRun=true"),
+        Reason.CONFLICT,
+        "clerk owns ledger");
+  }
+
+  @Test
   void leavesTheOwnerOfADatabaseToThatDatabase() {
     assertHas(
         named(viewer.get(ORDERS + "/database-users"), "orders-shop-owner"),

@@ -134,6 +134,8 @@ abstract class NameApiCases extends WithTickets {
       assertUnchanged(() -> {
         assertThat(owner.patch(store, json("{'bucket':'bakcups'}")).invalidField())
             .isEqualTo("bucket");
+        assertThat(owner.patch(store, json("{'region':'mars-1'}")).invalidField())
+            .isEqualTo("region");
         assertThat(
                 owner
                     .put(store + "/keys", json("{'accessKey':'forged','secretKey':'x'}"))
@@ -184,8 +186,11 @@ abstract class NameApiCases extends WithTickets {
   private static void answerAsObjectStore(HttpExchange exchange) throws IOException {
     boolean isForged = exchange.getRequestHeaders().getFirst("Authorization").contains("forged");
     boolean exists = exchange.getRequestURI().getPath().startsWith("/backups");
-    String error = isForged ? "SignatureDoesNotMatch" : "NoSuchBucket";
-    boolean isListed = exists && !isForged;
+    boolean isElsewhere =
+        exchange.getRequestHeaders().getFirst("Authorization").contains("/mars-1/");
+    String refusal = isElsewhere ? "AuthorizationHeaderMalformed" : "NoSuchBucket";
+    String error = isForged ? "SignatureDoesNotMatch" : refusal;
+    boolean isListed = exists && !isForged && !isElsewhere;
     String body =
         isListed ? "<ListBucketResult/>" : "<Error><Code>%s</Code></Error>".formatted(error);
     try (exchange) {

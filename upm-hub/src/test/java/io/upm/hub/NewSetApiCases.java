@@ -140,6 +140,28 @@ abstract class NewSetApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aKeptVolumeThatCannotGrowKeepsItsSize() {
+    server.apply(
+        "/apis/storage.k8s.io/v1/storageclasses/fixed",
+        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fixed}, provisioner: example.com/none}");
+    server.apply(
+        pathOf("shop/persistentvolumeclaims/small-0-data"),
+        """
+        {apiVersion: v1, kind: PersistentVolumeClaim,
+         metadata: {name: small-0-data, labels: {%s: small}},
+         spec: {storageClassName: fixed, accessModes: [ReadWriteOnce], resources: {requests: {storage: 2Gi}}}}
+        """
+            .formatted(Names.LABEL_SET));
+    String request = json("{'name':'small','engine':'postgresql','storageSize':'%s'}");
+
+    assertProblem(
+        owner.post(SETS + "?dryRun=true", request.formatted("10Gi")),
+        Reason.CONFLICT,
+        "Choose the size 2Gi");
+    owner.post(SETS + "?dryRun=true", request.formatted("2Gi")).ok();
+  }
+
+  @Test
   void theUsersOfADeletedNamesakeGetNewDataOnlyByChoice() {
     leaveUserOf("again");
     String request = json("{'name':'again','engine':'postgresql'%s}");

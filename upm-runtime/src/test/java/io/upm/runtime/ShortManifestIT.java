@@ -18,6 +18,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
+import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.runtime.kube.SecretData;
 import io.upm.runtime.testing.TestCluster;
@@ -197,6 +198,36 @@ class ShortManifestIT extends WithControllers {
     assertThat(values("app-owner-connection").get("password")).isNotEqualTo(passwordOfAlice);
     assertThat(cluster.all(GrpcCall.class))
         .noneMatch(call -> call.getSpec().action().equals("dismiss"));
+  }
+
+  @Test
+  void aDatabaseDoesNotCancelTheDropOfItsDeclaredOwner() {
+    declareUser("carol");
+    var user = cluster.client().resource(cluster.get(DatabaseUser.class, "carol"));
+    user.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"deletionPolicy\":\"Delete\"}}");
+    await().atMost(SOON).until(() -> user.get().hasFinalizer(Names.FINALIZER_DROP));
+    cluster
+        .client()
+        .resource(
+            """
+            apiVersion: upm.syntropycloud.io/v1alpha1
+            kind: Database
+            metadata: {name: app, namespace: %s}
+            spec: {unitSet: shop, owner: carol}
+            """
+                .formatted(cluster.namespace()))
+        .create();
+    succeed("shelve");
+    await().atMost(SOON).until(this::isReady);
+
+    user.delete();
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(cluster.get(Database.class, "app").getStatus().conditions().toString())
+                .contains("DatabaseUser carol, is being dropped"));
+    assertThat(scene.names(DatabaseUser.class)).containsExactly("carol");
   }
 
   @Test

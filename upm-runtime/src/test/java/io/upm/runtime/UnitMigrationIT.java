@@ -57,7 +57,8 @@ class UnitMigrationIT extends WithControllers {
       assertThat(podAndDocument()).isEqualTo(before);
     });
 
-    eventually(() -> assertThat(unit().getSpec().storagePolicy().growUpTo()).isEqualTo("1Ti"));
+    eventually(
+        () -> assertThat(unit().getSpec().storagePolicy()).extracting("growUpTo").isEqualTo("1Ti"));
     scene.awaitReady("db", 1);
     assertThat(unit().getSpec().revisedDefaults())
         .containsExactly(new RevisedDefaultSpec("Links", Map.of("max_links", "7")));

@@ -106,8 +106,7 @@ final class IdentityChanges {
       access.require(call.caller(), HubPermission.MANAGE_USERS);
     } catch (ApiProblem problem) {
       if (problem.reason() == Reason.FORBIDDEN && !call.dryRun()) {
-        recordRefusal(
-            call.caller(), Intent.inHub(action, object, "Manage users and groups.", ""), problem);
+        recordRefusal(call.caller(), attempt(action, object), problem);
       }
       throw problem;
     }
@@ -119,8 +118,20 @@ final class IdentityChanges {
 
   /** Refuses a write that was made for another version, and audits the attempt. */
   void requireVersion(ApiCall call, ObjectVersion current, String action, String object) {
-    audit.requireVersion(
-        call, current, Intent.inHub(action, object, "Manage users and groups.", ""));
+    audit.requireVersion(call, current, attempt(action, object));
+  }
+
+  private static Intent attempt(String action, String object) {
+    String summary =
+        switch (action) {
+          case "user.create" -> "Create user %s.";
+          case "user.delete" -> "Delete user %s.";
+          case "user.revoke" -> "End the sessions and revoke the tokens of %s.";
+          case "group.change" -> "Set the members of group %s.";
+          case "group.delete" -> "Delete group %s.";
+          default -> "Change user %s.";
+        };
+    return Intent.inHub(action, object, summary.formatted(object), "");
   }
 
   void recordRefusal(Caller caller, Intent intent, ApiProblem refusal) {

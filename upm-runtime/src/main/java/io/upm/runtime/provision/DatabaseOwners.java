@@ -152,6 +152,14 @@ final class DatabaseOwners implements ClientAccess {
     if (desired.isEmpty()) {
       return new Outcome(Optional.empty(), Optional.empty());
     }
+    // A new owner would cancel that drop, and the dropped user's password would stay valid.
+    Optional<DatabaseUser> dropped =
+        users.stream().filter(DatabaseOwners::isBeingDropped).findFirst();
+    if (own.isEmpty() && dropped.isPresent()) {
+      return awaiting(
+          "its owner, DatabaseUser %s, is being dropped; UPM then creates one with a new password"
+              .formatted(dropped.get().getMetadata().getName()));
+    }
     if (own.isEmpty() && others.conflicting().isPresent()) {
       return failed(
           "spec.owner: DatabaseUser %s already declares \"%s\" for another Database; for one owner of several databases, declare a DatabaseUser with that name yourself"
@@ -166,6 +174,12 @@ final class DatabaseOwners implements ClientAccess {
         .map(DatabaseOwners::awaiting)
         .or(() -> own.map(DatabaseOwners::stateOf))
         .orElseGet(() -> awaiting("the owner is being created"));
+  }
+
+  private static boolean isBeingDropped(DatabaseUser user) {
+    return user.isMarkedForDeletion()
+        && user.getSpec().dropsOnDelete()
+        && OwnerCandidates.creatorOf(user).isEmpty();
   }
 
   private static boolean isOwnerOf(Declaration database, DatabaseUser user) {

@@ -14,6 +14,7 @@ public final class BucketAccess {
   /** What the object store has called wrong. */
   public enum Certain {
     BUCKET,
+    REGION,
     ACCESS_KEY,
     SECRET_KEY
   }
@@ -37,6 +38,7 @@ public final class BucketAccess {
             String.valueOf(bucket.refusal(prefix, response).getMessage()),
             switch (BucketReader.errorCode(response)) {
               case "NoSuchBucket", "ContainerNotFound" -> Optional.of(Certain.BUCKET);
+              case BucketReader.WRONG_REGION -> Optional.of(Certain.REGION);
               case "InvalidAccessKeyId" -> Optional.of(Certain.ACCESS_KEY);
               case "SignatureDoesNotMatch", "AuthenticationFailed" ->
                   Optional.of(Certain.SECRET_KEY);

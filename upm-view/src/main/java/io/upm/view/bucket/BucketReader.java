@@ -47,6 +47,9 @@ import org.xml.sax.helpers.DefaultHandler;
  * thrown as {@link ViewException}.
  */
 public final class BucketReader implements AutoCloseable {
+  /** The error code for a request that is signed for another region. */
+  static final String WRONG_REGION = "AuthorizationHeaderMalformed";
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
@@ -440,6 +443,7 @@ public final class BucketReader implements AutoCloseable {
     String advice =
         switch (code) {
           case "NoSuchBucket", "ContainerNotFound" -> "Check spec.bucket of the BackupStore.";
+          case WRONG_REGION -> "Check spec.region of the BackupStore.";
           case "" -> "Check that the endpoint is that of an S3 object store.";
           case String _ when store.asOf() != null ->
               "Check the keys in the store's Secret. For asOf, they need s3:ListBucketVersions and s3:GetObjectVersion.";

@@ -127,7 +127,7 @@ public final class ObjectRisks {
           add(
               !deletes && changes("/owner"),
               WIDENS_ACCESS,
-              "gets an owner, a login that has all privileges on it and may be able to create other databases");
+              "gets an owner, a login that may have all privileges on it, and may be able to create other databases");
       case "DatabaseUser" ->
           add(
               !deletes

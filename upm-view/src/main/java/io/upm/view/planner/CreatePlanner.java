@@ -12,6 +12,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.runtime.validation.Sizes;
 import io.upm.spi.engine.SetGroup;
 import io.upm.view.ViewException;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Plans a new UnitSet and its first database. Omitted choices stay out of the manifests. */
 public final class CreatePlanner {
@@ -164,6 +166,7 @@ public final class CreatePlanner {
     if (cluster.find(UnitSet.class, name).isEmpty()) {
       List<PersistentVolumeClaim> kept = keptPvcs(cluster, name, set.path("spec"));
       existingData(set.path("spec"), kept).ifPresent(plan::warn);
+      kept.forEach(pvc -> requireExpandable(cluster, pvc, set.at("/spec/storageSize").asText()));
       var declared = LeftoverDeclarations.find(cluster, name);
       if (!declared.objects().isEmpty()) {
         if (leftovers == Leftovers.REFUSE
@@ -181,7 +184,8 @@ public final class CreatePlanner {
     // It is no error, because PersistentVolumes that were created by hand may name any class.
     Optional.ofNullable(set.at("/spec/storageClassName").textValue())
         .filter(wanted ->
-            NamespaceReader.ifReadable(() -> lacksStorageClass(cluster, wanted)).orElse(false))
+            NamespaceReader.ifReadable(() -> findStorageClass(cluster, wanted).isEmpty())
+                .orElse(false))
         .map(
             "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
                 ::formatted)
@@ -189,9 +193,11 @@ public final class CreatePlanner {
     return plan;
   }
 
-  private static boolean lacksStorageClass(NamespaceReader cluster, String name) {
+  private static Optional<StorageClass> findStorageClass(
+      NamespaceReader cluster, @Nullable String name) {
     return cluster.client().resources(StorageClass.class).list().getItems().stream()
-        .noneMatch(one -> one.getMetadata().getName().equals(name));
+        .filter(one -> one.getMetadata().getName().equals(name))
+        .findFirst();
   }
 
   /**
@@ -230,6 +236,28 @@ public final class CreatePlanner {
                 .anyMatch(ordinal ->
                     pvc.getMetadata().getName().startsWith(Names.unit(set, ordinal) + "-")))
         .toList();
+  }
+
+  /** The set would start, and report a growth that can never happen. */
+  private static void requireExpandable(
+      NamespaceReader cluster, PersistentVolumeClaim pvc, String desired) {
+    String size = pvc.getSpec().getResources().getRequests().get("storage").toString();
+    String className = pvc.getSpec().getStorageClassName();
+    boolean grows =
+        Sizes.parse(desired)
+            .flatMap(bytes -> Sizes.parse(size).filter(kept -> kept.compareTo(bytes) < 0))
+            .isPresent();
+    if (grows
+        && !pvc.isMarkedForDeletion()
+        && NamespaceReader.ifReadable(() -> findStorageClass(cluster, className))
+            .flatMap(found -> found)
+            .filter(storage -> !Boolean.TRUE.equals(storage.getAllowVolumeExpansion()))
+            .isPresent()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "The kept PVC %s has %s, and can't grow to %s, because StorageClass %s doesn't allow expansion. Choose the size %2$s."
+              .formatted(pvc.getMetadata().getName(), size, desired, className));
+    }
   }
 
   /** Warns of the data in those PVCs, and refuses that of another engine. */

@@ -47,6 +47,9 @@ record StoreCheck(BucketReads buckets) {
                 ApiProblem.invalid(
                     "bucket",
                     "The object store has no such bucket. Create it first, or check the name.");
+            case REGION ->
+                ApiProblem.invalid(
+                    "region", "The object store expects another region for this bucket.");
             case ACCESS_KEY ->
                 ApiProblem.invalid("accessKey", "The object store doesn't know this access key.");
             case SECRET_KEY ->

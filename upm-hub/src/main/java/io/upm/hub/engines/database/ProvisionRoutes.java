@@ -15,6 +15,7 @@ import io.upm.api.Database;
 import io.upm.api.DatabaseSpec;
 import io.upm.api.DatabaseUser;
 import io.upm.api.DatabaseUserSpec;
+import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionSpec;
@@ -219,9 +220,13 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
         .textMap("options")
         .forEach((key, value) -> spec.withObjectProperty("options").put(key, value));
     var check = new DeclarationCheck(set);
-    check.requireUsableOwner(spec);
     PlannedChange change =
         set.change(noun.equals("user") ? "database-user.create" : "database.create");
+    if (type == DatabaseUser.class) {
+      change.explain(List.of(check.reviewUser(name)));
+    } else if (spec.has("owner")) {
+      change.explain(List.of(check.reviewOwner(name, spec.path("owner").asText())));
+    }
     check.grantWarnings(spec.path("grants")).forEach(change::warn);
     return change
         .write(ClusterWrite.create(type, manifest))
@@ -305,6 +310,9 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       ApiCall call, Class<T> type, String noun) {
     RequestedSet set = sets.of(call);
     T object = editable(set, type, call.path("id"));
+    if (type == DatabaseUser.class) {
+      new DeclarationCheck(set).requireNotAnOwner(inEngine(object));
+    }
     boolean drop =
         call.queryParameters().containsKey("drop")
             ? call.flag("drop")
@@ -338,9 +346,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
                     "It is dropped %d s after you confirm.%s"
                         .formatted(
                             ProvisionSpec.DROP_DELAY.toSeconds(),
-                            type == DatabaseUser.class
-                                ? " Its clients then lose their access to all units."
-                                : "")))
+                            type == DatabaseUser.class ? describeLostAccess(set) : "")))
             .describe(
                 "Drop the %s %s from %s.".formatted(noun, inEngine(object), set.name()), command)
         : change
@@ -350,6 +356,15 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
                         ? "The user stays in %s, and can still sign in with its password and use its privileges. To end its access, drop it instead."
                         : "The database stays in %s as it is.")
                     .formatted(set.name()));
+  }
+
+  private static String describeLostAccess(RequestedSet set) {
+    boolean hasHosts =
+        set.engine().map(EngineSpec::users).filter(EngineSpec.Provisioning::host).isPresent();
+    return " Its clients then lose their access to all units."
+        + (hasHosts
+            ? " An account with this name and another host stays, but its clients may have to reconnect."
+            : "");
   }
 
   private static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>> T find(
