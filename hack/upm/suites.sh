@@ -56,17 +56,20 @@ INSTALLED_MODULES="upm-runtime upm-cli agent/instance-manager plugins/kit"
 HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh hack/upm/second-cluster.sh upm-hub/console"
 # The test fixtures that the command line tool's tests borrow from other modules.
 CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
+# What each release has written.
+RELEASED_FIXTURES='acceptance/released/[0-9]*'
 
 # What a suite's checks or unit tests read, besides their module and the modules that it depends on.
 declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellcheckrc hack images" [pages]=":pages examples hack/upm/check-pages hack/upm/release.sh"
   [chart]="charts crds hack/cluster/versions.env hack/upm/checks.sh" [cluster]="$CLUSTER_INPUTS"
-  [images]="images/agent/install images/libc hack/go.sh" [testkit]=upm-spi/api [agent]="agent/launcher agent/mover hack/go.sh"
+  [images]="images/agent/install images/libc hack/go.sh" [testkit]=upm-spi/api [kit]=$RELEASED_FIXTURES
+  [agent]="agent/launcher agent/mover hack/go.sh $RELEASED_FIXTURES"
   [mysql]=docs/reference/mysql.md [mysql-router]=docs/reference/mysql-router.md [redis]="docs/reference/redis*.md examples/redis-*.yaml"
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
   [pgbouncer]=docs/reference/pgbouncer.md [proxysql]=docs/reference/proxysql.md
   [api]="crds plugins/*/crds" [view]="upm-api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=upm-api/src/test
-  [cli]="$CLI_FIXTURES docs/reference/cli.md" [hub]=docs/hub/workflows.md [acceptance]=.
+  [cli]="$CLI_FIXTURES docs/reference/cli.md" [hub]="docs/hub/workflows.md $RELEASED_FIXTURES" [acceptance]=.
   [console]="upm-hub/console upm-hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main examples/memcached-plugin hack/upm/check-assembly.sh images/podman-setup
@@ -93,8 +96,11 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [MysqlScenariosIT]=plugins/mysql/src/test/resources/awkward [PostgresScenariosIT]=plugins/postgresql/src/test/resources/awkward
   [JobQueuesIT]="docs/operate/databases.md docs/redis/clients.md" [RedisWorkersIT]="docs/operate/databases.md docs/redis/clients.md"
   [MysqlRecoverCommandIT]=plugins/mysql/src/test/resources/awkward [PostgresRecoverCommandIT]=plugins/postgresql/src/test/resources/awkward
-  [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward [TutorialIT]=docs/tutorial.md [BackupCatalogIT]=acceptance/released/bucket
-  [BucketAuthenticationIT]="acceptance/released/bucket plugins/mysql/src/main plugins/postgresql/src/main"
+  [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward [TutorialIT]=docs/tutorial.md
+  [BucketAuthenticationIT]="$RELEASED_FIXTURES $ACCEPTANCE_SOURCES/node/support/Release*.java plugins/mysql/src/main plugins/postgresql/src/main"
+  [ReleasedResourcesIT]="$RELEASED_FIXTURES plugins/*/crds plugins/*/src/main" [MysqlReleasedBackupsIT]=$RELEASED_FIXTURES
+  [PostgresReleasedBackupsIT]=$RELEASED_FIXTURES [RedisReleasedBackupsIT]=$RELEASED_FIXTURES [ZookeeperReleasedBackupsIT]=$RELEASED_FIXTURES
+  [ElasticsearchReleasedBackupsIT]=$RELEASED_FIXTURES
   [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md
   [KafkaDeclaredToolsIT]="docs/kafka/topics.md docs/kafka/mirroring.md")
 

@@ -13,13 +13,20 @@ public final class KitInstances {
   private KitInstances() {}
 
   public static Instance with(long mebibytes, Map<String, Path> volumes) {
-    Path any = Path.of("/any");
+    return on(Path.of("/any"), mebibytes, volumes);
+  }
+
+  public static Instance onVolume(Path data) {
+    return on(data, 0, Map.of());
+  }
+
+  private static Instance on(Path folder, long mebibytes, Map<String, Path> volumes) {
     return new Instance(
         new Instance.Identity("shop", "a", "a-0", 0, "a-0"),
         EngineVersion.parse("1.0.0"),
         "",
         new Limits(mebibytes << 20, 0),
-        new Layout(any, any, any, volumes),
+        new Layout(folder, folder, folder, volumes),
         Map.of(),
         Map.of(),
         List.of());

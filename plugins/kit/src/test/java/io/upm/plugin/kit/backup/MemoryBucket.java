@@ -39,6 +39,12 @@ public final class MemoryBucket implements ObjectStore, ActionContext {
 
   private final Map<String, BackupManifest> manifests = new HashMap<>();
 
+  public static MemoryBucket withEncryptionKey(String key) {
+    var bucket = new MemoryBucket();
+    bucket.secrets.put(Place.ENCRYPTION_KEY, key);
+    return bucket;
+  }
+
   @Override
   public Stored put(String key, Encoding encoding, Feed writer, LongConsumer progress) {
     keys.add(key);
