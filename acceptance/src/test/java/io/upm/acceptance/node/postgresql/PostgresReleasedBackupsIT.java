@@ -1,0 +1,33 @@
+package io.upm.acceptance.node.postgresql;
+
+import io.upm.acceptance.node.support.Release;
+import io.upm.acceptance.node.support.ReleasedBackups;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Restores each release's base backup and WAL archive. */
+@Tag("side-by-side")
+@Tag("postgresql")
+class PostgresReleasedBackupsIT {
+  static List<Release> releases() {
+    return ReleasedBackups.since("0.1.0-2");
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theBackupAndTheArchiveRestore(Release release, @TempDir Path directory) throws IOException {
+    new ReleasedBackups(release, "postgresql")
+        .assertEachRestores(
+            1,
+            directory,
+            (upm, set) ->
+                upm.connect("SELECT note FROM shop.notes WHERE note = 'note-' || id;", set)
+                    .expect(0)
+                    .out());
+  }
+}
