@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.acceptance.node.support.Release;
+import io.upm.acceptance.node.support.ReleasedBackups;
 import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.agent.store.Mover;
 import io.upm.api.BackupStoreSpec;
@@ -39,11 +41,13 @@ import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.S3Server;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.bucket.BucketReader;
+import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;
 import io.upm.view.catalog.StoredSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -62,14 +66,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the same bucket as a plugin and as the tool, with the real mover and a real S3 server. */
 @Tag("side-by-side")
 class BucketAuthenticationIT {
-  private static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+  private static final String KEY = Release.ENCRYPTION_KEY;
   private static final String BUCKET = "s3://backups/";
-  private static final String OLD_BACKUP = "/shop/carts/20261101T020000Z-carts-0/";
+  private static final String OTHER_BACKUP = "/shop/carts/20261101T020000Z-carts-0/";
   private static final Path MOVER = Path.of("target/mover").toAbsolutePath();
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -91,10 +96,9 @@ class BucketAuthenticationIT {
   }
 
   @BeforeEach
-  void start() throws IOException {
+  void start() {
     server = new S3Server(directory);
     secret.put(Place.ENCRYPTION_KEY, KEY);
-    copy(Path.of("released/bucket"), BUCKET);
   }
 
   @AfterEach
@@ -104,27 +108,35 @@ class BucketAuthenticationIT {
     }
   }
 
+  static List<Release> releasesWithContinuousArchives() {
+    return ReleasedBackups.since("0.3.0");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"plain", "encrypted"})
-  void theReleasedBucketIsListedAndRead(String prefix) throws IOException {
-    StoredSet orders = list(prefix, "orders");
-    assertThat(orders.backups()).hasSize(2).noneMatch(StoredBackup::authenticated);
+  @MethodSource("releasesWithContinuousArchives")
+  void aReleasedBucketIsListedAndRead(Release release) throws IOException {
+    String prefix = upload(release);
+    StoredSet postgres = list(prefix, "postgresql");
+    StoredSet mysql = list(prefix, "mysql");
+    for (StoredSet set : List.of(postgres, mysql)) {
+      assertThat(set.skipped()).isEmpty();
+      assertThat(set.backups()).allMatch(one -> one.authenticated() == release.isAtLeast("0.4.0"));
+      assertThat(RecoveryWindow.of(set).orElseThrow().describe()).contains("any time from");
+    }
+    assertThat(RecoveryWindow.of(postgres).orElseThrow().describe()).doesNotContain("except");
+
     FoundBackup base =
-        FoundBackup.find(
-            source(orders.backups().getLast().location()), PostgresEngine.DESCRIPTOR, context());
-    assertThat(read(base)).isEqualTo("content of data.tar\n");
+        FoundBackup.find(source(oldestFull(postgres)), PostgresEngine.DESCRIPTOR, context());
+    assertThat(read(base)).contains("PG_VERSION");
     BasePoint point = BasePoint.of(base.manifest().position());
     var wal = new WalArchive(base.place().parent(), point.generation(), base.store());
-    assertThat(read(wal.file(wal.replayPath(point).lastName(), context())))
-        .startsWith("content of 000000010000000000000004");
+    assertThat(read(wal.file(wal.replayPath(point).lastName(), context()))).hasSize(16 << 20);
 
-    assertThat(list(prefix, "carts").backups()).hasSize(2);
-    FoundBackup full = find(BUCKET + prefix + OLD_BACKUP);
-    assertThat(read(full)).isEqualTo("content of data.sql\n");
+    FoundBackup full = find(oldestFull(mysql));
     var history = SetHistory.alone(full.place().parent().toString());
     var latest = PointInTimePlan.findLatest(full, history).orElseThrow();
     assertThat(PointInTimePlan.find(full, history, latest, "latest", context()).bytes())
-        .isEqualTo("content of binlog.000001\n".length());
+        .isPositive();
   }
 
   @Test
@@ -159,7 +171,7 @@ class BucketAuthenticationIT {
   @Test
   void aPlainSubstituteIsRefusedIfABackupObjectExistsAndReportedOtherwise() throws IOException {
     String backup = backUp("AES256");
-    copy(server.file(BUCKET + "plain" + OLD_BACKUP, ""), backup);
+    copy(server.file(backUp("plain", "none"), ""), backup);
 
     assertThat(find(backup).isAuthenticated()).isFalse();
     assertThat(log)
@@ -176,9 +188,9 @@ class BucketAuthenticationIT {
     copy(server.file(BUCKET, "new"), BUCKET + "offsite/copy/");
     assertAuthenticated("offsite/copy", backup.replace("/new/", "/offsite/copy/"));
 
-    copy(server.file(backup, ""), BUCKET + "new" + OLD_BACKUP);
+    copy(server.file(backup, ""), BUCKET + "new" + OTHER_BACKUP);
     assertRefused(
-        "new", BUCKET + "new" + OLD_BACKUP, "ends with " + backup.replace(BUCKET + "new", ""));
+        "new", BUCKET + "new" + OTHER_BACKUP, "ends with " + backup.replace(BUCKET + "new", ""));
   }
 
   @Test
@@ -197,19 +209,26 @@ class BucketAuthenticationIT {
     assertAuthenticated("new", after);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"plain", "encrypted"})
-  void requireAuthenticationRefusesOldBackupsButLetsThemExpire(String prefix) {
-    String old = BUCKET + prefix + OLD_BACKUP;
+  @Test
+  void requireAuthenticationRefusesOldBackupsButLetsThemExpire() throws IOException {
+    String prefix = upload(new Release("0.3.0"));
+    String old = fullBackups(list(prefix, "mysql")).getLast();
+    String base = oldestFull(list(prefix, "postgresql"));
+    String plain = backUp("plain", "none");
     secret.put(BackupManifest.REQUIRE_AUTHENTICATION, "true");
 
     assertRefused(prefix, old, "spec.requireAuthentication");
+    assertRefused("plain", plain, "spec.requireAuthentication");
     assertThatThrownBy(() -> backUp("none")).hasMessageContaining("spec.requireAuthentication");
-    assertThat(new MysqlDiscardBackup(InstantSource.system()).run(source(old), context()).message())
-        .endsWith("was deleted");
-    String base = old.replace("carts", "orders");
+    for (String backup : List.of(old, plain)) {
+      assertThat(
+              new MysqlDiscardBackup(InstantSource.system())
+                  .run(source(backup), context())
+                  .message())
+          .endsWith("was deleted");
+    }
     assertThat(new DiscardBase(InstantSource.system()).run(source(base), context()).message())
-        .endsWith("was deleted");
+        .contains("was deleted");
   }
 
   @ParameterizedTest
@@ -229,7 +248,7 @@ class BucketAuthenticationIT {
             PluginException.class,
             refusal -> assertThat(refusal.kind()).isEqualTo(PluginException.Kind.USER))
         .hasMessageContaining(reason);
-    StoredSet set = list(prefix, "carts");
+    StoredSet set = list(prefix, backup.replaceFirst(".*/([^/]+)/[^/]+/$", "$1"));
     assertThat(set.backups()).noneMatch(one -> one.location().equals(backup));
     assertThat(set.skipped())
         .filteredOn(one -> one.location().equals(backup))
@@ -247,7 +266,29 @@ class BucketAuthenticationIT {
     assertThat(log).isEmpty();
   }
 
+  /** Returns the prefix of the release's encrypted store. */
+  private String upload(Release release) throws IOException {
+    release.copyBucketTo(server.file(BUCKET, ""));
+    return release.prefixOf("encrypted");
+  }
+
+  private static List<String> fullBackups(StoredSet set) {
+    return set.backups().stream()
+        .filter(one -> one.content() == StoredBackup.Content.FULL)
+        .map(StoredBackup::location)
+        .sorted()
+        .toList();
+  }
+
+  private static String oldestFull(StoredSet set) {
+    return fullBackups(set).getFirst();
+  }
+
   private String backUp(String encryption) throws IOException {
+    return backUp("new", encryption);
+  }
+
+  private String backUp(String prefix, String encryption) throws IOException {
     Path rows = Files.writeString(directory.resolve("rows"), "rows");
     var action =
         new BackupAction<>(
@@ -267,9 +308,12 @@ class BucketAuthenticationIT {
     Map<String, String> values =
         action
             .run(
-                new BackupParameters(BUCKET + "new", endpoint(), null, null, encryption), context())
+                new BackupParameters(BUCKET + prefix, endpoint(), null, null, encryption),
+                context())
             .values();
-    assertThat(values).containsEntry(BackupDescriptor.AUTHENTICATED, "true");
+    if (encryption.equals("AES256")) {
+      assertThat(values).containsEntry(BackupDescriptor.AUTHENTICATED, "true");
+    }
     return requireNonNull(values.get(BackupDescriptor.LOCATION));
   }
 
@@ -280,7 +324,7 @@ class BucketAuthenticationIT {
   private String read(FoundBackup backup) throws IOException {
     Path file = Files.createTempDirectory(directory, "read").resolve("file");
     backup.getFile(backup.manifest().objects().getFirst().key(), file, _ -> {});
-    return Files.readString(file);
+    return Files.readString(file, StandardCharsets.ISO_8859_1);
   }
 
   private StoredSet list(String prefix, String set) {

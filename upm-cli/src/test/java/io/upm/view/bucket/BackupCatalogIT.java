@@ -35,7 +35,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -157,22 +156,6 @@ class BackupCatalogIT {
 
     put("bank/cards/00000000T000000Z-logs/manifest.json", "{");
     assertThat(RecoveryWindow.of(readSet("cards")).orElseThrow().unknown()).isTrue();
-  }
-
-  @Test
-  void findsTheWindowsOfBothEnginesInTheReleasedBucket() throws IOException {
-    Path released = Path.of("../acceptance/released/bucket/plain/shop");
-    try (Stream<Path> files = Files.walk(released)) {
-      for (Path file : files.filter(one -> one.endsWith("manifest.json")).toList()) {
-        put("bank/old-" + released.relativize(file), Files.readString(file));
-      }
-    }
-
-    assertThat(RecoveryWindow.of(readSet("old-orders")).orElseThrow().describe())
-        .endsWith(
-            "to 2026-11-02T03:00:00Z, except between 2026-11-01T02:00:00Z and 2026-11-02T02:00:00Z.");
-    assertThat(RecoveryWindow.of(readSet("old-carts")).orElseThrow().describe())
-        .endsWith("from 2026-11-01T02:00:00Z to 2026-11-01T03:00:00Z.");
   }
 
   @Test
