@@ -197,7 +197,11 @@ YAML
 }
 
 # await_set SET [OPTION…]: kubectl waits with less CPU time, and the tool then waits for the topology.
-await_set() { kubectl wait "unitset/$1" "${@:2}" --for=condition=Ready --timeout=10m && "$PREVIOUS/upm" status "$@" --wait 5m; }
+# Before 0.2.0, the tool would also wait for the first backup of a set with an archive.
+await_set() {
+  kubectl wait "unitset/$1" "${@:2}" --for=condition=Ready --timeout=10m || return 1
+  if is_at_least 0.2.0; then "$PREVIOUS/upm" status "$@" --wait 5m; fi
+}
 
 # Records
 
