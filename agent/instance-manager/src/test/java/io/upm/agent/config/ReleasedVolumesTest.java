@@ -40,10 +40,14 @@ class ReleasedVolumesTest {
   @MethodSource(ReleasedFiles.ALL)
   void theActiveConfigurationIsTheVerifiedOne(ReleasedFiles release) throws IOException {
     for (StateDirectory volume : release.volumesIn(folder)) {
-      assertThat(new ConfigFiles(volume.configs(), volume.activeConfig()).activeDigest())
-          .as("%s", volume)
-          .isPresent()
-          .isEqualTo(new VerifiedConfig(volume.configs(), volume.verifiedConfig()).digest());
+      var files = new ConfigFiles(volume.configs(), volume.activeConfig());
+      var verified = new VerifiedConfig(volume.configs(), volume.verifiedConfig());
+
+      assertThat(files.activeDigest()).as("%s", volume).isPresent();
+      // The first release doesn't record a verified configuration.
+      if (!release.toString().equals("0.1.0")) {
+        assertThat(verified.digest()).as("%s", volume).isEqualTo(files.activeDigest());
+      }
     }
   }
 }
