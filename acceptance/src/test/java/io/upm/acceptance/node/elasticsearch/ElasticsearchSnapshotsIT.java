@@ -59,6 +59,10 @@ class ElasticsearchSnapshotsIT {
       assertThat(backUp("good", "search", ", verify: {}")).isEqualTo("Succeeded");
       assertThat(set.send("GET /_cluster/state").toString()).doesNotContain(store.secretKey());
 
+      assertThat(store.file("s3://backups", ".").toFile().list())
+          .as("all files are below the destination")
+          .filteredOn(name -> !name.startsWith("."))
+          .containsExactly("search");
       backupWithoutAShardFails(set, data);
       cluster.await("the test restore ends", () -> backup("good", "trial", "passed") != null);
       assertThat(backup("good", "trial", "passed"))

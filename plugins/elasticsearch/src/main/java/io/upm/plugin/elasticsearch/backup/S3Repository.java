@@ -2,6 +2,7 @@ package io.upm.plugin.elasticsearch.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.Polling;
 import io.upm.plugin.elasticsearch.client.RestApi;
@@ -123,6 +124,11 @@ record S3Repository(Map<String, String> settings, Map<String, String> credential
     SharedSecrets shared = SharedSecrets.of(server);
     var all = new TreeMap<>(settings);
     all.put("client", credentials.isEmpty() ? "default" : shareCredentials(shared));
+    // OpenSearch 3 would put the shards' files under hashed folders at the bucket's root, where a
+    // copy of the store's prefix lacks them. A snapshot records its own layout.
+    if (Distribution.isOpenSearch(server.files().instance()) && !settings.containsKey("readonly")) {
+      all.put("shard_path_type", "FIXED");
+    }
     RestResponse response =
         api.send("PUT", path() + "?verify=false", Map.of("type", "s3", "settings", all));
     if (response.succeeded()) {
