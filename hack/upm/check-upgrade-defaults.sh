@@ -15,12 +15,14 @@ YAML
 }
 
 # start_client NAME SET SECRET LOGIN SESSION: a Pod that runs LOGIN every second and prints how that went, and that ends with SESSION.
+# Without a CPU request, a busy node would starve it until its session expires.
 start_client() {
   local script="(while sleep 1; do $4 >/dev/null && echo accepted || echo refused; done) & $5"
   jq --null-input --arg name "$1" --arg secret "$3" --arg script "$script" \
     --arg image "$(kubectl get pod "$2-0" --output 'jsonpath={.spec.containers[0].image}')" '{
       apiVersion: "v1", kind: "Pod", metadata: {name: $name, labels: {app: "client"}},
       spec: {restartPolicy: "Never", terminationGracePeriodSeconds: 0, containers: [{name: "client", image: $image, command: ["bash", "-c", $script],
+        resources: {requests: {cpu: "50m"}},
         env: [("PGPASSWORD", "MYSQL_PWD", "REDISCLI_AUTH") | {name: ., valueFrom: {secretKeyRef: {name: $secret, key: "password"}}}]}]}}' |
     kubectl create -f -
 }
@@ -45,7 +47,7 @@ was_never_refused() {
   kubectl logs "$1" --timestamps >"$WORK/client.log"
   if grep -q ' accepted$' "$WORK/client.log" && ! grep -q ' refused$' "$WORK/client.log"; then return; fi
   grep -v ' accepted$' "$WORK/client.log" | tail -n 30
-  kubectl get events --sort-by=.lastTimestamp --field-selector type=Warning --output custom-columns=:.lastTimestamp,:.involvedObject.name,:.message
+  kubectl get events --field-selector reason=Unhealthy --output custom-columns=:.lastTimestamp,:.involvedObject.name,:.message
   return 1
 }
 
