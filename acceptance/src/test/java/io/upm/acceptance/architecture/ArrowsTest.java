@@ -209,6 +209,7 @@ class ArrowsTest {
                     not(
                         resideInAnyPackage(
                             "io.upm.runtime.plan..",
+                            "io.upm.runtime.preflight..",
                             "io.upm.runtime.engine..",
                             "io.upm.runtime.publish..",
                             "io.upm.runtime.train..",

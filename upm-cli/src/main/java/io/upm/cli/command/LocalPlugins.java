@@ -56,7 +56,7 @@ public final class LocalPlugins {
     }
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 

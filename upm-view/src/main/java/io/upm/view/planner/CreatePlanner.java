@@ -12,7 +12,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
-import io.upm.runtime.validation.Sizes;
+import io.upm.records.size.TypedSize;
 import io.upm.spi.engine.SetGroup;
 import io.upm.view.ViewException;
 import java.util.List;
@@ -241,11 +241,12 @@ public final class CreatePlanner {
   /** The set would start, and report a growth that can never happen. */
   private static void requireExpandable(
       NamespaceReader cluster, PersistentVolumeClaim pvc, String desired) {
-    String size = pvc.getSpec().getResources().getRequests().get("storage").toString();
+    String size = String.valueOf(pvc.getSpec().getResources().getRequests().get("storage"));
     String className = pvc.getSpec().getStorageClassName();
     boolean grows =
-        Sizes.parse(desired)
-            .flatMap(bytes -> Sizes.parse(size).filter(kept -> kept.compareTo(bytes) < 0))
+        TypedSize.parse(desired)
+            .flatMap(wanted ->
+                TypedSize.parse(size).filter(kept -> kept.bytes().compareTo(wanted.bytes()) < 0))
             .isPresent();
     if (grows
         && !pvc.isMarkedForDeletion()

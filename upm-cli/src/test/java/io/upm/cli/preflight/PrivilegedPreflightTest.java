@@ -1,4 +1,4 @@
-package io.upm.cli.command;
+package io.upm.cli.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,8 @@
-package io.upm.cli.command;
+package io.upm.cli.preflight;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.backup.StoreOptions;
+import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.hubclient.HubOptions;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
