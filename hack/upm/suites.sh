@@ -68,7 +68,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellchec
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
   [pgbouncer]=docs/reference/pgbouncer.md [proxysql]=docs/reference/proxysql.md
-  [api]="crds plugins/*/crds" [view]="upm-api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=upm-api/src/test
+  [api]="crds plugins/*/crds $RELEASED_FIXTURES" [view]="upm-api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=upm-api/src/test
   [cli]="$CLI_FIXTURES docs/reference/cli.md" [hub]="docs/hub/workflows.md $RELEASED_FIXTURES" [acceptance]=.
   [console]="upm-hub/console upm-hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
