@@ -7,8 +7,8 @@ import io.upm.view.Snapshot;
 import io.upm.view.StatusRemedy;
 import io.upm.view.StatusRemedy.Page;
 import io.upm.view.StatusView.Concern;
-import java.util.List;
 import io.upm.view.unit.EngineReport;
+import java.util.List;
 import java.util.Optional;
 
 /**
