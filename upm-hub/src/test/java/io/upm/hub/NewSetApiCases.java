@@ -154,11 +154,10 @@ abstract class NewSetApiCases extends OnRecordedHub {
             .formatted(Names.LABEL_SET));
     String request = json("{'name':'small','engine':'postgresql','storageSize':'%s'}");
 
-    assertProblem(
-        owner.post(SETS + "?dryRun=true", request.formatted("10Gi")),
-        Reason.CONFLICT,
-        "Choose the size 2Gi");
-    owner.post(SETS + "?dryRun=true", request.formatted("2Gi")).ok();
+    assertThat(owner.post(SETS + "?dryRun=true", request.formatted("10Gi")).ok().toString())
+        .contains("can't grow to 10Gi", "Choose the size 2Gi");
+    assertThat(owner.post(SETS + "?dryRun=true", request.formatted("2Gi")).ok().toString())
+        .doesNotContain("can't grow");
   }
 
   @Test

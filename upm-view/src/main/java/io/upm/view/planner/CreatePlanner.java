@@ -166,7 +166,9 @@ public final class CreatePlanner {
     if (cluster.find(UnitSet.class, name).isEmpty()) {
       List<PersistentVolumeClaim> kept = keptPvcs(cluster, name, set.path("spec"));
       existingData(set.path("spec"), kept).ifPresent(plan::warn);
-      kept.forEach(pvc -> requireExpandable(cluster, pvc, set.at("/spec/storageSize").asText()));
+      kept.forEach(pvc ->
+          impossibleGrowth(cluster, pvc, set.at("/spec/storageSize").asText())
+              .ifPresent(plan::warn));
       var declared = LeftoverDeclarations.find(cluster, name);
       if (!declared.objects().isEmpty()) {
         if (leftovers == Leftovers.REFUSE
@@ -238,27 +240,21 @@ public final class CreatePlanner {
         .toList();
   }
 
-  /** The set would start, and report a growth that can never happen. */
-  private static void requireExpandable(
+  /** Warns if a kept PVC is smaller than the set's size, and can't grow. */
+  private static Optional<String> impossibleGrowth(
       NamespaceReader cluster, PersistentVolumeClaim pvc, String desired) {
     String size = String.valueOf(pvc.getSpec().getResources().getRequests().get("storage"));
     String className = pvc.getSpec().getStorageClassName();
-    boolean grows =
-        TypedSize.parse(desired)
-            .flatMap(wanted ->
-                TypedSize.parse(size).filter(kept -> kept.bytes().compareTo(wanted.bytes()) < 0))
-            .isPresent();
-    if (grows
-        && !pvc.isMarkedForDeletion()
-        && NamespaceReader.ifReadable(() -> findStorageClass(cluster, className))
-            .flatMap(found -> found)
-            .filter(storage -> !Boolean.TRUE.equals(storage.getAllowVolumeExpansion()))
-            .isPresent()) {
-      throw new ViewException(
-          ViewException.Kind.REFUSED,
-          "The kept PVC %s has %s, and can't grow to %s, because StorageClass %s doesn't allow expansion. Choose the size %2$s."
-              .formatted(pvc.getMetadata().getName(), size, desired, className));
-    }
+    return TypedSize.parse(desired)
+        .flatMap(wanted ->
+            TypedSize.parse(size).filter(kept -> kept.bytes().compareTo(wanted.bytes()) < 0))
+        .filter(_ -> !pvc.isMarkedForDeletion())
+        .flatMap(_ -> NamespaceReader.ifReadable(() -> findStorageClass(cluster, className)))
+        .flatMap(found -> found)
+        .filter(storage -> !Boolean.TRUE.equals(storage.getAllowVolumeExpansion()))
+        .map(_ ->
+            "The PVC %s can't grow to %s, because StorageClass %s doesn't allow expansion. The set would run, and report that as a problem. Choose the size %s."
+                .formatted(pvc.getMetadata().getName(), desired, className, size));
   }
 
   /** Warns of the data in those PVCs, and refuses that of another engine. */
