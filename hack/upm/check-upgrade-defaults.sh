@@ -45,6 +45,11 @@ start_legacy_clients() {
 # was_never_refused CLIENT
 was_never_refused() {
   kubectl logs "$1" --timestamps >"$WORK/client.log"
+  # 0.4.0 takes the only unit of a proxy out of its Service while it replaces the agent.
+  if [[ $1 == pooled ]]; then
+    awk -v began="$(<"$WORK/rollback-began")" -v ended="$(<"$WORK/rollback-ended")" '$1 < began || $1 > ended' \
+      <(kubectl logs "$1" --timestamps) >"$WORK/client.log"
+  fi
   if grep -q ' accepted$' "$WORK/client.log" && ! grep -q ' refused$' "$WORK/client.log"; then return; fi
   grep -v ' accepted$' "$WORK/client.log" | tail -n 30
   kubectl get events --field-selector reason=Unhealthy --output custom-columns=:.lastTimestamp,:.involvedObject.name,:.message

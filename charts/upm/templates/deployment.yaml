@@ -43,16 +43,7 @@ spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        {{- /* OpenShift assigns its own user ids, and rejects others. */}}
-        {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        {{- end }}
-        seccompProfile:
-          type: RuntimeDefault
+      securityContext: {{- include "upm.podSecurityContext" (dict "root" $ "fields" (dict "fsGroup" 65532)) | nindent 8 }}
       containers:
         - name: runtime
           image: {{ .Values.image.reference }}
@@ -115,11 +106,7 @@ spec:
               containerPort: {{ .Values.metrics.port | default 8080 }}
             - name: webhook
               containerPort: {{ .Values.webhook.port | default 8443 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{- include "upm.containerSecurityContext" $ | nindent 12 }}
           # A starting runtime loads plugins and fills caches, and must not be killed for being slow.
           startupProbe:
             httpGet:

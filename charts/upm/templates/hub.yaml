@@ -50,18 +50,8 @@ spec:
       {{- end }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ ternary 45 15 $mysql }}
-      securityContext:
-        runAsNonRoot: true
-        {{- /* OpenShift assigns its own user ids, and rejects others. */}}
-        {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        # Otherwise each start makes the store's files readable by the group again.
-        fsGroupChangePolicy: OnRootMismatch
-        {{- end }}
-        seccompProfile:
-          type: RuntimeDefault
+      # Without this policy, each start makes the store's files readable by the group again.
+      securityContext: {{- include "upm.podSecurityContext" (dict "root" $ "fields" (dict "fsGroup" 65532 "fsGroupChangePolicy" "OnRootMismatch")) | nindent 8 }}
       containers:
         - name: hub
           image: {{ $hub.image.reference }}
@@ -144,11 +134,7 @@ spec:
               containerPort: 8080
             - name: admin
               containerPort: 8081
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{- include "upm.containerSecurityContext" $ | nindent 12 }}
           {{- if and $mysql (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}
           # The Service and the Ingress stop sending requests before the hub stops.
           lifecycle:

@@ -39,15 +39,7 @@ spec:
       {{- end }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: 10
-      securityContext:
-        runAsNonRoot: true
-        {{- /* OpenShift assigns its own user ids, and rejects others. */}}
-        {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
-        runAsUser: 65532
-        runAsGroup: 65532
-        {{- end }}
-        seccompProfile:
-          type: RuntimeDefault
+      securityContext: {{- include "upm.podSecurityContext" (dict "root" $) | nindent 8 }}
       containers:
         - name: link
           image: {{ .Values.hub.image.reference }}
@@ -68,11 +60,7 @@ spec:
           ports:
             - name: health
               containerPort: 8081
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{- include "upm.containerSecurityContext" $ | nindent 12 }}
           startupProbe:
             httpGet:
               path: /healthz

@@ -52,14 +52,7 @@ spec:
       imagePullSecrets: {{- toYaml . | nindent 8 }}
       {{- end }}
       enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
-        runAsUser: 65532
-        runAsGroup: 65532
-        {{- end }}
-        seccompProfile:
-          type: RuntimeDefault
+      securityContext: {{- include "upm.podSecurityContext" (dict "root" $) | nindent 8 }}
       containers:
         - name: preflight
           image: {{ .Values.image.reference }}
@@ -67,11 +60,7 @@ spec:
           args: [preflight, /opt/upm/plugins]
           env:
             - {name: UPM_LOG_LEVEL, value: WARN}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{- include "upm.containerSecurityContext" $ | nindent 12 }}
           resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}

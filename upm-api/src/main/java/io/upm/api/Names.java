@@ -144,8 +144,16 @@ public final class Names {
   /** On a Unit: its set's {@code spec.backup.allowStandbys}. */
   public static final String ANNOTATION_ALLOW_STANDBYS = "upm.io/allow-standbys";
 
-  /** On a UnitSet: an {@link UpgradeRequest} as JSON, which {@code status.upgradeCheck} answers. */
+  /**
+   * On a UnitSet: the id of an {@link UpgradeRequest}, which {@code status.upgradeCheck} answers.
+   */
   public static final String ANNOTATION_CHECK_UPGRADE = "upm.io/check-upgrade";
+
+  /** On a UnitSet: the version of that request. */
+  public static final String ANNOTATION_CHECK_VERSION = "upm.io/check-upgrade-version";
+
+  /** On a UnitSet: the image of that request. */
+  public static final String ANNOTATION_CHECK_IMAGE = "upm.io/check-upgrade-image";
 
   /** On a UnitSet: the version that is rolled out without the upgrade check. */
   public static final String ANNOTATION_SKIP_UPGRADE_CHECK = "upm.io/skip-upgrade-check";

@@ -35,7 +35,7 @@ class UpgradeCheckApiIT extends WithFreshRecording {
 
       owner.post(CHECK, json("{'version':'v18.6'}")).ok();
       assertHas(viewer.get(CHECK).ok(), "{'check':{'version':'18.6','state':'pending'}}");
-      String id = tree(annotation(Names.ANNOTATION_CHECK_UPGRADE)).path("id").asText();
+      String id = annotation(Names.ANNOTATION_CHECK_UPGRADE);
       patch(
           ORDERS + "/status",
           "{'status':{'upgradeCheck':{'request':'%s','version':'18.6','phase':'Passed','irreversible':true,'message':'role app'}}}"
@@ -66,7 +66,7 @@ class UpgradeCheckApiIT extends WithFreshRecording {
       awaitState(number, "awaitingApproval");
       decide(admin, number, "approve").ok();
       awaitState(number, "done");
-      assertThat(annotation(Names.ANNOTATION_CHECK_UPGRADE)).contains("17.11");
+      assertThat(annotation(Names.ANNOTATION_CHECK_VERSION)).isEqualTo("17.11");
     }
 
     @Test

@@ -118,7 +118,7 @@ class ControllersChangesIT extends WithControllers {
         .cluster()
         .apply(
             "db",
-            "metadata/annotations={upm.io/check-upgrade: '{\"id\": \"%s\", \"version\": \"%s\"}'}"
+            "metadata/annotations={upm.io/check-upgrade: '%s', upm.io/check-upgrade-version: '%s'}"
                 .formatted(id, version));
     return await()
         .atMost(SOON)

@@ -2,7 +2,6 @@ package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.upm.api.ConditionTypes;
-import io.upm.api.ProxySpec;
 import io.upm.api.Reasons;
 import io.upm.view.catalog.RecoveryWindow;
 import java.time.Instant;
@@ -272,27 +271,9 @@ public record StatusView(
         proxy);
   }
 
-  /**
-   * Adds the proxy's status. Hints to edit the proxy's UnitSet are redirected to the database's
-   * UnitSet, which would revert such an edit.
-   */
+  /** Adds the proxy's status. A proxy whose database is stopped has no problem: it has no work. */
   public StatusView withProxy(StatusView given) {
-    String edit = "edit unitset " + subject.name();
-    StatusView view =
-        given.withConcerns(
-            given.concerns.stream()
-                // A proxy whose database is stopped has nothing to serve.
-                .filter(_ -> !subject.wasStopped())
-                .map(one ->
-                    one.advice().contains(edit + ProxySpec.SUFFIX)
-                        ? one.withAdvice(
-                            one.advice()
-                                .replace(edit + ProxySpec.SUFFIX, edit)
-                                .replaceAll(
-                                    "\\bspec\\.(?=parameters|resources|version|units)",
-                                    "spec.proxy."))
-                        : one)
-                .toList());
+    StatusView view = subject.wasStopped() ? given.withConcerns(List.of()) : given;
     return new StatusView(
         subject,
         units,

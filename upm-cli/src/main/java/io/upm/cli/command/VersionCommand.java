@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Names;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.runtime.preflight.CurrentInstallation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -87,13 +87,7 @@ public final class VersionCommand implements Callable<Integer>, IVersionProvider
 
   private static List<Deployment> runtimes(KubernetesClient cluster) {
     try {
-      return cluster
-          .apps()
-          .deployments()
-          .inAnyNamespace()
-          .withLabel(Names.RUNTIME_LABEL, Names.RUNTIME_NAME)
-          .list()
-          .getItems();
+      return CurrentInstallation.readRuntimes(cluster);
     } catch (KubernetesClientException e) {
       if (e.getCode() == 403) {
         return List.of();

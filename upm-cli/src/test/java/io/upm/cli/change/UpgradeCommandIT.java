@@ -176,10 +176,7 @@ class UpgradeCommandIT {
             running.isDone()
                 || UpgradeCheck.of(set(name).get()).filter(check -> !check.hasEnded()).isPresent());
     assertThat(running).as("a command that waits for its check").isNotDone();
-    String id =
-        TestManifests.tree(annotations(name).getOrDefault(Names.ANNOTATION_CHECK_UPGRADE, ""))
-            .path("id")
-            .asText();
+    String id = annotations(name).getOrDefault(Names.ANNOTATION_CHECK_UPGRADE, "");
     set(name)
         .subresource("status")
         .patch(

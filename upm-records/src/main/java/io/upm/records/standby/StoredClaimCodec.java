@@ -28,9 +28,14 @@ public final class StoredClaimCodec {
 
   private StoredClaimCodec() {}
 
+  /** Returns the folder of a set's standby records, given that of its backups. */
+  public static String recordsOf(String set) {
+    return set.replaceFirst("/$", RECORDS_SUFFIX + "/");
+  }
+
   /** Returns the folder of the claims, given that of a set's backups. */
   public static String claimsOf(String set) {
-    return set.replaceFirst("/$", RECORDS_SUFFIX + "/" + CLAIMS + "/");
+    return recordsOf(set) + CLAIMS + "/";
   }
 
   /**

@@ -15,15 +15,17 @@ public record CurrentInstallation(List<Deployment> runtimes, List<UnitSet> sets,
   /** Reads them from all namespaces. */
   public static CurrentInstallation read(KubernetesClient client) {
     return new CurrentInstallation(
-        client
-            .apps()
-            .deployments()
-            .inAnyNamespace()
-            .withLabel(Names.RUNTIME_LABEL, Names.RUNTIME_NAME)
-            .list()
-            .getItems(),
-        list(client, UnitSet.class),
-        list(client, Unit.class));
+        readRuntimes(client), list(client, UnitSet.class), list(client, Unit.class));
+  }
+
+  public static List<Deployment> readRuntimes(KubernetesClient client) {
+    return client
+        .apps()
+        .deployments()
+        .inAnyNamespace()
+        .withLabel(Names.RUNTIME_LABEL, Names.RUNTIME_NAME)
+        .list()
+        .getItems();
   }
 
   /** Argo CD runs the hook for the first installation too, before it creates the CRDs. */

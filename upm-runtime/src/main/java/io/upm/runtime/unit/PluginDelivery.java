@@ -34,8 +34,9 @@ final class PluginDelivery {
       rollout.forget(key);
       return withRemovedPlugin(view, decision);
     }
-    boolean mayChange = rollout.update(describe(view, decision));
-    if (obstacle(view).isPresent()) {
+    Optional<String> obstacle = obstacle(view);
+    boolean mayChange = rollout.update(describe(view, decision, obstacle));
+    if (obstacle.isPresent()) {
       return decision.withDesiredAgent(agent -> agent.withInitialPlugin(Optional.empty()));
     }
     if (!mayChange) {
@@ -70,22 +71,23 @@ final class PluginDelivery {
         .withRecheckWithin(ARCHIVE_RETRY_INTERVAL);
   }
 
-  private static RolloutUnit describe(UnitView view, UnitDecision decision) {
+  private static RolloutUnit describe(
+      UnitView view, UnitDecision decision, Optional<String> obstacle) {
     Optional<AgentView.Report> report = view.agent().flatMap(AgentView::report);
     return new RolloutUnit(
         UnitActor.key(view.unit()),
         PluginRollout.setOf(view.unit()),
         view.engine().orElseThrow().plugin(),
         report.map(AgentView.Report::pluginDigest).orElse(""),
-        state(view, decision),
+        state(view, decision, obstacle),
         view.children().pod().filter(DelayedEviction::isPrimary).isPresent(),
         view.currentReport().map(AgentView.Report::probation).orElse(AgentProbation.NONE),
-        obstacle(view)
+        obstacle
             .or(() -> view.agent().filter(AgentView::connected).map(AgentView::problem))
             .orElse(""));
   }
 
-  private static State state(UnitView view, UnitDecision decision) {
+  private static State state(UnitView view, UnitDecision decision, Optional<String> obstacle) {
     if (DecideUnit.isInMaintenance(view.unit()) || view.unit().getSpec().hibernates()) {
       return State.EXCLUDED;
     }
@@ -97,7 +99,7 @@ final class PluginDelivery {
               ? State.AWAITED
               : State.UNAVAILABLE;
       case REPORTING -> {
-        if (obstacle(view).isEmpty()) {
+        if (obstacle.isEmpty()) {
           yield engineState(view);
         }
         yield isAgentUpgradeDue(decision) && !wasAgentUpgradeRefused(view)

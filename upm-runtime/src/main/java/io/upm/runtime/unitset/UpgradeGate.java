@@ -15,7 +15,6 @@ import io.upm.api.UpgradeRequest;
 import io.upm.api.UpgradeStatus;
 import io.upm.api.UpgradeStatus.Phase;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.unitset.UpgradeCheckObjects.PodSize;
 import io.upm.spi.Problem;
@@ -129,15 +128,11 @@ final class UpgradeGate {
       Function<UpgradeRequest, ObservedSet> observeWith,
       LiveSteps steps) {
     Optional<UpgradeStatus> finished = last.filter(one -> one.phase() != Phase.CHECKING);
-    UpgradeRequest request =
-        JsonAnnotations.read(view.set(), Names.ANNOTATION_CHECK_UPGRADE, UpgradeRequest.class)
-            .orElse(null);
-    String id = request == null ? null : request.id();
-    if (request == null
-        || id == null
-        || finished.filter(one -> id.equals(one.request())).isPresent()) {
+    UpgradeRequest request = UpgradeRequest.of(view.set()).orElse(null);
+    if (request == null || finished.filter(one -> request.id().equals(one.request())).isPresent()) {
       return finished;
     }
+    String id = request.id();
     ObservedSet upgraded = observeWith.apply(request);
     return Optional.of(
         switch (SetPlanning.planAsIfPrepared(upgraded)) {

@@ -70,10 +70,6 @@ public enum Hint {
       "references non-existent (secret|config) key",
       "Add the missing key to the Secret or ConfigMap, or refer to another key: EDIT"),
 
-  NAME_TAKEN(
-      "(?<kind>\\w+) \"(?<name>[\\w.-]+)\" already exists and doesn't belong to this object",
-      "UPM needs that name, and changes no object of another owner. Check what it is: WHERE describe KIND NAME. Only if nothing needs it, delete it: WHERE delete KIND NAME"),
-
   // The hints below are selected by a condition and its reason, or by a failure cause.
   STORAGE_CLASS(
       "To list the storage classes, run: kubectl get storageclass. Then set one"
@@ -186,11 +182,13 @@ public enum Hint {
       "Fix any problems above first. If this persists, run: upm topology SELF -n NAMESPACE");
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\b[A-Z]{4,}\\b");
+  private static final Pattern PROXY_FIELD =
+      Pattern.compile("\\bspec\\.(?=parameters|resources|version|units)");
 
   private final @Nullable Pattern messagePattern;
   private final String advice;
 
-  /** Creates a hint for a message of Kubernetes. Only {@link #NAME_TAKEN} matches one of UPM. */
+  /** Creates a hint for a message of Kubernetes. */
   Hint(String messagePattern, String advice) {
     this.messagePattern = Pattern.compile(messagePattern);
     this.advice = advice;
@@ -224,10 +222,15 @@ public enum Hint {
     replacements.put("SELF", subject.name());
     replacements.put("RESOURCE", subject.resource());
     replacements.put("OWNER", subject.edited().replace(' ', '/'));
-    replacements.put("EDIT", where + " edit " + subject.edited());
+    // A database would revert an edit of its proxy.
+    Optional<String> database =
+        subject.facts().proxyOf().filter(_ -> subject.edited().startsWith("unitset "));
+    replacements.put(
+        "EDIT", where + " edit " + database.map("unitset "::concat).orElse(subject.edited()));
     replacements.put("WHERE", where);
     return PLACEHOLDER
-        .matcher(advice)
+        .matcher(
+            database.isEmpty() ? advice : PROXY_FIELD.matcher(advice).replaceAll("spec.proxy."))
         .replaceAll(placeholder ->
             Matcher.quoteReplacement(
                 replacements.getOrDefault(placeholder.group(), placeholder.group())));

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Selects the {@link Hint} for a condition by its type, its reason and the object's status fields.
- * Messages are matched only if they come from Kubernetes, and for {@link Hint#NAME_TAKEN}.
+ * Messages are matched only if they come from Kubernetes.
  */
 final class HintSelector {
   /** The reason of a Unit's Ready condition while its Kubernetes node is not ready. */

@@ -11,14 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Suppresses hints to accept data loss while units are starting, because their data comes back with
- * them. A unit that takes too long makes its set {@code Degraded}, and the hints are then shown
- * again. It does no I/O.
+ * Withholds a plugin's advice while units are starting. It may be to accept data loss, although
+ * their data comes back with them. A unit that takes too long makes its set {@code Degraded}, and
+ * the advice is then shown again. It does no I/O.
  */
 public final class StartingUnits {
-  /** Every topology uses this flag in hints that accept data loss. */
-  private static final String DATA_LOSS_FLAG = "--accept-data-loss";
-
   private static final Set<String> AGENT_STARTING_REASONS =
       Set.of("NoPod", "Connecting", "Reporting");
   private static final Set<String> ENGINE_STARTING_REASONS =
@@ -42,9 +39,9 @@ public final class StartingUnits {
                 .toList();
   }
 
-  /** Replaces a hint to accept data loss with a hint to wait, if any unit is starting. */
-  public Concern withoutDataLossHint(Concern concern) {
-    return names.isEmpty() || !concern.advice().contains(DATA_LOSS_FLAG)
+  /** Replaces the advice with a hint to wait, if any unit is starting. */
+  public Concern withHintToWait(Concern concern) {
+    return names.isEmpty()
         ? concern
         : concern
             .withAdvice(

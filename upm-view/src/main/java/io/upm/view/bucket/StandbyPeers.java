@@ -49,6 +49,6 @@ public final class StandbyPeers {
   }
 
   private static String recordsOf(BucketReader bucket, String set) {
-    return bucket.prefixOf(set).replaceFirst("/$", StoredClaimCodec.RECORDS_SUFFIX + "/");
+    return StoredClaimCodec.recordsOf(bucket.prefixOf(set));
   }
 }

@@ -1,7 +1,6 @@
 package io.upm.view.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -28,8 +27,9 @@ public final class Patches {
   }
 
   public static ObjectNode upgradeCheck(UpgradeRequest request) {
-    return annotation(
-        Names.ANNOTATION_CHECK_UPGRADE, new JsonMapper().valueToTree(request).toString());
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    request.annotations().forEach(patch.putObject("metadata").putObject("annotations")::put);
+    return patch;
   }
 
   public static ObjectNode irreversibleUpgradeConsent(String version) {

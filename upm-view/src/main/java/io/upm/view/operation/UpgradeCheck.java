@@ -1,15 +1,11 @@
 package io.upm.view.operation;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpgradeRequest;
 import io.upm.api.UpgradeStatus;
-import io.upm.view.Fields;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +25,6 @@ public record UpgradeCheck(
     String message,
     boolean irreversible,
     boolean needsConsent) {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /** A check is {@code PENDING} until the runtime has seen the request. */
   public enum State {
@@ -45,9 +39,9 @@ public record UpgradeCheck(
     }
   }
 
-  /** Returns empty if the set has no valid request. */
+  /** Returns empty if the set has no request. */
   public static Optional<UpgradeCheck> of(UnitSet set) {
-    return request(set).map(request -> of(set, request));
+    return UpgradeRequest.of(set).map(request -> of(set, request));
   }
 
   public UpgradeCheck withMessage(String other) {
@@ -63,7 +57,7 @@ public record UpgradeCheck(
     Optional<UpgradeStatus> answer =
         Optional.ofNullable(set.getStatus())
             .map(UnitSetStatus::upgradeCheck)
-            .filter(status -> Fields.text(request.id()).equals(status.request()));
+            .filter(status -> request.id().equals(status.request()));
     boolean irreversible = answer.filter(UpgradeStatus::irreversible).isPresent();
     return new UpgradeCheck(
         version,
@@ -86,16 +80,5 @@ public record UpgradeCheck(
       case FAILED -> State.FAILED;
       case PASSED, NEEDS_CONSENT, BACKING_UP -> State.PASSED;
     };
-  }
-
-  private static Optional<UpgradeRequest> request(UnitSet set) {
-    String json =
-        set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_CHECK_UPGRADE, "null");
-    try {
-      return Optional.ofNullable(JSON.readValue(json, UpgradeRequest.class))
-          .filter(request -> request.id() != null);
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
-    }
   }
 }

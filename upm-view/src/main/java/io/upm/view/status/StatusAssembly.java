@@ -207,7 +207,7 @@ public final class StatusAssembly {
         .ifPresent(pending -> concerns.replaceAll(pending::withStopAndStart));
     var starting = new StartingUnits(snapshot);
     for (GenericKubernetesResource topology : snapshot.topologies()) {
-      concernsOf(topology).stream().map(starting::withoutDataLossHint).forEach(concerns::add);
+      concerns.addAll(concernsOf(topology, starting));
     }
     for (BackupSchedule schedule : snapshot.related().schedules()) {
       var status = schedule.getStatus();
@@ -367,10 +367,10 @@ public final class StatusAssembly {
 
   private ProblemFinder.Subject subjectOf(Unit unit) {
     var subject = ProblemFinder.Subject.of(unit);
-    return snapshot.set().map(subject.facts()::withPluginOf).map(subject::with).orElse(subject);
+    return snapshot.set().map(subject.facts()::withSet).map(subject::with).orElse(subject);
   }
 
-  private List<Concern> concernsOf(GenericKubernetesResource topology) {
+  private List<Concern> concernsOf(GenericKubernetesResource topology, StartingUnits starting) {
     var subject =
         ProblemFinder.Subject.of(topology)
             .with(snapshot.set().map(StatusFacts::of).orElse(StatusFacts.NONE));
@@ -378,8 +378,8 @@ public final class StatusAssembly {
         new ArrayList<>(
             ProblemFinder.unobservedGeneration(
                 topology, Fields.number(Fields.at(topology, "status", "observedGeneration"))));
-    concerns.addAll(
-        ProblemFinder.inWaitingFor(subject, Fields.at(topology, "status", "waitingFor")));
+    ProblemFinder.inWaitingFor(subject, Fields.at(topology, "status", "waitingFor"))
+        .forEach(waiting -> concerns.add(starting.withHintToWait(waiting)));
     concerns.addAll(ProblemFinder.inNodes(subject, Fields.at(topology, "status", "topology")));
     concerns.addAll(
         ProblemFinder.inConditions(subject, Fields.conditions(topology), !concerns.isEmpty()));

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -88,9 +90,7 @@ class HintSelectorTest {
       Degraded            | ScaleInRefused     |                    | --to orders-1-0
       Degraded            | CertManagerMissing |                    | Install cert-manager
       Degraded            | PluginFault        |                    | upm plugin rollback --help
-      ResourceReady       | SyncResourceFailed | Service "a" already exists and doesn't belong to this object | kubectl -n shop delete service a
       ResourceReady       | SyncResourceFailed | exceeded quota: q, | edit resourcequota q
-      Ready               | TopologyNotReady   | Service "a" already exists and doesn't belong to this object | kubectl -n shop describe service a
       LastBackupSucceeded | Failed             |                    | get backups
       ResourceReady       | SyncResourceFailed |                    | Wait a moment
       """;
@@ -133,6 +133,16 @@ class HintSelectorTest {
         .doesNotContain("edit unit ")
         .as("nothing is left to be filled in")
         .doesNotContainPattern("[A-Z]{4}");
+  }
+
+  @Test
+  void aProxyIsEditedThroughItsDatabase() {
+    var facts = new StatusFacts(Optional.empty(), List.of(), "", "", Optional.of("orders"));
+    var unit = new Subject("Unit", "shop", "orders-proxy-0", "unitset orders-proxy", "", facts);
+
+    assertThat(Hint.PARAMETERS.render(unit))
+        .isEqualTo("Fix spec.proxy.parameters: kubectl -n shop edit unitset orders");
+    assertThat(Hint.RESTART_SET.render(unit)).contains("upm restart unitset/orders-proxy ");
   }
 
   @Test

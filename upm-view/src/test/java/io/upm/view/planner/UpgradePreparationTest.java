@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class UpgradePreparationTest {
   private static final String REQUEST =
-      annotated(Names.ANNOTATION_CHECK_UPGRADE, "{\"id\":\"b\",\"version\":\"9\"}");
+      "metadata: {annotations: {upm.io/check-upgrade: b, upm.io/check-upgrade-version: '9'}}";
 
   @Test
   void theResultOfAnEarlierCheckDoesNotCount() {
@@ -24,7 +24,7 @@ class UpgradePreparationTest {
         .contains(UpgradeCheck.State.PENDING);
     assertThat(check(REQUEST, answer("b")).map(UpgradeCheck::state))
         .contains(UpgradeCheck.State.PASSED);
-    assertThat(check(annotated(Names.ANNOTATION_CHECK_UPGRADE, "9"), answer("b"))).isEmpty();
+    assertThat(check(annotated(Names.ANNOTATION_CHECK_VERSION, "9"), answer("b"))).isEmpty();
   }
 
   @Test

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("redis")
 @FollowsHints({
   "SERVICE_ACCOUNT",
-  "NAME_TAKEN",
   "REFUSED",
   "PRIORITY",
   "POD_SECURITY",
@@ -118,9 +117,9 @@ class AdviceIT {
         """,
         "memory: 256Mi",
         "memory: 20Gi");
+    upm.awaitWords(set.name(), "already exists").type("refused-headless-svc");
     follow(
         set,
-        new Mistake(remedy("NAME_TAKEN", "already exists"), "", ""),
         new Mistake(remedy("SERVICE_ACCOUNT", "\"backups\" not found"), "create", ""),
         new Mistake(remedy("REFUSED", "fieldPath"), "", "s/metadata.nom/metadata.name/"),
         new Mistake(remedy("PRIORITY", "name urgent"), "", "/priorityClassName: urgent/d"),

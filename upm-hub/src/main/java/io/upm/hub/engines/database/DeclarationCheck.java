@@ -57,7 +57,7 @@ record DeclarationCheck(RequestedSet set) {
 
   /** The hub can't list the engine's accounts. */
   private static String describeAdoption(String user) {
-    return "If the engine already has an account %s, UPM takes it over, and replaces its password and privileges."
+    return "If the engine already has an account %s, UPM takes it over. It gets the declared password and grants, and may keep other privileges."
         .formatted(user);
   }
 

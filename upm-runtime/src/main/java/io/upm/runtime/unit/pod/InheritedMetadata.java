@@ -35,6 +35,8 @@ public final class InheritedMetadata {
           Names.ANNOTATION_HAD_DATA,
           Names.ANNOTATION_PREVIOUS_TEMPLATE,
           Names.ANNOTATION_CHECK_UPGRADE,
+          Names.ANNOTATION_CHECK_VERSION,
+          Names.ANNOTATION_CHECK_IMAGE,
           Names.ANNOTATION_SKIP_UPGRADE_CHECK,
           Names.ANNOTATION_ALLOW_IRREVERSIBLE,
           Names.ANNOTATION_LAST_RUN,
