@@ -20,7 +20,7 @@ public final class SizeLimits {
   /** Kubernetes allows 256 KiB of annotations, and UPM adds its own. */
   public static final int MAX_METADATA_BYTES = 160 << 10;
 
-  /** The limit of a spec that the runtime may have derived from a user's, such as a Unit's. */
+  /** The limit of a spec that the runtime may have derived: a Unit's or an Engine's. */
   public static final int MAX_DERIVED_SPEC_BYTES = 2 * MAX_SPEC_BYTES;
 
   /** Enough to stop, promote or upgrade an object that is over a limit. */
@@ -37,7 +37,8 @@ public final class SizeLimits {
    */
   public static Optional<Excess> firstExcess(JsonNode object, JsonNode old) {
     boolean isUnit = object.path("kind").asText().equals("Unit");
-    int limit = isUnit ? MAX_DERIVED_SPEC_BYTES : MAX_SPEC_BYTES;
+    boolean isDerived = isUnit || object.path("kind").asText().equals("Engine");
+    int limit = isDerived ? MAX_DERIVED_SPEC_BYTES : MAX_SPEC_BYTES;
     long spec = bytes(object.path("spec"));
     if (exceeds(spec, limit, bytes(old.path("spec")))) {
       return Optional.of(

@@ -38,6 +38,11 @@ class SizeLimitsTest {
     assertThat(SizeLimits.firstExcess(object, NEW).map(Excess::field)).contains("metadata");
   }
 
+  @Test
+  void aBackupToolCanRestoreALargeEngine() {
+    assertThat(SizeLimits.firstExcess(withSpecOf(140 << 10).put("kind", "Engine"), NEW)).isEmpty();
+  }
+
   private static ObjectNode withSpecOf(int bytes) {
     ObjectNode object = JsonNodeFactory.instance.objectNode().put("kind", "UnitSet");
     ObjectNode parameters = object.withObject("/spec/parameters").put("sql", "");

@@ -8,6 +8,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -23,9 +24,9 @@ public final class ZookeeperParameterChanges implements LiveParameters {
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
     Map<String, String> old = givenParameters(before);
     Map<String, String> desired = givenParameters(after);
-    if (old.equals(desired)) {
+    if (withoutDefaults(old).equals(withoutDefaults(desired))) {
       return ZookeeperConfig.FILES.stream()
-          .filter(file -> !read(before.resolve(file)).equals(read(after.resolve(file))))
+          .filter(file -> !settings(before.resolve(file)).equals(settings(after.resolve(file))))
           .map(file -> new ParameterChange(file, "", "", Impact.RESTART))
           .toList();
     }
@@ -49,6 +50,18 @@ public final class ZookeeperParameterChanges implements LiveParameters {
         .matcher(read(configuration.resolve(ZookeeperConfig.MAIN)))
         .results()
         .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2)));
+  }
+
+  private static Map<String, String> withoutDefaults(Map<String, String> given) {
+    var changed = new HashMap<>(given);
+    given.keySet().stream()
+        .flatMap(name -> ZookeeperConfig.PARAMETERS.find(name).stream())
+        .forEach(parameter -> changed.remove(parameter.name(), parameter.defaultValue()));
+    return changed;
+  }
+
+  private static List<String> settings(Path file) {
+    return read(file).lines().filter(GIVEN.asPredicate().negate()).toList();
   }
 
   private static String read(Path file) {

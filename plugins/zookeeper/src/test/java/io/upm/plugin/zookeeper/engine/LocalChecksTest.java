@@ -106,6 +106,18 @@ class LocalChecksTest {
         .containsExactly("jvm.args");
   }
 
+  @Test
+  void statingADefaultNeedsNoRestart() throws IOException {
+    Path before = renderWith(Map.of());
+    var live = lifecycle.live().orElseThrow();
+
+    assertThat(live.changes(instance("", 0), before, renderWith(Map.of("require_sasl", "false"))))
+        .isEmpty();
+    assertThat(live.changes(instance("", 0), before, renderWith(Map.of("require_sasl", "true"))))
+        .extracting("name")
+        .containsExactly("require_sasl");
+  }
+
   private Path renderWith(Map<String, String> parameters) throws IOException {
     Path directory = Files.createTempDirectory(root, "config");
     for (var file : new ZookeeperConfig().render(new ConfigInput(instance("", 0), parameters))) {
