@@ -18,6 +18,7 @@ import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial } from '../context';
 import { Duration, PhaseLabel } from '../controls';
+import { RemedyButton } from '../RemedyButton';
 import { useAccidentSearch, type WholeAccident } from './accidents';
 import { AccidentSection } from './AccidentSection';
 import { BackupDialog } from './BackupDialog';
@@ -43,7 +44,7 @@ function useBackups(cursor?: string) {
 
 export default function BackupsTab() {
   const { t } = useTranslation('database');
-  const { path } = useDatabase();
+  const { path, detail } = useDatabase();
   const schedules = useApi(keys.unitSet(path, 'backup-schedules'), (signal) => listBackupSchedules({ path, signal }));
   const [dialog, setDialog] = useState<OpenDialog>();
   const notOperator = useDenial('operate');
@@ -63,6 +64,7 @@ export default function BackupsTab() {
           <p className="upm-subtle upm-message">
             <Message text={recoveries.obstacle} />
           </p>
+          {detail.status.subject.stopped === 'Hibernated' && <RemedyButton remedy={{ operation: 'start' }} />}
         </Section>
       )}
       <ScheduleSection query={schedules} actions={list.actions} />

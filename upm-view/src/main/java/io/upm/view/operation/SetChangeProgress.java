@@ -80,7 +80,7 @@ public final class SetChangeProgress {
   }
 
   /** What keeps a change of a set from being rolled out. */
-  enum Hold {
+  private enum Hold {
     PAUSED,
     MOVED,
     HIBERNATED,
@@ -88,7 +88,7 @@ public final class SetChangeProgress {
     UPDATE_STRATEGY
   }
 
-  static Optional<Hold> findHold(UnitSet set, List<Unit> units) {
+  private static Optional<Hold> findHold(UnitSet set, List<Unit> units) {
     if (set.getSpec().pause()) {
       return Optional.of(Hold.PAUSED);
     }
@@ -101,24 +101,39 @@ public final class SetChangeProgress {
         .filter(_ -> strategy.onDelete() || strategy.partition() > 0);
   }
 
-  /** Returns why a change of the set is not rolled out by itself; empty if it is. */
-  public static Optional<String> holdsChanges(UnitSet set, List<Unit> units) {
-    return findHold(set, units).map(hold -> advice(hold, set));
+  /**
+   * Why a change of a set is not rolled out by itself.
+   *
+   * @param command for users of the tool: empty, or a sentence with a space before it
+   */
+  public record HoldNotice(String cause, String command) {}
+
+  /** Returns empty if a change of the set is rolled out by itself. */
+  public static Optional<HoldNotice> holdsChanges(UnitSet set, List<Unit> units) {
+    return findHold(set, units).map(hold -> notice(hold, set));
   }
 
-  static String advice(Hold hold, UnitSet set) {
+  private static HoldNotice notice(Hold hold, UnitSet set) {
     String name = set.getMetadata().getName();
     String where = name + " -n " + set.getMetadata().getNamespace();
+    String untilStart = " Changes of its spec take effect at the next start.";
+    String start = " To complete the change, run: upm start " + where;
     return switch (hold) {
-      case PAUSED -> "%s is paused. To apply the change, run: upm resume %s".formatted(name, where);
+      case PAUSED ->
+          new HoldNotice(
+              name + " is paused. Changes of its spec take effect when it is resumed.",
+              " To apply the change, run: upm resume " + where);
       case MOVED ->
-          "%s was stopped in order to move it to %s. Check the database there."
-              .formatted(name, MoveMark.of(set).orElseThrow().target());
-      case HIBERNATED, STOPPED ->
-          "%s has stopped units. To complete the change, run: upm start %s".formatted(name, where);
+          new HoldNotice(
+              "%s was stopped in order to move it to %s. Check the database there."
+                  .formatted(name, MoveMark.of(set).orElseThrow().target()),
+              /* command= */ "");
+      case HIBERNATED -> new HoldNotice(name + " is hibernated." + untilStart, start);
+      case STOPPED -> new HoldNotice(name + " has stopped units." + untilStart, start);
       case UPDATE_STRATEGY ->
-          "The updateStrategy of %s may hold back some units. To follow the change, run: upm status %s"
-              .formatted(name, where);
+          new HoldNotice(
+              "The updateStrategy of %s may hold back some units.".formatted(name),
+              " To follow the change, run: upm status " + where);
     };
   }
 
@@ -130,15 +145,17 @@ public final class SetChangeProgress {
         .map(backup -> UpgradeStatus.describeBackup(backup, set));
   }
 
+  static boolean needsRestart(Snapshot snapshot) {
+    return snapshot.units().stream()
+        .flatMap(unit -> configCondition(unit).stream())
+        .anyMatch(condition -> Reasons.RESTART_NEEDED.equals(condition.getReason()));
+  }
+
   /** Returns what the user still has to do for parameters that need a restart. */
   public static Optional<String> restartNotice(Snapshot snapshot) {
-    boolean needed =
-        snapshot.units().stream()
-            .flatMap(unit -> configCondition(unit).stream())
-            .anyMatch(condition -> Reasons.RESTART_NEEDED.equals(condition.getReason()));
     return snapshot
         .set()
-        .filter(_ -> needed)
+        .filter(_ -> needsRestart(snapshot))
         .map(set ->
             new PendingDefaults(set)
                 .stopAndStart()

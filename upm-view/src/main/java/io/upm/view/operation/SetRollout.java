@@ -15,6 +15,7 @@ import io.upm.api.UpdateStrategySpec;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
+import io.upm.view.advice.PendingDefaults;
 import io.upm.view.advice.WaitingRollout;
 import java.time.Instant;
 import java.util.List;
@@ -43,8 +44,8 @@ public record SetRollout(
   public static SetRollout of(Snapshot snapshot) {
     UnitSet set = snapshot.set().orElseThrow();
     Optional<String> held =
-        SetChangeProgress.findHold(set, snapshot.units())
-            .map(hold -> describe(hold, set))
+        SetChangeProgress.holdsChanges(set, snapshot.units())
+            .map(SetChangeProgress.HoldNotice::cause)
             .or(() -> WaitingRollout.message(set).filter(_ -> WaitingRollout.isDeferred(set)));
     Optional<String> failure = failure(snapshot);
     Optional<String> awaited = failure.or(() -> awaited(snapshot, set));
@@ -54,21 +55,19 @@ public record SetRollout(
         held.isPresent(),
         awaited
             .or(() -> held)
-            .or(() -> SetChangeProgress.restartNotice(snapshot))
+            .or(() -> pendingRestart(snapshot, set))
             .orElse("%s matches its spec.".formatted(set.getMetadata().getName())),
         set.getMetadata().getGeneration(),
         set.effectiveSpec().version());
   }
 
-  /** The advice to start the set would undo a hibernation or a stop that has just succeeded. */
-  private static String describe(SetChangeProgress.Hold hold, UnitSet set) {
-    String name = set.getMetadata().getName();
-    String untilStart = "Changes of its spec take effect at the next start.";
-    return switch (hold) {
-      case HIBERNATED -> "%s is hibernated. %s".formatted(name, untilStart);
-      case STOPPED -> "%s has stopped units. %s".formatted(name, untilStart);
-      case PAUSED, MOVED, UPDATE_STRATEGY -> SetChangeProgress.advice(hold, set);
-    };
+  private static Optional<String> pendingRestart(Snapshot snapshot, UnitSet set) {
+    return Optional.of(
+            new PendingDefaults(set).stopAndStart().isPresent()
+                ? "a stop and a start of all units"
+                : "a restart")
+        .filter(_ -> SetChangeProgress.needsRestart(snapshot))
+        .map("Some parameters take effect only after %s."::formatted);
   }
 
   private static Optional<String> failure(Snapshot snapshot) {

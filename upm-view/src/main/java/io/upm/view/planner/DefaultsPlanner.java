@@ -78,7 +78,7 @@ public record DefaultsPlanner(NamespaceReader cluster, UnitSet database, Optiona
     plan.write(ObjectWrite.merge(set, Patches.defaultsAdoption(requested)));
     String name = set.getMetadata().getName();
     SetChangeProgress.holdsChanges(set, cluster.list(Unit.class, Map.of(Names.LABEL_SET, name)))
-        .ifPresent(plan::warn);
+        .ifPresent(hold -> plan.warn(hold.cause(), hold.command()));
     plan.warnIf(
         UpdateStrategySpec.orDefault(set.getSpec().updateStrategy()).restartsForParameters(),
         "The updateStrategy of %s restarts its units if a parameter needs that.".formatted(name));

@@ -65,7 +65,8 @@ public record SetPlanner(
     }
     if (!patch.path("spec").has("pause") && !patch.path("spec").has("hibernate")) {
       List<Unit> units = cluster.list(Unit.class, Map.of(Names.LABEL_SET, write.name()));
-      SetChangeProgress.holdsChanges(database.orElse(set), units).ifPresent(plan::warn);
+      SetChangeProgress.holdsChanges(database.orElse(set), units)
+          .ifPresent(hold -> plan.warn(hold.cause(), hold.command()));
     }
     return plan;
   }

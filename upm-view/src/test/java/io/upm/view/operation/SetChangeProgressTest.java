@@ -46,11 +46,12 @@ class SetChangeProgressTest {
   void neverAdvisesToStartTheSourceOfAMove() {
     UnitSet set = Snapshots.healthy().set().orElseThrow();
     set.setSpec(set.getSpec().toBuilder().hibernate(true).build());
-    assertThat(SetChangeProgress.holdsChanges(set, List.of()).orElseThrow()).contains("upm start");
+    assertThat(SetChangeProgress.holdsChanges(set, List.of()).orElseThrow().command())
+        .contains("upm start");
 
     set.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_MOVED_TO, "west/shop"));
 
-    assertThat(SetChangeProgress.holdsChanges(set, List.of()).orElseThrow())
+    assertThat(SetChangeProgress.holdsChanges(set, List.of()).orElseThrow().toString())
         .contains("west/shop")
         .doesNotContain("upm start");
   }
