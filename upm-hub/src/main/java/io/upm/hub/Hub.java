@@ -72,6 +72,7 @@ public final class Hub implements AutoCloseable {
                   settings.consoleDirectory()),
               identity.authenticator(),
               database,
+              audit,
               feed,
               clock);
       stops.push(server::close);

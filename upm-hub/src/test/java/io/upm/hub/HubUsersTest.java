@@ -89,6 +89,27 @@ class HubUsersTest extends WithRunningHub {
   }
 
   @Test
+  void eachRefusedChangeIsAuditedOnceAndWithoutItsInvalidValue() {
+    admin.delete("/groups/administrators?dryRun=true").problem(Reason.CONFLICT);
+    admin.delete("/groups/administrators").problem(Reason.CONFLICT);
+    admin.put("/groups/dba", Map.of("members", List.of("hunter2"))).problem(Reason.INVALID);
+    admin
+        .withHeader("If-Match", "outdated")
+        .put("/groups/dba", Map.of("members", List.of("admin")))
+        .problem(Reason.STALE);
+
+    HubTestClient.Answer failed = admin.get("/audit?filter=outcome:failed");
+
+    assertThat(failed.each("summary"))
+        .containsExactly(
+            "Set the members of group dba.",
+            "The request PUT /groups/dba was refused.",
+            "The request DELETE /groups/administrators was refused.");
+    assertThat(failed.each("diff").getFirst()).isEqualTo("members: [\"admin\"]");
+    assertThat(failed.text()).contains("Check the field members.").doesNotContain("hunter2");
+  }
+
+  @Test
   void disablingAndANewPasswordEndTheSessions() {
     HubTestClient bob = fixture.user(admin, "bob");
     admin.patch("/users/Bob", Map.of("displayName", "Robert")).ok();

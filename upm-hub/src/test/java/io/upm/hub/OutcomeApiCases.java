@@ -3,10 +3,12 @@ package io.upm.hub;
 import static io.upm.hub.ApiProbe.ORDERS;
 import static io.upm.hub.ApiProbe.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,37 @@ abstract class OutcomeApiCases extends OnRecordedHub {
     assertThat(kept.path("warnings").toString()).contains("can still sign in");
     assertThat(developer.delete(reader + "?dryRun=true").ok().path("summary").asText())
         .startsWith("Drop the user");
+  }
+
+  @Test
+  void aDatabaseIsDeletedOnlyOnceItsOwnerIs() {
+    String shop = ORDERS + "/databases/orders-shop?drop=false";
+    String ownerObject = "shop/databaseusers/orders-shop-owner";
+    patch(ownerObject, "{'metadata':{'finalizers':['example.com/hold']}}");
+    String uid = stored("shop/databases/orders-shop").at("/metadata/uid").asText();
+    assertThat(stored(ownerObject).at("/metadata/ownerReferences/0/uid").asText()).isEqualTo(uid);
+
+    JsonNode change = developer.delete(shop).ok();
+
+    assertThat(change.path("warnings").toString())
+        .contains("its owner shop, who can still sign in", "orders-shop-owner-connection");
+    String result = "/me/changes/" + change.path("id");
+    await()
+        .during(Duration.ofSeconds(3))
+        .untilAsserted(() -> assertHas(developer.get(result).ok(), "{'state':'running'}"));
+    patch(ownerObject, "{'metadata':{'finalizers':null}}");
+    server.delete(pathOf(ownerObject));
+    eventually(() -> assertHas(developer.get(result).ok(), "{'state':'succeeded'}"));
+  }
+
+  @Test
+  void aUserThatIsBeingDroppedCanOnlyBeKept() {
+    String reader = ORDERS + "/database-users/orders-reader";
+    developer.delete(reader + "?drop=true&confirm=reader").ok();
+
+    developer.post(reader + "/password", "{}").problem(Reason.CONFLICT);
+    developer.delete(reader + "?drop=true&confirm=reader").problem(Reason.CONFLICT);
+    developer.delete(reader + "?drop=false").ok();
   }
 
   @Test

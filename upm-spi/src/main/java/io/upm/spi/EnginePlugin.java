@@ -282,6 +282,14 @@ public interface EnginePlugin {
   }
 
   /**
+   * Returns the options of a declared user whose values are other accounts or roles, separated by
+   * commas. The host refuses a system account there.
+   */
+  default Set<String> userOptionsWithAccounts() {
+    return Set.of();
+  }
+
+  /**
    * Describes the engine's own client for {@code upm connect}; empty if it has none. The command
    * line tool calls this on the user's machine, so it must not read the instance's files.
    *

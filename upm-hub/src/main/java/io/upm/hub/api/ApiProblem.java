@@ -58,6 +58,7 @@ public final class ApiProblem extends RuntimeException {
   private final Reason reason;
   private final transient List<FieldError> errors;
   private final transient Map<String, Object> members = new TreeMap<>();
+  private boolean audited;
 
   public ApiProblem(Reason reason, String detail) {
     this(reason, detail, List.of());
@@ -125,6 +126,15 @@ public final class ApiProblem extends RuntimeException {
 
   public Map<String, Object> members() {
     return Map.copyOf(members);
+  }
+
+  /** Notes that an audit entry has this problem as its outcome. */
+  public void markAudited() {
+    audited = true;
+  }
+
+  public boolean isAudited() {
+    return audited;
   }
 
   public Reason reason() {

@@ -66,6 +66,7 @@ public final class AuditLog implements AuditTrail {
       result = change.apply(entry);
     } catch (ApiProblem problem) {
       completeEventually(outcomeOf(entry, problem));
+      problem.markAudited();
       throw problem;
     } catch (RuntimeException e) {
       // Its message was not written for users, and may have a secret.

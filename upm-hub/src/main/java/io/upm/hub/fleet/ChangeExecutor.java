@@ -46,7 +46,8 @@ public final class ChangeExecutor {
   /** Previews, requests or makes the change that a request asks for. */
   ApiReply handle(ApiCall call, ChangeRequest request, PlannedChange change) {
     Optional<EditedObject> pinned = call.version().map(_ -> change.edited().orElseThrow());
-    pinned.ifPresent(object -> audit.requireVersion(call, object.version(), intent(change, "")));
+    pinned.ifPresent(
+        object -> audit.requireVersion(call, object.version(), intent(change, requested(change))));
     if (call.dryRun()) {
       return preview(call, request, change);
     }
@@ -77,6 +78,20 @@ public final class ChangeExecutor {
               report.withApproval(diversion.needs(), diversion.createTicket(call)));
         })
         .orElseGet(() -> apply(change, preview, pinned));
+  }
+
+  /** Describes the patches as they were sent, because the user has not seen the current state. */
+  private static String requested(PlannedChange change) {
+    var redaction = new Redaction(List.of());
+    return change.writes().stream()
+        .filter(write -> write.verb() == ClusterWrite.Verb.MERGE && !write.kind().equals("Secret"))
+        .map(write ->
+            "change %s %s\n%s"
+                .formatted(
+                    write.kind(),
+                    write.name(),
+                    redaction.text(redaction.object(write.body()).toString())))
+        .collect(Collectors.joining("\n"));
   }
 
   private static String reviewOf(ApiCall call, ChangePreview preview) {

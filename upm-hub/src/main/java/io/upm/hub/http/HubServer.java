@@ -14,6 +14,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.ApiRoutes;
+import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.CallAuthenticator;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.ChangeFeed;
@@ -68,6 +69,7 @@ public final class HubServer implements AutoCloseable {
   private final ApiGate gate;
   private final BodiesInProgress bodies = new BodiesInProgress();
   private final IdempotentWrites writes;
+  private final AuditedRefusals refusals;
   private final OpenStreams streams;
   private final ConsoleFiles console;
   private final HubMetrics metrics = new HubMetrics();
@@ -78,6 +80,7 @@ public final class HubServer implements AutoCloseable {
       Options options,
       CallAuthenticator authenticator,
       HubDatabase database,
+      AuditTrail audit,
       ChangeFeed feed,
       InstantSource clock) {
     this.options = options;
@@ -85,6 +88,7 @@ public final class HubServer implements AutoCloseable {
     protection = new BrowserProtection(options.publicUrl());
     gate = new ApiGate(authenticator, protection, clock);
     writes = new IdempotentWrites(database, clock);
+    refusals = new AuditedRefusals(audit, clock);
     streams = new OpenStreams(authenticator, feed);
     console = new ConsoleFiles(options.consoleDirectory());
   }
@@ -243,7 +247,7 @@ public final class HubServer implements AutoCloseable {
               head.headers(),
               CallReader.readBody(context, start),
               head.address());
-      reply = writes.handle(route, call);
+      reply = writes.handle(refusals.around(route), call);
     }
     ApiReply.Streamed stream = reply.stream();
     if (stream == null) {

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,10 @@ final class IdentityChanges {
   private static final Logger LOG = LoggerFactory.getLogger(IdentityChanges.class);
   private static final int FAILED_LOGIN_BURST = 60;
   private static final Duration FAILED_LOGIN_INTERVAL = Duration.ofSeconds(10);
+
+  /** The fields of a request that hold no secret. */
+  private static final List<String> AUDITED_FIELDS =
+      List.of("members", "groups", "disabled", "displayName");
 
   private final HubDatabase database;
   private final AuditTrail audit;
@@ -118,7 +123,13 @@ final class IdentityChanges {
 
   /** Refuses a write that was made for another version, and audits the attempt. */
   void requireVersion(ApiCall call, ObjectVersion current, String action, String object) {
-    audit.requireVersion(call, current, attempt(action, object));
+    Intent attempt = attempt(action, object);
+    String requested =
+        AUDITED_FIELDS.stream()
+            .filter(call.body()::has)
+            .map(field -> field + ": " + call.body().get(field))
+            .collect(Collectors.joining("\n"));
+    audit.requireVersion(call, current, Intent.inHub(action, object, attempt.summary(), requested));
   }
 
   private static Intent attempt(String action, String object) {

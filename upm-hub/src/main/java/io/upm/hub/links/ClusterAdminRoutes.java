@@ -80,14 +80,20 @@ record ClusterAdminRoutes(FleetServices services, LinkedClusters clusters) {
     }
     Map<String, String> labels = fields.labels("labels");
     String stored = isLocal(name) ? ClusterRow.LOCAL : requireLinked(name).name();
-    Map<String, String> before = find(stored).map(ClusterRow::labels).orElse(Map.of());
+    Optional<ClusterRow> current = find(stored);
+    String summary = "Change the labels of cluster %s.".formatted(name);
+    // A stale request has not asked to remove the labels that its user never saw.
+    current.ifPresent(row ->
+        services
+            .audit()
+            .requireVersion(
+                call,
+                row.registration().version(name),
+                intent("cluster.change", name, summary, diff(Map.of(), labels))));
+    Map<String, String> before = current.map(ClusterRow::labels).orElse(Map.of());
     apply(
         call,
-        intent(
-            "cluster.change",
-            name,
-            "Change the labels of cluster %s.".formatted(name),
-            diff(before, labels)),
+        intent("cluster.change", name, summary, diff(before, labels)),
         handle -> {
           if (isLocal(name) && ClusterTable.byName(handle, stored).isEmpty()) {
             var _ = ClusterTable.insert(handle, stored, Map.of(), now());

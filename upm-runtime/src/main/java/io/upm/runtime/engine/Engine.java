@@ -123,6 +123,11 @@ public interface Engine {
     return false;
   }
 
+  /** See {@link io.upm.spi.EnginePlugin#userOptionsWithAccounts}. */
+  default Set<String> userOptionsWithAccounts() {
+    return Set.of();
+  }
+
   /** See {@link io.upm.spi.EnginePlugin#shell}. */
   default Optional<ClientShell> shell(ShellRequest request) {
     return Optional.empty();

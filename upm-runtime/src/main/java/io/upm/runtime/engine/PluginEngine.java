@@ -195,6 +195,12 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public Set<String> userOptionsWithAccounts() {
+    return callPlugin(
+        "userOptionsWithAccounts", plugin -> Set.copyOf(plugin.userOptionsWithAccounts()));
+  }
+
+  @Override
   public Optional<Ownership> ownership(String database, String user) {
     return callPlugin(
         "ownership", plugin -> Objects.requireNonNull(plugin.ownership(database, user)));

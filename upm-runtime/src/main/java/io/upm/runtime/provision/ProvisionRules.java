@@ -13,6 +13,7 @@ import io.upm.spi.engine.SetGroup;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Validates a declared database or user against its engine's plugin. Has no side effects. */
 public final class ProvisionRules {
@@ -77,7 +78,10 @@ public final class ProvisionRules {
     if (!ofUser.isEmpty()) {
       return ofUser;
     }
-    List<Problem> conflicts = optionsAgainstOwner(declared, engine);
+    List<Problem> conflicts =
+        declared.subject() == Subject.USER
+            ? systemAccountsInOptions(declared, engine, systemUsers)
+            : optionsAgainstOwner(declared, engine);
     if (!conflicts.isEmpty()) {
       return conflicts;
     }
@@ -110,6 +114,23 @@ public final class ProvisionRules {
                     owner,
                     "omit it, because %s has no owners; declare a DatabaseUser instead"
                         .formatted(engine.descriptor().engine()))));
+  }
+
+  private static List<Problem> systemAccountsInOptions(
+      Declaration user, Engine engine, Collection<String> systemUsers) {
+    JsonNode given = user.desired().path(ProvisionDescriptor.OPTIONS);
+    return engine.userOptionsWithAccounts().stream()
+        .sorted()
+        .flatMap(option ->
+            Stream.of(given.path(option).asText().split(",", -1))
+                .map(String::strip)
+                .filter(systemUsers::contains)
+                .map(name ->
+                    new Problem(
+                        "spec.options." + option,
+                        name,
+                        "remove it, because this is a system account of the UnitSet")))
+        .toList();
   }
 
   /** Rejects the options with which a database would not belong to the owner that it names. */

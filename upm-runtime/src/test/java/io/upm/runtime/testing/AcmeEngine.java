@@ -188,6 +188,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public Set<String> userOptionsWithAccounts() {
+    return Set.of("roles");
+  }
+
+  @Override
   public Optional<Ownership> ownership(String database, String user) {
     return defaults.map(
         _ -> new Ownership(Map.of("keeper", user), Map.of(database, List.of("ALL")), Map.of()));

@@ -173,6 +173,11 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   @Override
+  public Set<String> userOptionsWithAccounts() {
+    return Set.of("roles", "actsAs");
+  }
+
+  @Override
   public Optional<Ownership> ownership(
       String database,
       String user) { // The test runners of Django, Rails and Prisma create a database of their own.

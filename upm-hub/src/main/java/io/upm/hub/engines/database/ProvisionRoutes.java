@@ -255,6 +255,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
     RequestedSet set = sets.of(call);
     String name = call.path("id");
     DatabaseUser user = find(set, DatabaseUser.class, name);
+    requireNotDeleted(user);
     String secret =
         Optional.ofNullable(user.getSpec().secretRef())
             .map(DatabaseUserSpec.PasswordReference::name)
@@ -286,6 +287,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
     }
     RequestedSet set = sets.of(call);
     DatabaseUser user = editable(set, DatabaseUser.class, call.path("id"));
+    requireNotDeleted(user);
     // A merge patch replaces the whole list, with the fields that only a newer version knows.
     ObjectNode spec = HubJson.object().set("grants", grants(fields));
     ObjectNode patch = Patches.specField("grants", user.unknownSpec().addTo(spec).get("grants"));
@@ -317,6 +319,10 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
         call.queryParameters().containsKey("drop")
             ? call.flag("drop")
             : object.getSpec().dropsOnDelete();
+    // With the other policy, the request cancels a pending drop.
+    if (drop == object.getSpec().dropsOnDelete()) {
+      requireNotDeleted(object);
+    }
     PlannedChange change =
         set.change(noun.equals("user") ? "database-user.delete" : "database.delete").takingTime();
     ShellCommand command =
@@ -338,6 +344,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
               .then(command);
     }
     change.write(ClusterWrite.delete(object));
+    generatedOwner(set, object).map(owner -> describeOwner(owner, drop)).ifPresent(change::warn);
     return drop
         ? change
             .losesData(inEngine(object))
@@ -356,6 +363,30 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
                         ? "The user stays in %s, and can still sign in with its password and use its privileges. To end its access, drop it instead."
                         : "The database stays in %s as it is.")
                     .formatted(set.name()));
+  }
+
+  private static Optional<DatabaseUser> generatedOwner(RequestedSet set, HasMetadata database) {
+    return declared(set, DatabaseUser.class)
+        .filter(user -> Owners.controls(database, user))
+        .findFirst();
+  }
+
+  private static String describeOwner(DatabaseUser owner, boolean drop) {
+    String name = owner.getMetadata().getName();
+    return (drop
+            ? "Its owner %s is dropped %d s after the database, and then loses its access."
+                .formatted(inEngine(owner), ProvisionSpec.DROP_DELAY.toSeconds())
+            : "UPM also stops managing its owner %s, who can still sign in with its password."
+                .formatted(inEngine(owner)))
+        + " The Secrets %s and %s are deleted, so a Pod that mounts them can't start."
+            .formatted(Names.connectionSecret(name), Names.userPasswordSecret(name));
+  }
+
+  private static void requireNotDeleted(
+      CustomResource<? extends ProvisionSpec, ProvisionStatus> object) {
+    if (object.isMarkedForDeletion()) {
+      throw ApiProblem.conflict("%s is being deleted already.".formatted(inEngine(object)));
+    }
   }
 
   private static String describeLostAccess(RequestedSet set) {

@@ -2,14 +2,19 @@ package io.upm.hub.workflows.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.upm.api.DatabaseUser;
+import io.upm.api.Names;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.hub.workflows.definition.StepRoutes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads how far the operator has got with a change.
@@ -34,10 +39,28 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
     }
     return written.stream()
         .filter(WrittenObject::isReadBack)
+        .flatMap(object -> Stream.concat(Stream.of(object), ownerOf(object, cluster).stream()))
         .map(object -> object.progress(cluster.findJson(object.path()).orElseGet(HubJson::object)))
         .filter(progress -> progress.state() != WrittenObject.State.DONE)
         .findFirst()
         .orElse(ofSet);
+  }
+
+  /** Kubernetes deletes a Database's generated owner after it, and until then it can sign in. */
+  private Optional<WrittenObject> ownerOf(WrittenObject database, UserCluster cluster) {
+    if (!database.isDeletion() || !database.kind().equals("Database")) {
+      return Optional.empty();
+    }
+    String name = Names.owner(database.name());
+    String path = ResourcePath.of(DatabaseUser.class).object(text("project"), name);
+    return cluster
+        .findJson(path)
+        .map(user -> user.path("metadata"))
+        .filter(
+            user -> user.path("ownerReferences").findValuesAsText("uid").contains(database.uid()))
+        .map(user ->
+            new WrittenObject(
+                database.verb(), "DatabaseUser", name, path, user.path("uid").asText(), 0));
   }
 
   /** The change of a proxy is written to its database's UnitSet. */
