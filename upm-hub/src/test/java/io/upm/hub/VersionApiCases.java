@@ -128,6 +128,23 @@ abstract class VersionApiCases extends WithTickets {
   }
 
   @Test
+  void theEntryOfAStaleWriteHasOnlyWhatWasRequested() {
+    HubTestClient outdated = admin.withHeader("If-Match", "\"outdated\"");
+    String rule = "/approval-rules/two-eyes";
+    admin.put(rule, json("{'projects':['sandbox'],'description':'theirs','approvals':1}")).ok();
+
+    assertRefusedAndAudited(() -> outdated.put(rule, json("{'projects':['mine'],'approvals':1}")));
+    assertThat(each(failedEntries(), "diff").getFirst()).contains("mine").doesNotContain("theirs");
+    admin.delete(rule).ok();
+
+    assertRefusedAndAudited(
+        () -> outdated.put("/webhooks/chat", json("{'url':'https://mine.invalid/token'}")));
+    assertThat(each(failedEntries(), "diff").getFirst())
+        .contains("https://mine.invalid")
+        .doesNotContain("token");
+  }
+
+  @Test
   void aNewStatusIsNoConflictButAnEditJustBeforeTheWriteIs() {
     HubTestClient editing = withVersionOf(admin.get(ORDERS).ok());
     patch("shop/unitsets/orders/status", "{'status':{'readyUnits':2}}");

@@ -78,14 +78,19 @@ record RuleRoutes(FleetServices services, ApprovalSettings settings, EngineCatal
       services.database().read(handle -> versionOf(handle, name)).requireMatch(call);
       return ApiReply.ok(item);
     }
-    String diff =
-        find(name).map(old -> "- " + StoredJson.write(old) + "\n").orElse("")
-            + "+ "
-            + StoredJson.write(rule);
+    String summary = "Save the approval rule %s.".formatted(name);
+    String requested = "+ " + StoredJson.write(rule);
+    // A stale request has not asked to remove the values that its user never saw.
+    services
+        .audit()
+        .requireVersion(
+            call,
+            services.database().read(handle -> versionOf(handle, name)),
+            Intent.inHub("approval-rule.save", name, summary, requested));
+    String diff = find(name).map(old -> "- " + StoredJson.write(old) + "\n").orElse("") + requested;
     settings.change(
         call,
-        Intent.inHub(
-            "approval-rule.save", name, "Save the approval rule %s.".formatted(name), diff),
+        Intent.inHub("approval-rule.save", name, summary, diff),
         transaction -> {
           versionOf(transaction, name).requireMatch(call);
           RuleTable.save(transaction, rule);

@@ -94,11 +94,20 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
             .toList();
     Optional<WebhookTable.Webhook> old = find(name);
     String summary = "Save the webhook %s.".formatted(name);
+    String diff =
+        "origin: %s\nurl: %s\nkey: %s\nevents: %s"
+            .formatted(
+                url.map(WebhookUrls::originOf)
+                    .or(() -> old.map(WebhookTable.Webhook::origin))
+                    .orElse("unchanged"),
+                url.isPresent() ? "set" : "unchanged",
+                key.isPresent() ? "set" : "unchanged",
+                events.isEmpty() ? "all" : events);
     // The fields that the request omits are missing if the webhook has been deleted.
     services
         .audit()
         .requireVersion(
-            call, versionOf(name, old), Intent.inHub("webhook.save", name, summary, ""));
+            call, versionOf(name, old), Intent.inHub("webhook.save", name, summary, diff));
     var secrets = services.database().secrets();
     var webhook =
         new WebhookTable.Webhook(
@@ -113,13 +122,6 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
             events,
             0,
             old.map(WebhookTable.Webhook::lastDelivery).orElse(null));
-    String diff =
-        "origin: %s\nurl: %s\nkey: %s\nevents: %s"
-            .formatted(
-                webhook.origin(),
-                url.isPresent() ? "set" : "unchanged",
-                key.isPresent() ? "set" : "unchanged",
-                events.isEmpty() ? "all" : events);
     settings.change(
         call,
         Intent.inHub("webhook.save", name, summary, diff),
