@@ -66,8 +66,9 @@ abstract class LinkApiCases extends OnRecordedHub {
     assertThat(hub.as("nobody").get("/unitsets").items()).isEmpty();
     assertThat(viewer.get("/projects").each("cluster")).containsExactly("east", "local");
     assertThat(viewer.get(EAST_ORDERS + "/units/orders-1/logs?tail=5").items()).hasSize(5);
-    assertThat(
-            each(viewer.get(EAST_ORDERS + "/units/orders-1/metrics").ok().path("series"), "name"))
+    JsonNode metrics = viewer.get(EAST_ORDERS + "/units/orders-1/metrics").ok();
+    assertThat(each(metrics.path("series"), "name"))
+        .as(metrics.path("message").asText())
         .contains("upm_engine_up");
     var switchover = json("{'operation':'switchover','parameters':{'to':'orders-0'}}");
     assertUnchanged(() ->

@@ -11,9 +11,11 @@ import io.upm.hub.HubTestClient.Answer;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
+import io.upm.link.GatewayRequest;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -337,6 +339,22 @@ abstract class UnitSetApiCases extends OnRecordedHub {
       eventually(() -> assertThat(log.lines()).anyMatch(line -> line.contains("followed line 1")));
       log.lines().forEach(line -> ContractCheck.validate("LogLine", ContractCheck.parse(line)));
     }
+  }
+
+  @Test
+  void aFailedSampleDoesNotHideTheFirstMetrics() {
+    String metrics = SHOP + "/unitsets/archive/units/archive-0/metrics";
+    assertThat(viewer.get(metrics).ok().path("series")).isEmpty();
+    var scrapes = new AtomicInteger();
+    cluster.beforeEachRequest(request -> {
+      if (request.kind() == GatewayRequest.Kind.METRICS && request.path().endsWith("archive-0")) {
+        scrapes.incrementAndGet();
+      }
+    });
+
+    viewer.get(metrics).ok();
+
+    assertThat(scrapes).hasPositiveValue();
   }
 
   @Test

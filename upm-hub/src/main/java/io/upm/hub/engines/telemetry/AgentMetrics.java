@@ -61,7 +61,10 @@ public final class AgentMetrics implements AutoCloseable {
           .map(Map.Entry::getKey)
           .ifPresent(viewed::remove);
     }
-    return Optional.ofNullable(samples.get(source)).orElseGet(() -> sample(source));
+    // A round that came before the cluster or the Pod was up must not hide the first sample.
+    return Optional.ofNullable(samples.get(source))
+        .filter(last -> last.failure() == null || !last.window().series().isEmpty())
+        .orElseGet(() -> sample(source));
   }
 
   private void sampleForever() {
