@@ -30,7 +30,14 @@ final class SetState {
     if (!decision.problems().isEmpty()) {
       return INVALID;
     }
+    boolean isStopped =
+        !view.units().isEmpty()
+            && view.units().stream()
+                .noneMatch(unit -> unit.getSpec().running() || unit.getSpec().hibernates());
     if (spec.pause()) {
+      if (isStopped || Hibernation.isComplete(view)) {
+        return isStopped ? STOPPED : HIBERNATED;
+      }
       return "Paused";
     }
     if (Conditions.isTrue(conditions, ConditionTypes.DEGRADED)) {
@@ -39,9 +46,7 @@ final class SetState {
     if (spec.hibernate()) {
       return Hibernation.isComplete(view) ? HIBERNATED : "Hibernating";
     }
-    if (!view.units().isEmpty()
-        && view.units().stream()
-            .noneMatch(unit -> unit.getSpec().running() || unit.getSpec().hibernates())) {
+    if (isStopped) {
       return STOPPED;
     }
     boolean updating =

@@ -52,6 +52,15 @@ class HibernationTest {
   }
 
   @Test
+  void aPauseDoesNotHideThatASetIsHibernated() {
+    hibernate();
+
+    world.edit(PAIR, "spec/hibernate=true", "spec/pause=true").run();
+
+    assertThat(world.set.getStatus().state()).isEqualTo("Hibernated");
+  }
+
+  @Test
   void theSourceOfAMoveNamesItsTargetInsteadOfHowToStartIt() {
     hibernate();
     world.set.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_MOVED_TO, "west/shop"));

@@ -82,6 +82,7 @@ public final class SetChangeProgress {
   /** What keeps a change of a set from being rolled out. */
   private enum Hold {
     PAUSED,
+    PAUSED_AND_STOPPED,
     MOVED,
     HIBERNATED,
     STOPPED,
@@ -89,10 +90,11 @@ public final class SetChangeProgress {
   }
 
   private static Optional<Hold> findHold(UnitSet set, List<Unit> units) {
+    boolean hasStoppedUnits = units.stream().anyMatch(unit -> !unit.getSpec().running());
     if (set.getSpec().pause()) {
-      return Optional.of(Hold.PAUSED);
+      return Optional.of(hasStoppedUnits ? Hold.PAUSED_AND_STOPPED : Hold.PAUSED);
     }
-    if (set.getSpec().hibernate() || units.stream().anyMatch(unit -> !unit.getSpec().running())) {
+    if (set.getSpec().hibernate() || hasStoppedUnits) {
       Hold unlessMoved = set.getSpec().hibernate() ? Hold.HIBERNATED : Hold.STOPPED;
       return Optional.of(MoveMark.of(set).isPresent() ? Hold.MOVED : unlessMoved);
     }
@@ -123,6 +125,11 @@ public final class SetChangeProgress {
           new HoldNotice(
               name + " is paused. Changes of its spec take effect when it is resumed.",
               " To apply the change, run: upm resume " + where);
+      case PAUSED_AND_STOPPED ->
+          new HoldNotice(
+              name
+                  + " has stopped units, and is paused. Changes of its spec take effect when it is resumed and started.",
+              " To apply the change, run: upm resume %1$s && upm start %1$s".formatted(where));
       case MOVED ->
           new HoldNotice(
               "%s was stopped in order to move it to %s. Check the database there."
