@@ -111,7 +111,7 @@ final class LocalUnit implements AgentContext, ActionContext {
     var all = new HashMap<>(parameters);
     all.put("endpoint", ENDPOINT);
     return call(
-        plugin.actions(this).stream()
+        new PluginCapabilities(plugin, this).actions().stream()
             .filter(one -> one.descriptor().name().equals(name))
             .findFirst()
             .orElseThrow(),

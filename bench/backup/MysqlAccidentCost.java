@@ -5,7 +5,7 @@ import io.upm.plugin.mysql.backup.pitr.BinlogAccidentScan;
 import io.upm.plugin.mysql.backup.pitr.TableStatistics;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;

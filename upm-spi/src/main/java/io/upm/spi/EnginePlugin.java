@@ -2,6 +2,8 @@ package io.upm.spi;
 
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.ActivityCapability;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -328,7 +330,21 @@ public interface EnginePlugin {
   /** Agent side: returns how an instance is initialized, started, stopped and probed. */
   EngineLifecycle lifecycle(AgentContext context);
 
-  /** Agent side: returns the actions that can run in the database's Pod. */
+  /**
+   * Returns the engine's capabilities, at most one of each kind. The runtime calls this too, with a
+   * context that has only a clock.
+   *
+   * <p>For the other kinds, the host recognizes the {@link #actions} of SPI 0.1.4. It can't
+   * recognize activity, so the default declares that. Override it if the engine has none.
+   */
+  default List<Capability> capabilities(AgentContext context) {
+    return List.of(ActivityCapability.readOnly());
+  }
+
+  /**
+   * Agent side: returns the actions that can run in the database's Pod, besides those of its {@link
+   * #capabilities}.
+   */
   default List<AgentAction<?>> actions(AgentContext context) {
     return List.of();
   }
@@ -362,7 +378,10 @@ public interface EnginePlugin {
     return "database";
   }
 
-  /** Whether sets in this mode implement the {@link io.upm.spi.topology.StandbyProtocol}. Pure. */
+  /**
+   * Whether sets in this mode implement the {@link io.upm.spi.topology.StandbyProtocol} with
+   * actions of their own. A {@link io.upm.spi.capability.StandbyCapability} replaces it.
+   */
   default boolean supportsStandby(String mode) {
     return false;
   }

@@ -3,6 +3,7 @@ package io.upm.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.codec.RecordCodec;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 public interface ActionContract extends PluginUnderTest {
   @Test
   default void actionsHaveNamesAndParametersWithASchema() {
-    List<AgentAction<?>> actions = plugin().actions(Samples.agentContext());
+    List<AgentAction<?>> actions =
+        new PluginCapabilities(plugin(), Samples.agentContext()).actions();
 
     assertThat(actions.stream().map(action -> action.descriptor().name()))
         .doesNotHaveDuplicates()
@@ -36,7 +38,8 @@ public interface ActionContract extends PluginUnderTest {
   /** The hub generates a form from each action's parameters. */
   @Test
   default void actionParametersFitInAForm() {
-    for (AgentAction<?> action : plugin().actions(Samples.agentContext())) {
+    for (AgentAction<?> action :
+        new PluginCapabilities(plugin(), Samples.agentContext()).actions()) {
       Class<? extends Record> parameters = action.descriptor().parameters();
       assertThat(new RecordCodec(parameters.getClassLoader()).form(parameters).unsupported())
           .as("parameters of %s that a form can't show", action.descriptor().name())
@@ -46,7 +49,8 @@ public interface ActionContract extends PluginUnderTest {
 
   @Test
   default void whatMakesBackupsNamesTheActionThatRemovesThem() {
-    List<AgentAction<?>> actions = plugin().actions(Samples.agentContext());
+    List<AgentAction<?>> actions =
+        new PluginCapabilities(plugin(), Samples.agentContext()).actions();
 
     for (AgentAction<?> action : actions) {
       action
@@ -64,7 +68,8 @@ public interface ActionContract extends PluginUnderTest {
 
   @Test
   default void whatGivesDatabasesAndUsersIsOnePerKindAndNamesTheActionThatRemovesThem() {
-    List<AgentAction<?>> actions = plugin().actions(Samples.agentContext());
+    List<AgentAction<?>> actions =
+        new PluginCapabilities(plugin(), Samples.agentContext()).actions();
     List<AgentAction<?>> provisioners =
         actions.stream().filter(action -> action.provision().isPresent()).toList();
 
@@ -104,7 +109,8 @@ public interface ActionContract extends PluginUnderTest {
 
   @Test
   default void whatChecksDataNeedsARunningEngineAndNamesActionsThatMakeBackups() {
-    List<AgentAction<?>> actions = plugin().actions(Samples.agentContext());
+    List<AgentAction<?>> actions =
+        new PluginCapabilities(plugin(), Samples.agentContext()).actions();
     Set<String> backupActions = new HashSet<>();
     actions.stream()
         .filter(action -> action.backup().isPresent())
@@ -128,7 +134,7 @@ public interface ActionContract extends PluginUnderTest {
 
   @Test
   default void whatRestoresNeedsAStoppedEngine() {
-    assertThat(plugin().actions(Samples.agentContext()))
+    assertThat(new PluginCapabilities(plugin(), Samples.agentContext()).actions())
         .filteredOn(AgentAction::restores)
         .allSatisfy(action ->
             assertThat(action.descriptor().engine())

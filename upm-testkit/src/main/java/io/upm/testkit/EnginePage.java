@@ -1,6 +1,7 @@
 package io.upm.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
@@ -151,13 +152,15 @@ public final class EnginePage {
         "name | description | parameters | engine state | may lose data |"
             + " cancellable | result is deleted by | in `spec.restoreFrom` | verifies"
             + " backups of",
-        plugin.actions(Samples.agentContext()).stream().map(EnginePage::action));
+        new PluginCapabilities(plugin, Samples.agentContext())
+            .actions().stream().map(EnginePage::action));
     table(
         "Parameters of actions",
         "action | parameter | type | required | description",
-        plugin.actions(Samples.agentContext()).stream()
-            .<ActionDescriptor<?>>map(AgentAction::descriptor)
-            .flatMap(EnginePage::parameters));
+        new PluginCapabilities(plugin, Samples.agentContext())
+            .actions().stream()
+                .<ActionDescriptor<?>>map(AgentAction::descriptor)
+                .flatMap(EnginePage::parameters));
   }
 
   private static String action(AgentAction<?> action) {

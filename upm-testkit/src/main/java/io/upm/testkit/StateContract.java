@@ -2,6 +2,7 @@ package io.upm.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.EngineLifecycle;
@@ -50,7 +51,7 @@ public interface StateContract extends PluginUnderTest {
     }
     plugin.config();
     plugin.topologies(Samples.runtimeContext());
-    plugin.actions(Samples.agentContext());
+    new PluginCapabilities(plugin, Samples.agentContext()).actions();
     try (EngineLifecycle lifecycle = plugin.lifecycle(Samples.agentContext())) {
       assertThat(lifecycle).isNotNull();
     }

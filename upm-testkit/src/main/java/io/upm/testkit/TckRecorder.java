@@ -4,6 +4,7 @@ import io.upm.host.archive.SigningKey;
 import io.upm.host.archive.TckReport;
 import io.upm.host.archive.TckReport.Capability;
 import io.upm.host.archive.TckReport.Content;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.spi.EnginePlugin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -190,7 +191,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
   private static boolean hasCapability(EnginePlugin plugin, Capability capability) {
     return switch (capability) {
       case CONFIG, LIFECYCLE -> true;
-      case ACTIONS -> !plugin.actions(Samples.agentContext()).isEmpty();
+      case ACTIONS -> !new PluginCapabilities(plugin, Samples.agentContext()).actions().isEmpty();
       case TOPOLOGY -> !plugin.topologies(Samples.runtimeContext()).isEmpty();
     };
   }

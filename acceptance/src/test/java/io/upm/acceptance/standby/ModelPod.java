@@ -1,7 +1,6 @@
 package io.upm.acceptance.standby;
 
 import io.upm.plugin.kit.standby.FolderGuard;
-import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.SteppedAgent;
 import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.records.standby.RuntimePoll;
@@ -131,8 +130,9 @@ final class ModelPod implements AgentContext {
   }
 
   private Map<String, String> reseed() {
-    return new ReseedStandby(standby::agent)
-        .run(new ReseedStandby.Parameters(), engine.archive(instance).mountedSecret(this))
+    return standby
+        .agent()
+        .seed(standby.agent().reseeder(instance), engine.archive(instance).mountedSecret(this))
         .values();
   }
 

@@ -15,7 +15,7 @@ import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Printable;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.RecoveryText;
-import io.upm.records.recovery.AccidentList;
+import io.upm.spi.capability.AccidentList;
 import io.upm.view.backup.AccidentChooser;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.operation.GrowingPause;

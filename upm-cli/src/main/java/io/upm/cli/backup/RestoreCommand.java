@@ -21,7 +21,7 @@ import io.upm.cli.support.Quantities;
 import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
 import io.upm.records.catalog.OmittedRows;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.view.backup.AccidentChooser;
 import io.upm.view.backup.AccidentSearch;
 import io.upm.view.backup.LogFlush;

@@ -1,5 +1,10 @@
 package io.upm.records.recovery;
 
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.ExportedDump;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

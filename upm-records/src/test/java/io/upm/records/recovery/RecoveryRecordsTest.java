@@ -2,6 +2,10 @@ package io.upm.records.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

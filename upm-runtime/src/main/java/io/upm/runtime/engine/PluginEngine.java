@@ -3,6 +3,7 @@ package io.upm.runtime.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.archive.PluginKey;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.codec.RecordField;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginFault;
@@ -218,8 +219,7 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
-    return callPlugin(
-        "backupProfile", plugin -> Objects.requireNonNull(plugin.backupProfile(mode)));
+    return callPlugin("backupProfile", plugin -> capabilities(plugin).backupProfile(mode));
   }
 
   @Override
@@ -252,7 +252,7 @@ public final class PluginEngine implements Engine {
 
   @Override
   public boolean supportsStandby(String mode) {
-    return callPlugin("supportsStandby", plugin -> plugin.supportsStandby(mode));
+    return callPlugin("supportsStandby", plugin -> capabilities(plugin).supportsStandby(mode));
   }
 
   @Override
@@ -260,7 +260,7 @@ public final class PluginEngine implements Engine {
     return callPlugin(
         "actions",
         plugin ->
-            plugin.actions(new DetachedAgentContext()).stream()
+            capabilities(plugin).actions().stream()
                 .filter(one -> one.descriptor().name().equals(action))
                 .findFirst()
                 .map(PluginEngine::parameterNames)
@@ -351,9 +351,7 @@ public final class PluginEngine implements Engine {
   }
 
   private static List<? extends ActionDescriptor<?>> descriptors(EnginePlugin plugin) {
-    return plugin.actions(new DetachedAgentContext()).stream()
-        .map(AgentAction::descriptor)
-        .toList();
+    return capabilities(plugin).actions().stream().map(AgentAction::descriptor).toList();
   }
 
   private static Optional<? extends ActionDescriptor<?>> findAction(
@@ -365,8 +363,7 @@ public final class PluginEngine implements Engine {
   public List<ActionSummary> actions() {
     return callPlugin(
         "actions",
-        plugin ->
-            plugin.actions(new DetachedAgentContext()).stream().map(ActionSummary::of).toList());
+        plugin -> capabilities(plugin).actions().stream().map(ActionSummary::of).toList());
   }
 
   @Override
@@ -375,7 +372,7 @@ public final class PluginEngine implements Engine {
   }
 
   private static Map<String, BackupRemoval> backups(EnginePlugin plugin) {
-    List<AgentAction<?>> actions = plugin.actions(new DetachedAgentContext());
+    List<AgentAction<?>> actions = capabilities(plugin).actions();
     var removals = new TreeMap<String, BackupRemoval>();
     for (AgentAction<?> action : actions) {
       action
@@ -395,7 +392,7 @@ public final class PluginEngine implements Engine {
   }
 
   private static Map<String, Set<String>> restorers(EnginePlugin plugin) {
-    return plugin.actions(new DetachedAgentContext()).stream()
+    return capabilities(plugin).actions().stream()
         .filter(AgentAction::restores)
         .collect(
             Collectors.toMap(
@@ -416,7 +413,7 @@ public final class PluginEngine implements Engine {
 
   private static Map<String, DataCheck> checks(EnginePlugin plugin) {
     var checks = new TreeMap<String, DataCheck>();
-    for (AgentAction<?> action : plugin.actions(new DetachedAgentContext())) {
+    for (AgentAction<?> action : capabilities(plugin).actions()) {
       var check = new DataCheck(action.descriptor().name(), parameterNames(action));
       action.check().ifPresent(one -> one.backups().forEach(backup -> checks.put(backup, check)));
     }
@@ -436,7 +433,7 @@ public final class PluginEngine implements Engine {
 
   private static Map<Subject, Provision> provisions(EnginePlugin plugin) {
     var provisions = new EnumMap<Subject, Provision>(Subject.class);
-    for (AgentAction<?> action : plugin.actions(new DetachedAgentContext())) {
+    for (AgentAction<?> action : capabilities(plugin).actions()) {
       action
           .provision()
           .ifPresent(one ->
@@ -550,5 +547,9 @@ public final class PluginEngine implements Engine {
       }
       throw e;
     }
+  }
+
+  private static PluginCapabilities capabilities(EnginePlugin plugin) {
+    return new PluginCapabilities(plugin, new DetachedAgentContext());
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Names;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.archive.TckReport.Capability;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.plugin.Containment;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginCall;
@@ -146,7 +147,7 @@ public final class PluginLoadCheck {
             plugin,
             "actions",
             "its actions",
-            one -> !one.actions(new DetachedAgentContext()).isEmpty());
+            one -> !new PluginCapabilities(one, new DetachedAgentContext()).actions().isEmpty());
     if (actions) {
       capabilities.add(Capability.ACTIONS);
     }

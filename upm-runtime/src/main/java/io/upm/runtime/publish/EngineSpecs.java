@@ -5,6 +5,7 @@ import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.codec.RecordCodec;
 import io.upm.host.codec.RecordField;
 import io.upm.host.plugin.LoadedPlugin;
@@ -69,7 +70,7 @@ public final class EngineSpecs {
       EngineSpec.PluginInfo info,
       DefaultVersions versions) {
     EngineDescriptor engine = plugin.descriptor();
-    var actions = new ActionForms(plugin.actions(new DetachedAgentContext()), codec);
+    var actions = new ActionForms(capabilities(plugin).actions(), codec);
     long minimumMemory = engine.minimum().memoryBytes();
     return new EngineSpec(
         engine.engine(),
@@ -84,7 +85,9 @@ public final class EngineSpecs {
             .map(own -> defaults(versions.applyTo(engine.engine(), own)))
             .orElse(null),
         minimumMemory == 0 ? null : memory(minimumMemory),
-        engine.modes().stream().map(mode -> mode(mode, plugin.backupProfile(mode.name()))).toList(),
+        engine.modes().stream()
+            .map(mode -> mode(mode, capabilities(plugin).backupProfile(mode.name())))
+            .toList(),
         plugin.proxy().map(ProxyDescriptor::backendEngine).orElse(null),
         actions.actions(),
         plugin.topologies(Clock::systemUTC).stream()
@@ -123,7 +126,7 @@ public final class EngineSpecs {
                     from.since().toString(), upgradeTargets(plugin, from))));
     return new EngineTraits(
         plugin.databaseTerm(),
-        plugin.actions(new DetachedAgentContext()).stream()
+        capabilities(plugin).actions().stream()
             .flatMap(action -> action.check().stream())
             .flatMap(check -> check.backups().stream())
             .sorted()
@@ -141,7 +144,7 @@ public final class EngineSpecs {
 
   /** An action's schema omits the patterns that JavaScript can't read, and their messages. */
   private static Optional<EngineTraits.NameRule> nameRule(EnginePlugin plugin, Subject subject) {
-    return plugin.actions(new DetachedAgentContext()).stream()
+    return capabilities(plugin).actions().stream()
         .filter(action -> action.provision().filter(one -> one.subject() == subject).isPresent())
         .flatMap(action -> RecordField.of(action.descriptor().parameters()).stream())
         .filter(field -> field.name().equals(ProvisionDescriptor.NAME))
@@ -161,7 +164,7 @@ public final class EngineSpecs {
     for (Mode mode : plugin.descriptor().modes()) {
       plugin
           .backupProfileOfNewSets(mode.name())
-          .or(() -> plugin.backupProfile(mode.name()))
+          .or(() -> capabilities(plugin).backupProfile(mode.name()))
           .ifPresent(profile -> actions.put(mode.name(), profile.action()));
     }
     return actions;
@@ -285,5 +288,9 @@ public final class EngineSpecs {
 
   private static @Nullable String emptyToNull(String text) {
     return text.isEmpty() ? null : text;
+  }
+
+  private static PluginCapabilities capabilities(EnginePlugin plugin) {
+    return new PluginCapabilities(plugin, new DetachedAgentContext());
   }
 }

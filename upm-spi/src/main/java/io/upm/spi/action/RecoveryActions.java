@@ -1,9 +1,11 @@
 package io.upm.spi.action;
 
+import io.upm.spi.instance.Instance;
+
 /**
  * The actions with which an engine lets users recover tables or a database into a running set. An
- * engine offers all of them, or none. The kit's {@code RecoverySteps} implements them, and {@code
- * upm-records} has the codec of their results.
+ * engine offers all of them, or none. The host provides them for a {@link
+ * io.upm.spi.capability.RecoveryCapability}.
  *
  * <p>The host restores the set into a temporary one, and runs {@link #EXPORT} there. It then runs
  * {@link #LOAD} and {@link #DISCARD} on the primary. It repeats a failed step, also on a new
@@ -58,6 +60,16 @@ public final class RecoveryActions {
   public static final String INSPECTED_SERVER = "UPM_INSPECTED_SERVER";
 
   private RecoveryActions() {}
+
+  /** Whether a server must run no scheduled events, jobs or subscriptions. */
+  public static boolean isTemporary(Instance instance) {
+    return Boolean.parseBoolean(instance.settings().get(TEMPORARY_SERVER));
+  }
+
+  /** Whether a user queries this server before the load. */
+  public static boolean isInspected(Instance instance) {
+    return isTemporary(instance) && Boolean.parseBoolean(instance.settings().get(INSPECTED_SERVER));
+  }
 
   /** Whether an action only reads, and need not wait for the unit's other actions. */
   public static boolean onlyReads(String action) {

@@ -1,10 +1,10 @@
 package io.upm.view.backup;
 
 import io.upm.api.UnitSet;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.Accident.Kind;
-import io.upm.records.recovery.AccidentList;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.Accident.Kind;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.TableName;
 import io.upm.spi.config.Spelling;
 import io.upm.view.ShellWords;
 import io.upm.view.ViewException;

@@ -1,8 +1,8 @@
 package io.upm.view.backup;
 
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.Accident.Kind;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.Accident.Kind;
+import io.upm.spi.capability.TableName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.upm.view.backup;
 
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.upm.view.backup;
 
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.CatalogKeys;
-import io.upm.records.recovery.Accident;
 import io.upm.records.time.TypedTime;
+import io.upm.spi.capability.Accident;
 import io.upm.view.ViewException;
 import io.upm.view.catalog.RecoveryWindow;
 import io.upm.view.catalog.StoredBackup;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.UnitSet;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.Accident.Kind;
-import io.upm.records.recovery.AccidentList;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.Accident.Kind;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.TableName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.upm.agent.inspect.ImageContents;
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.report.ReportLimits;
 import io.upm.agent.store.Mover;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.document.BackupStoreSettings;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.spi.EnginePlugin;
@@ -56,7 +57,7 @@ record ActionExecution(
   }
 
   private AgentAction<?> find(EnginePlugin loaded) {
-    var actions = loaded.actions(agentContext);
+    var actions = new PluginCapabilities(loaded, agentContext).actions();
     return actions.stream()
         .filter(one -> one.descriptor().name().equals(order.action()))
         .findFirst()

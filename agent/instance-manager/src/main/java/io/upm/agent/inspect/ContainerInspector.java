@@ -4,6 +4,7 @@ import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.protocol.v1.MissingProgram;
 import io.upm.agent.supervise.EngineTarget;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
@@ -100,7 +101,9 @@ public final class ContainerInspector {
         .call(
             "actions",
             loaded ->
-                loaded.actions(context).stream()
-                    .anyMatch(one -> one.restores() && actions.contains(one.descriptor().name())));
+                new PluginCapabilities(loaded, context)
+                    .actions().stream()
+                        .anyMatch(
+                            one -> one.restores() && actions.contains(one.descriptor().name())));
   }
 }

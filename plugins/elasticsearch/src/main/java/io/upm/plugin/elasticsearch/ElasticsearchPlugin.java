@@ -15,14 +15,15 @@ import io.upm.plugin.elasticsearch.engine.ElasticsearchLifecycle;
 import io.upm.plugin.elasticsearch.live.CompleteQueries;
 import io.upm.plugin.elasticsearch.provision.ApplyElasticsearchUser;
 import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.standby.GuardedDiscard;
 import io.upm.plugin.kit.standby.TakeOverFolderAtNextBackup;
-import io.upm.plugin.kit.upgrade.CheckUpgrade;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
-import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.ActivityCapability;
+import io.upm.spi.capability.BackupCapability;
+import io.upm.spi.capability.Capability;
+import io.upm.spi.capability.UpgradeCheckCapability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -99,11 +100,6 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   }
 
   @Override
-  public Optional<BackupProfile> backupProfile(String mode) {
-    return Optional.of(BackupProfile.withoutLogs("snapshot"));
-  }
-
-  @Override
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
@@ -165,16 +161,22 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of(
+        new BackupCapability(
+            List.of(new TakeSnapshot(context.clock())),
+            new RestoreCluster(),
+            new GuardedDiscard(new DiscardSnapshot()),
+            List.of(new CheckIndices())),
+        ActivityCapability.readOnly().withCancel(ElasticsearchSessionSignals::cancel),
+        UpgradeCheckCapability.of(IndexUpgradeCheck::run));
+  }
+
+  @Override
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
-        new TakeSnapshot(context.clock()),
-        SessionAction.cancel(ElasticsearchSessionSignals::cancel),
-        new GuardedDiscard(new DiscardSnapshot()),
         new TakeOverFolderAtNextBackup(context.clock()),
-        new RestoreCluster(),
         new RestoreIndices(context.clock()),
-        new CheckIndices(),
-        new CheckUpgrade(ElasticsearchEngine.DESCRIPTOR, IndexUpgradeCheck::run),
         new ApplyElasticsearchUser(),
         new DropElasticsearchUser(),
         new AdmitNode(AdmitNode.NAME),

@@ -3,6 +3,7 @@ package io.upm.plugin.elasticsearch;
 import io.upm.plugin.elasticsearch.kibana.KibanaConfig;
 import io.upm.plugin.elasticsearch.kibana.KibanaLifecycle;
 import io.upm.spi.EnginePlugin;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
@@ -83,6 +84,11 @@ public final class KibanaPlugin implements EnginePlugin {
   @Override
   public ConfigRenderer config() {
     return new KibanaConfig();
+  }
+
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.upm.plugin.router;
 
 import io.upm.spi.EnginePlugin;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -111,6 +112,11 @@ public final class MysqlRouterPlugin implements EnginePlugin {
   @Override
   public ConfigRenderer config() {
     return new RouterConfig();
+  }
+
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of();
   }
 
   @Override

@@ -2,17 +2,12 @@ package io.upm.plugin.mysql;
 
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.AffectedClients;
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.plugin.kit.importing.ImportActions;
-import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
-import io.upm.plugin.kit.recovery.ReplayForward;
-import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.kit.standby.TakeOverFolder;
-import io.upm.plugin.kit.upgrade.CheckUpgrade;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.action.CutLog;
@@ -52,14 +47,18 @@ import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
 import io.upm.plugin.mysql.provision.EndUserSessions;
 import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
-import io.upm.plugin.mysql.standby.MysqlDemote;
 import io.upm.plugin.mysql.standby.MysqlStandby;
+import io.upm.plugin.mysql.standby.MysqlStandbySteps;
 import io.upm.plugin.mysql.upgrade.LiveDataCheck;
 import io.upm.plugin.mysql.upgrade.TargetImageCheck;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.ActivityCapability;
+import io.upm.spi.capability.BackupCapability;
+import io.upm.spi.capability.Capability;
+import io.upm.spi.capability.UpgradeCheckCapability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -82,7 +81,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The plugin for MySQL 8.0, 8.4 and 9.x. */
 public final class MysqlPlugin implements EnginePlugin {
@@ -221,50 +219,51 @@ public final class MysqlPlugin implements EnginePlugin {
   }
 
   @Override
-  public boolean supportsStandby(String mode) {
-    return MysqlEngine.replicates(mode);
+  public List<Capability> capabilities(AgentContext context) {
+    var restore = new MysqlRestore(context.clock());
+    return List.of(
+        new BackupCapability(
+            List.of(
+                new LogicalBackup(context.clock()),
+                new PhysicalBackup(context.clock()),
+                new FullBackup(context.clock()),
+                new BinlogBackup(context.clock())),
+            restore,
+            new MysqlDiscardBackup(context.clock()),
+            List.of(new VerifyBackup(MysqlEngine.DESCRIPTOR), new CheckData())),
+        new FlushBinlogs(() -> archiver.orElseThrow()),
+        new RecoverySteps(
+            MysqlEngine.DESCRIPTOR,
+            new MysqlRecoveryEngine(news),
+            new BinlogAccidents(),
+            Optional.of(restore),
+            context.clock()),
+        new ImportActions(MysqlImporter::new),
+        new MysqlStandbySteps(() -> standby.orElseThrow(), () -> archiver.orElseThrow()),
+        ActivityCapability.readOnly()
+            .withCancel(MysqlSessionSignals::cancel)
+            .withTerminate(MysqlSessionSignals::terminate),
+        UpgradeCheckCapability.of(LiveDataCheck::run));
   }
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    List<AgentAction<?>> actions =
-        ImportActions.addTo(
-            List.of(
-                new MysqlSetVariable(),
-                SessionAction.cancel(MysqlSessionSignals::cancel),
-                SessionAction.terminate(MysqlSessionSignals::terminate),
-                new AffectedClients(Map.of(RequireTlsDefault.NAME, MysqlPlainClients::find)),
-                new GtidPurge(),
-                new LoadTimeZones(),
-                new LogicalBackup(context.clock()),
-                new PhysicalBackup(context.clock()),
-                new FullBackup(context.clock()),
-                new BinlogBackup(context.clock()),
-                new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(news)),
-                new FlushBinlogs(() -> archiver.orElseThrow()),
-                new VerifyBackup(MysqlEngine.DESCRIPTOR),
-                new MysqlDemote(() -> archiver.orElseThrow()),
-                new ReseedStandby(() -> standby.orElseThrow()),
-                new TakeOverFolder(() -> standby.orElseThrow()),
-                new CheckData(),
-                new CheckUpgrade(MysqlEngine.DESCRIPTOR, LiveDataCheck::run),
-                new MysqlRestore(context.clock()),
-                new ReplayForward<>(new MysqlRestore(context.clock())),
-                new CloneUnit(context.clock()),
-                new CutLog(start, context.clock()),
-                new RestoreDatabase(),
-                new EnableEvents(news),
-                new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
-                new MysqlDiscardBackup(context.clock()),
-                new ApplyDatabase(),
-                new DropDatabase(),
-                new ApplyUser(),
-                new DropUser(),
-                new EndUserSessions()),
-            MysqlImporter::new);
-    var recovery =
-        new RecoverySteps(MysqlEngine.DESCRIPTOR, new MysqlRecoveryEngine(news), context.clock());
-    return Stream.concat(actions.stream(), recovery.actions().stream()).toList();
+    return List.of(
+        new MysqlSetVariable(),
+        new AffectedClients(Map.of(RequireTlsDefault.NAME, MysqlPlainClients::find)),
+        new GtidPurge(),
+        new LoadTimeZones(),
+        new TakeOverFolder(() -> standby.orElseThrow()),
+        new CloneUnit(context.clock()),
+        new CutLog(start, context.clock()),
+        new RestoreDatabase(),
+        new EnableEvents(news),
+        new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
+        new ApplyDatabase(),
+        new DropDatabase(),
+        new ApplyUser(),
+        new DropUser(),
+        new EndUserSessions());
   }
 
   @Override

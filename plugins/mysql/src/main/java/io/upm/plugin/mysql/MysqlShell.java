@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql;
 
 import io.upm.plugin.kit.client.LoginFiles;
-import io.upm.plugin.kit.recovery.ReplayBase;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class MysqlShell {
         login.database().isEmpty() ? "" : "database=" + LoginFiles.quote(login.database()) + "\n";
     // The load doesn't get a user's changes, so a write should fail at once.
     String readOnly =
-        ReplayBase.isInspected(request.instance())
+        RecoveryActions.isInspected(request.instance())
             ? "[mysql]\ninit-command=\"SET SESSION TRANSACTION READ ONLY\"\n"
             : "";
     return ClientShell.of(

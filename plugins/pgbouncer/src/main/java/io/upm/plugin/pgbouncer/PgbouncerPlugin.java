@@ -4,6 +4,7 @@ import io.upm.spi.EnginePlugin;
 import io.upm.spi.Problem;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
@@ -116,6 +117,11 @@ public final class PgbouncerPlugin implements EnginePlugin {
   @Override
   public ConfigRenderer config() {
     return new PgbouncerConfig();
+  }
+
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of();
   }
 
   @Override

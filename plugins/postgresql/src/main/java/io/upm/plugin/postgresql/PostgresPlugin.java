@@ -2,15 +2,10 @@ package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.AffectedClients;
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.config.RequireTlsDefault;
 import io.upm.plugin.kit.importing.ImportActions;
-import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.kit.recovery.RecoverySteps;
-import io.upm.plugin.kit.recovery.ReplayForward;
-import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.standby.TakeOverFolder;
-import io.upm.plugin.kit.upgrade.CheckUpgrade;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.activity.PostgresPlainClients;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
@@ -44,8 +39,8 @@ import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.plugin.postgresql.replication.ReleaseStart;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
-import io.upm.plugin.postgresql.standby.PostgresDemote;
 import io.upm.plugin.postgresql.standby.PostgresStandby;
+import io.upm.plugin.postgresql.standby.PostgresStandbySteps;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
 import io.upm.plugin.postgresql.upgrade.PrimaryDataCheck;
@@ -56,6 +51,10 @@ import io.upm.spi.Problem;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.ActivityCapability;
+import io.upm.spi.capability.BackupCapability;
+import io.upm.spi.capability.Capability;
+import io.upm.spi.capability.UpgradeCheckCapability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -74,7 +73,6 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -207,57 +205,53 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   @Override
-  public boolean supportsStandby(String mode) {
-    return PostgresEngine.isReplicated(mode);
-  }
-
-  @Override
   public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
     return List.of(new PostgresReplication());
   }
 
   @Override
-  public List<AgentAction<?>> actions(AgentContext context) {
+  public List<Capability> capabilities(AgentContext context) {
     var restore = new PostgresRestore(context.clock(), instance -> initialize(instance, context));
-    var actions =
-        new ArrayList<AgentAction<?>>(
-            List.of(
-                new PostgresSetVariable(),
-                SessionAction.cancel(PostgresSessionSignals::cancel),
-                SessionAction.terminate(PostgresSessionSignals::terminate),
-                new AffectedClients(Map.of(RequireTlsDefault.NAME, PostgresPlainClients::find)),
-                new CloneStandby(context.clock()),
-                new RestartAsStandby(),
-                new ReleaseStart(() -> lifecycle.orElseThrow().heldStart()),
-                new BaseBackup(context.clock()),
-                new DatabaseDump(context.clock()),
-                restore,
-                new ReplayForward<>(restore),
-                new DumpRestore(),
-                new VerifyBase(),
-                new FlushWal(),
-                new ListAccidents(
-                    new WalAccidents(() -> lifecycle.orElseThrow().archiver()),
-                    new PostgresRecoveryEngine()),
-                new FinishWalArchive(context),
-                new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
-                new ReseedStandby(() -> lifecycle.orElseThrow().standby()),
-                new TakeOverFolder(() -> lifecycle.orElseThrow().standby()),
-                new CheckRelations(),
-                new DiscardBase(context.clock()),
-                new ApplyPostgresDatabase(),
-                new DropPostgresDatabase(),
-                new ApplyPostgresUser(),
-                new DropPostgresUser(),
-                new EndPostgresUserSessions(),
-                new CheckUpgrade(PostgresEngine.DESCRIPTOR, PrimaryDataCheck::run),
-                new PrepareUpgrade(),
-                new RebuildIndexes(),
-                new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX))));
-    actions.addAll(
-        new RecoverySteps(PostgresEngine.DESCRIPTOR, new PostgresRecoveryEngine(), context.clock())
-            .actions());
-    return ImportActions.addTo(actions, PostgresImporter::new);
+    return List.of(
+        new BackupCapability(
+            List.of(new BaseBackup(context.clock()), new DatabaseDump(context.clock())),
+            restore,
+            new DiscardBase(context.clock()),
+            List.of(new VerifyBase(), new CheckRelations())),
+        new FlushWal(new FinishWalArchive(context)),
+        new RecoverySteps(
+            PostgresEngine.DESCRIPTOR,
+            new PostgresRecoveryEngine(),
+            new WalAccidents(() -> lifecycle.orElseThrow().archiver()),
+            Optional.of(restore),
+            context.clock()),
+        new ImportActions(PostgresImporter::new),
+        new PostgresStandbySteps(
+            () -> lifecycle.orElseThrow().standby(), () -> lifecycle.orElseThrow().archiver()),
+        ActivityCapability.readOnly()
+            .withCancel(PostgresSessionSignals::cancel)
+            .withTerminate(PostgresSessionSignals::terminate),
+        UpgradeCheckCapability.of(PrimaryDataCheck::run));
+  }
+
+  @Override
+  public List<AgentAction<?>> actions(AgentContext context) {
+    return List.of(
+        new PostgresSetVariable(),
+        new AffectedClients(Map.of(RequireTlsDefault.NAME, PostgresPlainClients::find)),
+        new CloneStandby(context.clock()),
+        new RestartAsStandby(),
+        new ReleaseStart(() -> lifecycle.orElseThrow().heldStart()),
+        new DumpRestore(),
+        new TakeOverFolder(() -> lifecycle.orElseThrow().standby()),
+        new ApplyPostgresDatabase(),
+        new DropPostgresDatabase(),
+        new ApplyPostgresUser(),
+        new DropPostgresUser(),
+        new EndPostgresUserSessions(),
+        new PrepareUpgrade(),
+        new RebuildIndexes(),
+        new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX)));
   }
 
   private void initialize(Instance instance, AgentContext context) {

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.client.LoginFiles;
-import io.upm.plugin.kit.recovery.ReplayBase;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.util.Map;
@@ -14,7 +14,7 @@ final class PostgresShell {
     ShellRequest.Login login = request.login();
     // The load doesn't get a user's changes, so a write should fail at once.
     String options =
-        ReplayBase.isInspected(request.instance())
+        RecoveryActions.isInspected(request.instance())
             ? "PGOPTIONS=--default_transaction_read_only=on "
             : "";
     return ClientShell.of(

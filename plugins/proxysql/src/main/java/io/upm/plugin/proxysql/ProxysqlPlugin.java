@@ -8,6 +8,7 @@ import io.upm.plugin.proxysql.sync.ProxysqlSync;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -94,6 +95,11 @@ public final class ProxysqlPlugin implements EnginePlugin {
   @Override
   public ConfigRenderer config() {
     return new ProxysqlConfig();
+  }
+
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.upm.plugin.redis;
 
 import io.upm.plugin.kit.activity.AffectedClients;
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
@@ -31,6 +30,9 @@ import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.ActivityCapability;
+import io.upm.spi.capability.BackupCapability;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -194,28 +196,28 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
-  public List<AgentAction<?>> actions(AgentContext context) {
-    return ImportActions.addTo(
-        ownActions(context),
-        (parameters, call) -> new RedisImporter(parameters, call, importRelay));
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of(
+        new BackupCapability(
+            List.of(new RedisBackup(context.clock()), new ClusterBackup(context.clock())),
+            new RedisRestore(context.clock()),
+            new GuardedDiscard(
+                new DiscardBackup(
+                    name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name))),
+            List.of(new VerifyBackup(RedisEngine.DESCRIPTOR))),
+        new ImportActions((parameters, call) -> new RedisImporter(parameters, call, importRelay)),
+        ActivityCapability.readOnly().withTerminate(RedisSessionSignals::terminate));
   }
 
-  private List<AgentAction<?>> ownActions(AgentContext context) {
+  @Override
+  public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new RedisSetVariable(),
-        SessionAction.terminate(RedisSessionSignals::terminate),
         new AffectedClients(Map.of(RedisRevisedDefaults.PEER_TLS, PlainSentinelClients::find)),
         new RedisSnapshot(),
         new ApplyAclUser(),
         new DropAclUser(),
-        new RedisBackup(context.clock()),
-        new ClusterBackup(context.clock()),
-        new RedisRestore(context.clock()),
         new DiscardReplaced(),
-        new VerifyBackup(RedisEngine.DESCRIPTOR),
-        new GuardedDiscard(
-            new DiscardBackup(
-                name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name))),
         new TakeOverFolderAtNextBackup(context.clock()),
         new RedisFileImport(importRelay));
   }

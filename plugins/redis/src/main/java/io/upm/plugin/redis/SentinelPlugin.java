@@ -8,6 +8,7 @@ import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.plugin.redis.sentinel.SentinelParameters;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -111,6 +112,11 @@ public final class SentinelPlugin implements EnginePlugin {
   @Override
   public ConfigRenderer config() {
     return new SentinelConfig();
+  }
+
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of();
   }
 
   @Override

@@ -20,7 +20,8 @@ import io.upm.spi.EnginePlugin;
 import io.upm.spi.Problem;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
-import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.BackupCapability;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -79,11 +80,6 @@ public final class ZookeeperPlugin implements EnginePlugin {
   }
 
   @Override
-  public Optional<BackupProfile> backupProfile(String mode) {
-    return Optional.of(BackupProfile.withoutLogs("backup"));
-  }
-
-  @Override
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
@@ -120,6 +116,16 @@ public final class ZookeeperPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of(
+        new BackupCapability(
+            List.of(new SnapshotBackup(context.clock())),
+            new SnapshotRestore(context.clock()),
+            new GuardedDiscard(new DiscardBackup(SnapshotBackup.OBJECTS::contains)),
+            List.of(new VerifyBackup(ZookeeperEngine.DESCRIPTOR))));
+  }
+
+  @Override
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new AdminCommand(),
@@ -129,10 +135,6 @@ public final class ZookeeperPlugin implements EnginePlugin {
                 action -> ConnectedClients.of(action.instance()))),
         new JoinEnsemble(context.clock()),
         new RecoverEnsemble(context.clock()),
-        new SnapshotBackup(context.clock()),
-        new SnapshotRestore(context.clock()),
-        new VerifyBackup(ZookeeperEngine.DESCRIPTOR),
-        new GuardedDiscard(new DiscardBackup(SnapshotBackup.OBJECTS::contains)),
         new TakeOverFolderAtNextBackup(context.clock()),
         new DiscardReplaced());
   }

@@ -2,9 +2,9 @@ package io.upm.hub.engines.backup;
 
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.RequestFields;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.TableName;
 import io.upm.records.time.TypedTime;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.TableName;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -7,7 +7,7 @@ import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.view.planner.InspectionPlanner;
 import io.upm.view.planner.RecoveryPlanner;
 import java.time.Instant;

@@ -3,15 +3,15 @@ package io.upm.plugin.elasticsearch.activity;
 import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.config.JsonValue;
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.TargetSession;
 import java.util.List;
 
 /** Cancels tasks. */
 public final class ElasticsearchSessionSignals {
   private ElasticsearchSessionSignals() {}
 
-  public static boolean cancel(SessionAction.Parameters target, ActionContext context) {
+  public static boolean cancel(TargetSession target, ActionContext context) {
     RestApi api = LocalServer.of(context.instance()).connect();
     boolean isRunning =
         tasks(api).stream()

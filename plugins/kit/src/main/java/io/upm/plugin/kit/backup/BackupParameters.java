@@ -2,6 +2,7 @@ package io.upm.plugin.kit.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.spi.action.FormField;
+import io.upm.spi.capability.StoreParameters;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +35,8 @@ public record BackupParameters(
         @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
         @FormField(advanced = true)
         @Nullable String encryption) {
-  public static final String DESTINATION = "Where to store backups: s3://bucket/folder/.";
-  public static final String ENDPOINT = "URL of the S3 object store. Defaults to Amazon S3.";
-  public static final String REGION =
-      "Region of the bucket. Detected for Amazon S3; otherwise defaults to us-east-1.";
-  public static final String COMPRESSION = "zstd (the default), gzip or none.";
+  public static final String DESTINATION = StoreParameters.DESTINATION;
+  public static final String ENDPOINT = StoreParameters.ENDPOINT;
+  public static final String REGION = StoreParameters.REGION;
+  public static final String COMPRESSION = StoreParameters.COMPRESSION;
 }

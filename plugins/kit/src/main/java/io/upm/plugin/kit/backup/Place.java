@@ -4,6 +4,7 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.StoreParameters;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.ObjectStore;
@@ -53,10 +54,9 @@ public record Place(String bucket, String prefix) {
    * Bucket names follow "Bucket naming rules" in the Amazon S3 user guide, plus the underscores
    * that Google allows.
    */
-  public static final String FORM =
-      "s3://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])(?:/([\\w!.*'()/=+@:, -]{0,800}))?";
+  public static final String FORM = StoreParameters.LOCATION;
 
-  public static final String WORDS = "a location such as s3://bucket/folder/";
+  public static final String WORDS = StoreParameters.LOCATION_RULE;
 
   /** The pattern of the object store's URL, which may be empty. */
   public static final String URL = "(?i)\\s*(https?://[^\\s/]\\S*)?\\s*";

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.backup;
 
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.StoreParameters;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.Encoding.Compression;
 import io.upm.spi.store.EncryptionKey;
@@ -15,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the encryption key, if encryption is requested
  */
 public record WantedEncoding(Compression compression, Optional<EncryptionKey> key) {
-  public static final String DESCRIPTION =
-      "AES256 or none (the default). AES256 encrypts the backup before it leaves"
-          + " the Pod, with the Secret's encryptionKey.";
+  public static final String DESCRIPTION = StoreParameters.ENCRYPTION;
 
   /** The pattern of the parameter. Like {@link #ENCRYPTION}, it allows an empty value. */
   public static final String COMPRESSION = "\\s*(zstd|gzip|none)?\\s*";

@@ -1,100 +1,77 @@
 package io.upm.plugin.kit.importing;
 
-import io.upm.plugin.kit.importing.ImportStatus.State;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
-import io.upm.spi.action.ActionDescriptor;
-import io.upm.spi.action.ActionDescriptor.Engine;
-import io.upm.spi.action.ActionResult;
-import io.upm.spi.action.AgentAction;
+import io.upm.spi.capability.ImportCapability;
+import io.upm.spi.capability.ImportParameters;
+import io.upm.spi.capability.ImportStatus;
+import io.upm.spi.capability.ImportStatus.State;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * The actions that {@code upm import} calls. A plugin offers them with its own {@link Importer}.
+ * The procedure of an import, on top of an engine's {@link Importer}. It checks before the start,
+ * rolls back a start that fails, and compares before the cutover.
  */
-public final class ImportActions {
-  private ImportActions() {}
+public record ImportActions(BiFunction<ImportParameters, ActionContext, Importer> importers)
+    implements ImportCapability {
 
-  /** Returns a plugin's other actions, followed by the import actions. */
-  public static List<AgentAction<?>> addTo(
-      List<AgentAction<?>> others,
-      BiFunction<ImportParameters, ActionContext, Importer> importers) {
-    var actions = new ArrayList<>(others);
-    for (Operation operation : Operation.values()) {
-      actions.add(new Action(operation, importers));
-    }
-    return List.copyOf(actions);
+  private interface Work<T> {
+    T with(Importer importer) throws SQLException;
   }
 
-  private enum Operation {
-    CHECK("lists what prevents an import from an outside server, and what it would leave behind."),
-    START("copies from the source, and starts to follow its changes."),
-    STATUS("reports the state and the lag, and resumes replication after a restart."),
-    COMPARE("compares all imported data with the source."),
-    CUTOVER(
-        "makes the source read-only, applies its last changes, and opens the imported data for writes."),
-    ABORT("drops the imported data, and removes the import's objects from the source.");
-
-    private final String description;
-
-    Operation(String description) {
-      this.description = description;
-    }
+  @Override
+  public Findings check(ImportParameters source, ActionContext context) {
+    return run(source, context, importer -> importer.check().result());
   }
 
-  private record Action(
-      Operation operation, BiFunction<ImportParameters, ActionContext, Importer> importers)
-      implements AgentAction<ImportParameters> {
-    @Override
-    public boolean internal() {
-      return true;
-    }
+  @Override
+  public ImportStatus start(ImportParameters source, ActionContext context) {
+    return run(source, context, ImportActions::checkAndStart);
+  }
 
-    @Override
-    public ActionDescriptor<ImportParameters> descriptor() {
-      boolean destructive = operation == Operation.ABORT;
-      boolean cancellable = operation == Operation.START || operation == Operation.COMPARE;
-      return new ActionDescriptor<>(
-          "import-" + operation.name().toLowerCase(Locale.ROOT),
-          ImportParameters.class,
-          destructive,
-          Engine.RUNNING,
-          cancellable);
-    }
+  @Override
+  public ImportStatus status(ImportParameters source, ActionContext context) {
+    return run(source, context, Importer::status);
+  }
 
-    @Override
-    public String description() {
-      return "Used by upm import: " + operation.description;
-    }
+  @Override
+  public Match compare(ImportParameters source, ActionContext context) {
+    return run(source, context, importer -> requireMatch(importer, importer.status(), source));
+  }
 
-    @Override
-    public ActionResult run(ImportParameters parameters, ActionContext context) {
-      Importer importer = importers.apply(parameters, context);
-      try {
-        return switch (operation) {
-          case CHECK -> importer.check().toResult();
-          case START -> start(importer);
-          case STATUS -> importer.status().toResult();
-          case COMPARE -> compare(importer, importer.status(), parameters);
-          case CUTOVER -> cutOver(importer, parameters, context);
-          case ABORT -> abort(importer, parameters);
-        };
-      } catch (SQLException e) {
-        throw PluginException.retryable(
-            "A statement of the import failed: " + importer.describe(e), e);
-      }
+  @Override
+  public Cutover cutOver(ImportParameters source, ActionContext context) {
+    return run(source, context, importer -> compareAndCutOver(importer, source, context));
+  }
+
+  @Override
+  public boolean abort(ImportParameters source, ActionContext context) {
+    return run(source, context, Importer::abort);
+  }
+
+  @Override
+  public String abortOnTarget(ImportParameters source, ActionContext context) {
+    return run(source, context, Importer::abortOnTarget);
+  }
+
+  private <T> T run(ImportParameters source, ActionContext context, Work<T> work) {
+    Importer importer = importers.apply(source, context);
+    try {
+      return work.with(importer);
+    } catch (SQLException e) {
+      throw PluginException.retryable(
+          "A statement of the import failed: " + importer.describe(e), e);
     }
   }
 
-  private static ActionResult start(Importer importer) throws SQLException {
+  private static ImportStatus checkAndStart(Importer importer) throws SQLException {
     List<String> blockers = importer.check().blockers();
     if (!blockers.isEmpty()) {
       throw PluginException.user("The import can't start. " + String.join(" ", blockers));
@@ -105,7 +82,7 @@ public final class ImportActions {
       rollBack(importer, failure);
       throw failure;
     }
-    return importer.status().toResult();
+    return importer.status();
   }
 
   /** A cancellation has interrupted the thread, which would close the connections. */
@@ -122,7 +99,7 @@ public final class ImportActions {
     }
   }
 
-  private static ActionResult compare(
+  private static Match requireMatch(
       Importer importer, ImportStatus status, ImportParameters parameters) throws SQLException {
     if (status.state() == State.COPYING) {
       throw PluginException.user(
@@ -134,31 +111,31 @@ public final class ImportActions {
     }
     List<OmittedData> omitted = importer.findOmittedData();
     OmittedData.requireAccepted(omitted, parameters);
-    ActionResult result = importer.compare().requireEqual();
-    return new ActionResult(
-        result.message()
+    Match match = importer.compare().requireEqual();
+    return new Match(
+        match.message()
             + omitted.stream()
                 .map(data -> " " + data.describeAcceptance())
                 .collect(Collectors.joining()),
-        result.values());
+        match.totals());
   }
 
-  private static ActionResult cutOver(
+  private static Cutover compareAndCutOver(
       Importer importer, ImportParameters parameters, ActionContext context) throws SQLException {
     ImportStatus status = importer.status();
-    var values = new HashMap<>(ImportStatus.complete().toResult().values());
     String message = status.message();
+    Map<String, Long> totals = Map.of();
+    Optional<Duration> pause = Optional.empty();
     if (status.state() != State.COMPLETE) {
-      ActionResult comparison = compare(importer, status, parameters);
+      Match match = requireMatch(importer, status, parameters);
       context.progress(new Progress(0, 0, "cutting over"));
-      long pause = importer.cutOver().toMillis();
-      values.putAll(comparison.values());
-      values.put("pauseMillis", Long.toString(pause));
+      pause = Optional.of(importer.cutOver());
+      totals = match.totals();
       message =
           "%s The source refuses writes, and the UnitSet accepts them. Writes paused for %d ms."
-              .formatted(comparison.message(), pause);
+              .formatted(match.message(), pause.orElseThrow().toMillis());
     }
-    values.put("unfence", importer.unfenceStatement());
+    String unfence = importer.unfenceStatement();
     message = (message + " " + importer.fenceWarning()).strip();
     try {
       importer.finish();
@@ -168,21 +145,7 @@ public final class ImportActions {
               .formatted(importer.describe(e)),
           e);
     }
-    return new ActionResult(message, values);
-  }
-
-  private static ActionResult abort(Importer importer, ImportParameters parameters)
-      throws SQLException {
-    if (Boolean.TRUE.equals(parameters.targetOnly())) {
-      return new ActionResult(
-          "The import is aborted, and its data is dropped. The source was not contacted.",
-          Map.of("cleanup", importer.abortOnTarget()));
-    }
-    return new ActionResult(
-        importer.abort()
-            ? "The import is aborted, and its data is dropped. The source is as it was before."
-            : "The UnitSet has no unfinished import, so no data was dropped.",
-        Map.of());
+    return new Cutover(new Match(message, totals), pause, unfence);
   }
 
   /** Returns the exception for an abort after the cutover. */

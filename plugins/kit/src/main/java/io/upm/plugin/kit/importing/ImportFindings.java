@@ -1,7 +1,8 @@
 package io.upm.plugin.kit.importing;
 
 import io.upm.plugin.kit.FileWork;
-import io.upm.spi.action.ActionResult;
+import io.upm.spi.capability.ImportCapability;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -93,11 +94,9 @@ public final class ImportFindings {
     return List.copyOf(blockers);
   }
 
-  /** Returns the findings as {@code upm import} reads them. */
-  public ActionResult toResult() {
-    return new ActionResult(
-        blockers.isEmpty() ? summary : "The import can't start.",
-        Map.of("blockers", String.join("\n", blockers), "omissions", String.join("\n", omissions)));
+  /** Returns all that was added. */
+  public ImportCapability.Findings result() {
+    return new ImportCapability.Findings(summary, blockers, omissions);
   }
 
   /** Lists the first names on one line. */

@@ -3,6 +3,7 @@ package io.upm.plugin.kit.importing;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.ImportParameters;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;

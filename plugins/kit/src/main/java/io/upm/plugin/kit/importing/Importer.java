@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.importing;
 
+import io.upm.spi.capability.ImportStatus;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.importing;
 
 import io.upm.spi.PluginException;
+import io.upm.spi.capability.ImportParameters;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -8,14 +9,11 @@ import java.util.stream.Collectors;
  * Data of the source that an import can't copy. It prevents the start and the cutover, unless the
  * parameter {@code omit} names its kind. Has no side effects.
  *
- * @param kind one of {@link #KINDS}
+ * @param kind its value in the parameter {@code omit}: lower-case letters and hyphens
  * @param description what is left out, such as "3 large objects"
  * @param remedy a sentence that says how to avoid the loss
  */
 public record OmittedData(String kind, String description, String remedy) {
-  /** The values of the parameter {@code omit}, as a regular expression. */
-  static final String KINDS =
-      "(large-objects|unlogged-rows|extension-rows|security-labels|other-databases)";
 
   boolean isAccepted(ImportParameters parameters) {
     return parameters.omit() != null && List.of(parameters.omit().split(",", -1)).contains(kind);

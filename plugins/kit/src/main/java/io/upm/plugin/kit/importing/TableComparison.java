@@ -1,7 +1,7 @@
 package io.upm.plugin.kit.importing;
 
 import io.upm.spi.PluginException;
-import io.upm.spi.action.ActionResult;
+import io.upm.spi.capability.ImportCapability.Match;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,19 +50,19 @@ public final class TableComparison {
    *
    * @throws PluginException of kind USER if a table differs
    */
-  ActionResult requireEqual() {
+  Match requireEqual() {
     if (!differences.isEmpty()) {
       throw PluginException.user(
           "These %s from the source: %s. Abort the import and start it again."
               .formatted(ofKeys ? "differ" : "tables differ", ImportFindings.list(differences)));
     }
     if (ofKeys) {
-      return new ActionResult(
+      return new Match(
           "Types, values and expiry times match in all %d keys.".formatted(rows),
-          Map.of("keys", Long.toString(rows)));
+          Map.of("keys", rows));
     }
-    return new ActionResult(
+    return new Match(
         "Row counts and checksums match in all %d tables (%d rows).".formatted(tables, rows),
-        Map.of("tables", Integer.toString(tables), "rows", Long.toString(rows)));
+        Map.of("tables", (long) tables, "rows", rows));
   }
 }

@@ -1,8 +1,8 @@
 package io.upm.plugin.kit.recovery;
 
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.upm.plugin.kit.recovery;
 
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
 import io.upm.records.recovery.RecoveryCodec;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.TableName;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.upm.plugin.kit.recovery;
 
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.spi.store.BackupManifest;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,12 @@
 package io.upm.plugin.kit.recovery;
 
 import io.upm.plugin.kit.recovery.RecoveryEngine.Subject;
-import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.RecoveryParameters;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,39 +1,29 @@
 package io.upm.plugin.kit.recovery;
 
-import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.standby.SetHistories;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.RecoveryCodec;
-import io.upm.records.recovery.TableName;
 import io.upm.records.standby.SetHistory;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
-import io.upm.spi.action.ActionDescriptor;
-import io.upm.spi.action.ActionResult;
-import io.upm.spi.action.AgentAction;
-import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.AccidentQuery;
+import io.upm.spi.capability.TableName;
 import io.upm.spi.store.ObjectStore;
-import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Pattern;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The action that lists the accidents of a set's recovery window.
+ * Lists the accidents of a set's recovery window.
  *
  * @param live a name that the server has doesn't select an entry that differs from it in case
  */
-public record ListAccidents(Logs logs, ServerNames live)
-    implements AgentAction<ListAccidents.Parameters> {
+public record ListAccidents(Logs logs, ServerNames live) {
   /** An engine's archived and local logs. */
   public interface Logs {
     /**
@@ -44,44 +34,8 @@ public record ListAccidents(Logs logs, ServerNames live)
         SetHistory history, ObjectStore store, AccidentCollector collector, ActionContext context);
   }
 
-  /** The first five come from the BackupStore. The others never exclude an entry without a name. */
-  public record Parameters(
-      @JsonPropertyDescription(BackupParameters.DESTINATION)
-          @NotNull
-          @Pattern(regexp = Place.FORM, message = Place.WORDS)
-          String destination,
-      @JsonPropertyDescription(BackupParameters.ENDPOINT) @Nullable String endpoint,
-      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
-      @JsonPropertyDescription(BackupParameters.COMPRESSION) @Nullable String compression,
-      @JsonPropertyDescription(WantedEncoding.DESCRIPTION) @Nullable String encryption,
-      @JsonPropertyDescription("Lists only this database.") @Nullable String database,
-      @JsonPropertyDescription("Lists no other table than this.") @Nullable String table,
-      @JsonPropertyDescription("Lists no other tables than these.") @Nullable List<String> tables,
-      @JsonPropertyDescription("Lists only this transaction or restore point.")
-          @Nullable String transaction) {}
-
-  @Override
-  public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>(
-        RecoveryActions.LIST_ACCIDENTS,
-        Parameters.class,
-        /* destructive= */ false,
-        ActionDescriptor.Engine.RUNNING,
-        /* cancellable= */ true);
-  }
-
-  @Override
-  public String description() {
-    return "Used by upm recover: lists the accidents in the recovery window.";
-  }
-
-  @Override
-  public boolean internal() {
-    return true;
-  }
-
-  @Override
-  public ActionResult run(Parameters parameters, ActionContext context) {
+  /** Returns the accidents that the query selects. */
+  public AccidentList list(AccidentQuery parameters, ActionContext context) {
     ObjectStore store =
         new SourceParameters(parameters.destination(), parameters.endpoint(), parameters.region())
             .store(context);
@@ -89,10 +43,10 @@ public record ListAccidents(Logs logs, ServerNames live)
         Place.ofSet("destination", parameters.destination(), context.instance().identity(), store);
     var collector = new AccidentCollector(selection(parameters, context));
     logs.search(new SetHistories(store, context).read(set), store, collector, context);
-    return new ActionResult("The accidents are listed.", RecoveryCodec.encode(collector.result()));
+    return collector.result();
   }
 
-  private Predicate<Accident> selection(Parameters parameters, ActionContext context) {
+  private Predicate<Accident> selection(AccidentQuery parameters, ActionContext context) {
     String database = Objects.toString(parameters.database(), "");
     String transaction = Objects.toString(parameters.transaction(), "");
     List<String> tables =

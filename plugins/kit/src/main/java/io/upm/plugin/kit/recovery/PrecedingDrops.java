@@ -1,6 +1,6 @@
 package io.upm.plugin.kit.recovery;
 
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.upm.plugin.kit.recovery;
 
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
-import io.upm.records.recovery.RecoveredData;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

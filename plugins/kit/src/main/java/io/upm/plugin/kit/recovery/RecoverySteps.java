@@ -1,124 +1,93 @@
 package io.upm.plugin.kit.recovery;
 
+import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.records.recovery.ExportedDump;
-import io.upm.records.recovery.RecoveredData;
-import io.upm.records.recovery.RecoveryCodec;
+import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
-import io.upm.spi.action.ActionDescriptor;
-import io.upm.spi.action.ActionDescriptor.Engine;
-import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.AccidentQuery;
+import io.upm.spi.capability.ExportedDump;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.RecoveryCapability;
+import io.upm.spi.capability.RecoveryParameters;
 import io.upm.spi.engine.EngineDescriptor;
-import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.Optional;
 
 /**
- * The actions that check, export, load and discard a recovery, on top of a {@link RecoveryEngine}.
+ * The procedure of a recovery, on top of a {@link RecoveryEngine}. It stores the dump, protects it
+ * with a digest, and tells a step that can't succeed from one that a crash has interrupted.
  *
- * <p>The runtime repeats each failed call, because the primary may have crashed. So a step that
- * can't succeed returns its refusal as a result.
+ * @param logs finds the accidents in the engine's logs
+ * @param replay see {@link RecoveryCapability#replay}; it must continue from the {@link ReplayBase}
  */
-public final class RecoverySteps {
-  private final EngineDescriptor descriptor;
-  private final RecoveryEngine engine;
-  private final InstantSource clock;
+public record RecoverySteps(
+    EngineDescriptor descriptor,
+    RecoveryEngine engine,
+    ListAccidents.Logs logs,
+    Optional<AgentAction<?>> replay,
+    InstantSource clock)
+    implements RecoveryCapability {
 
-  public RecoverySteps(EngineDescriptor descriptor, RecoveryEngine engine, InstantSource clock) {
-    this.descriptor = descriptor;
-    this.engine = engine;
-    this.clock = clock;
+  private interface ServerWork<T> {
+    T run() throws SQLException;
   }
 
-  /** Whether a server must run no scheduled events, jobs or subscriptions. */
-  public static boolean isTemporaryServer(Instance instance) {
-    return Boolean.parseBoolean(instance.settings().get(RecoveryActions.TEMPORARY_SERVER));
+  @Override
+  public AccidentList accidents(AccidentQuery query, ActionContext context) {
+    return new ListAccidents(logs, engine).list(query, context);
   }
 
-  /** Returns the actions that the plugin must offer, besides the one that lists accidents. */
-  public List<AgentAction<?>> actions() {
-    return List.of(
-        new Step(RecoveryActions.CHECK, Engine.ANY, "checks the unit's disk space.", this::check),
-        new Step(
-            RecoveryActions.EXPORT,
-            Engine.RUNNING,
-            "dumps the data from the temporary server.",
-            (parameters, context) -> onWritableServer(() -> export(parameters, context), context)),
-        new Step(
-            RecoveryActions.LOAD,
-            Engine.RUNNING,
-            "loads that dump into the primary, and overwrites nothing.",
-            (parameters, context) -> onWritableServer(() -> load(parameters, context), context)),
-        new Step(
-            RecoveryActions.DISCARD,
-            Engine.RUNNING,
-            "deletes the dump and the staging objects.",
-            this::discard),
-        new CreateRestorePoint(engine));
-  }
-
-  private record Step(
-      String name,
-      Engine state,
-      String purpose,
-      BiFunction<RecoveryParameters, ActionContext, ActionResult> body)
-      implements AgentAction<RecoveryParameters> {
-    @Override
-    public ActionDescriptor<RecoveryParameters> descriptor() {
-      return new ActionDescriptor<>(
-          name, RecoveryParameters.class, /* destructive= */ false, state, /* cancellable= */ true);
+  @Override
+  public void check(RecoveryParameters parameters, ActionContext context) {
+    if (!engine.hasSchemas() && parameters.schemas() != null && !parameters.schemas().isEmpty()) {
+      throw PluginException.user(
+          "In %s, a schema is a database. Name it with --database, and omit --schema."
+              .formatted(descriptor.displayName()));
     }
-
-    @Override
-    public String description() {
-      return "Used by upm recover: " + purpose;
-    }
-
-    @Override
-    public boolean internal() {
-      return true;
-    }
-
-    @Override
-    public ActionResult run(RecoveryParameters parameters, ActionContext context) {
-      return body.apply(parameters, context);
-    }
+    RecoverySpace.require(
+        Objects.requireNonNullElse(parameters.diskBytes(), 0L),
+        engine.logDirectory(context),
+        context.instance());
   }
 
-  private interface ServerWork {
-    ActionResult run() throws SQLException;
+  @Override
+  public ExportedDump export(RecoveryParameters parameters, ActionContext context) {
+    return onWritableServer(() -> storeDump(parameters, context), context);
   }
 
-  private ActionResult check(RecoveryParameters parameters, ActionContext context) {
+  @Override
+  public RecoveredData load(RecoveryParameters parameters, ActionContext context) {
+    return onWritableServer(() -> loadDump(parameters, context), context);
+  }
+
+  @Override
+  public void createRestorePoint(String name, ActionContext context) {
     try {
-      if (!engine.hasSchemas() && parameters.schemas() != null && !parameters.schemas().isEmpty()) {
+      if (engine.writableRunId(context).isEmpty()) {
         throw PluginException.user(
-            "In %s, a schema is a database. Name it with --database, and omit --schema."
-                .formatted(descriptor.displayName()));
+            "%s is read-only. Create the restore point on the primary."
+                .formatted(context.instance().identity().unit()));
       }
-      RecoverySpace.require(
-          Objects.requireNonNullElse(parameters.diskBytes(), 0L),
-          engine.logDirectory(context),
-          context.instance());
-      return new ActionResult("The unit has enough disk space.", Map.of());
-    } catch (PluginException e) {
-      return refusalOf(e);
+      engine.createRestorePoint(name, context);
+    } catch (SQLException e) {
+      throw PluginException.retryable(
+          "The restore point can't be created: " + engine.describe(e), e);
     }
   }
 
-  private ActionResult export(RecoveryParameters parameters, ActionContext context)
+  private ExportedDump storeDump(RecoveryParameters parameters, ActionContext context)
       throws SQLException {
-    if (!isTemporaryServer(context.instance())) {
+    if (!RecoveryActions.isTemporary(context.instance())) {
       throw PluginException.user(
           "This action may change its server, so it runs only in the temporary set of a Recovery.");
     }
@@ -127,8 +96,13 @@ public final class RecoverySteps {
         NewBackup.temporary(
             descriptor,
             RecoveryActions.EXPORT,
-            parameters.dumpFolder(context),
-            parameters.forBackup(),
+            dumpFolder(parameters, context),
+            new BackupParameters(
+                parameters.destination(),
+                parameters.endpoint(),
+                parameters.region(),
+                parameters.compression(),
+                parameters.encryption()),
             clock,
             context)) {
       RecoveryEngine.Export export = engine.export(found.subject(), dump, context);
@@ -136,18 +110,15 @@ public final class RecoverySteps {
       position.putAll(found.asPosition());
       dump.publish(position);
       String digest = DumpDigest.of(position, dump.objects());
-      return new ActionResult(
-          "The dump is complete.",
-          RecoveryCodec.encode(
-              new ExportedDump(dump.place().toString(), digest, export.diskBytes())));
+      return new ExportedDump(dump.place().toString(), digest, export.diskBytes());
     }
   }
 
-  private ActionResult load(RecoveryParameters parameters, ActionContext context)
+  private RecoveredData loadDump(RecoveryParameters parameters, ActionContext context)
       throws SQLException {
     FoundBackup dump =
         FoundBackup.find(
-            parameters.forReading(Objects.toString(parameters.source(), "")), descriptor, context);
+            forReading(parameters, Objects.toString(parameters.source(), "")), descriptor, context);
     Map<String, String> position = dump.manifest().position();
     if (!DumpDigest.of(position, dump.manifest().objects()).equals(parameters.digest())) {
       throw PluginException.user(
@@ -155,12 +126,12 @@ public final class RecoverySteps {
               .formatted(dump.place()));
     }
     FoundSubject found = FoundSubject.fromPosition(parameters.id(), position);
-    RecoveredData data = found.withNotes(engine.load(found.subject(), dump, context));
-    return new ActionResult("The data are loaded.", RecoveryCodec.encode(data));
+    return found.withNotes(engine.load(found.subject(), dump, context));
   }
 
   /** Neither part waits for the other: the bucket or the server may stay unavailable. */
-  private ActionResult discard(RecoveryParameters parameters, ActionContext context) {
+  @Override
+  public void discard(RecoveryParameters parameters, ActionContext context) {
     try {
       requireWritable(context);
       engine.discard(parameters.id(), parameters.database(), context);
@@ -168,14 +139,13 @@ public final class RecoverySteps {
       throw PluginException.retryable(
           "The staging objects can't be dropped: " + engine.describe(e), e);
     } finally {
-      Place folder = parameters.dumpFolder(context);
-      parameters.forReading(folder.toString()).store(context).remove(folder.prefix());
+      Place folder = dumpFolder(parameters, context);
+      forReading(parameters, folder.toString()).store(context).remove(folder.prefix());
     }
-    return new ActionResult("The dump and the staging objects are deleted.", Map.of());
   }
 
   /** A crash or a switchover makes statements and client programs fail as a bad dump would. */
-  private ActionResult onWritableServer(ServerWork work, ActionContext context) {
+  private <T> T onWritableServer(ServerWork<T> work, ActionContext context) {
     String runId = requireWritable(context);
     PluginException failure;
     try {
@@ -188,7 +158,7 @@ public final class RecoverySteps {
     if (context.cancelled() || !requireWritable(context).equals(runId)) {
       throw PluginException.retryable("The step was interrupted: " + failure.getMessage(), failure);
     }
-    return refusalOf(failure);
+    throw failure;
   }
 
   private String requireWritable(ActionContext context) {
@@ -200,14 +170,21 @@ public final class RecoverySteps {
     } catch (SQLException e) {
       throw PluginException.retryable(
           "%s doesn't answer: %s".formatted(unit, engine.describe(e)), e);
+    } catch (PluginException e) {
+      // Whatever keeps the plugin from asking the server is no reason to end the recovery.
+      throw PluginException.retryable(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static ActionResult refusalOf(PluginException failure) {
-    if (failure.kind() != PluginException.Kind.USER) {
-      throw failure;
-    }
-    String message = String.valueOf(failure.getMessage());
-    return new ActionResult(message, RecoveryCodec.encodeRefusal(message));
+  private static SourceParameters forReading(RecoveryParameters parameters, String location) {
+    return new SourceParameters(location, parameters.endpoint(), parameters.region());
+  }
+
+  /** The folder follows from the id, so it can be deleted whatever has become of the export. */
+  private static Place dumpFolder(RecoveryParameters parameters, ActionContext context) {
+    return Place.of("destination", parameters.destination())
+        .below(context.instance().identity().namespace())
+        .below(parameters.unitSet() + "_recovery")
+        .below(parameters.id());
   }
 }

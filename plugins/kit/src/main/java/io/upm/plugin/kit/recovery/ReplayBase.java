@@ -40,16 +40,10 @@ public record ReplayBase(Path folder) {
    */
   private static final Duration COPY_TIME_OFFSET = Duration.ofHours(1);
 
-  /** Whether a user queries this server before the load. */
-  public static boolean isInspected(Instance instance) {
-    return RecoverySteps.isTemporaryServer(instance)
-        && Boolean.parseBoolean(instance.settings().get(RecoveryActions.INSPECTED_SERVER));
-  }
-
   /** Returns empty unless the server is inspected. */
   public static Optional<ReplayBase> of(Instance instance) {
     return Optional.of(instance)
-        .filter(ReplayBase::isInspected)
+        .filter(RecoveryActions::isInspected)
         .map(inspected -> new ReplayBase(inspected.layout().data().resolve("replay")));
   }
 

@@ -1,7 +1,7 @@
 package io.upm.plugin.kit.recovery;
 
-import io.upm.records.recovery.TableName;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.util.List;
 

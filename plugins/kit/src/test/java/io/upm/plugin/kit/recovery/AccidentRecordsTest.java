@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
 import io.upm.records.recovery.RecoveryCodec;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.AccidentQuery;
+import io.upm.spi.capability.TableName;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.EncryptionKey;
@@ -255,14 +256,11 @@ class AccidentRecordsTest {
 
   private AccidentList list(String table, Consumer<AccidentCollector> logs) {
     var parameters =
-        new ListAccidents.Parameters(
-            "s3://backups/", null, null, null, null, "shop", table, null, null);
-    return RecoveryCodec.decodeAccidents(
-        new ListAccidents(
-                (_, _, collector, _) -> logs.accept(collector),
-                new LiveNames(liveDatabases, liveTables))
-            .run(parameters, bucket)
-            .values());
+        new AccidentQuery("s3://backups/", null, null, null, null, "shop", table, null, null);
+    return new ListAccidents(
+            (_, _, collector, _) -> logs.accept(collector),
+            new LiveNames(liveDatabases, liveTables))
+        .list(parameters, bucket);
   }
 
   private static Accident drop(int minute, String table) {

@@ -6,7 +6,7 @@ import io.upm.plugin.kit.ReleasedRecords;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.spi.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.upm.plugin.mysql.activity;
 
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.TargetSession;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
@@ -19,11 +19,11 @@ public final class MysqlSessionSignals {
 
   private MysqlSessionSignals() {}
 
-  public static boolean cancel(SessionAction.Parameters target, ActionContext context) {
+  public static boolean cancel(TargetSession target, ActionContext context) {
     return send("KILL QUERY ", target, context);
   }
 
-  public static boolean terminate(SessionAction.Parameters target, ActionContext context) {
+  public static boolean terminate(TargetSession target, ActionContext context) {
     return send("KILL CONNECTION ", target, context);
   }
 
@@ -32,8 +32,7 @@ public final class MysqlSessionSignals {
     return String.valueOf(Path.of(session.global("pid_file")).toFile().lastModified());
   }
 
-  private static boolean send(
-      String command, SessionAction.Parameters target, ActionContext context) {
+  private static boolean send(String command, TargetSession target, ActionContext context) {
     try (MysqlSession session = LocalMysql.open(context)) {
       if (!target.id().matches("\\d+")
           || !target.startedAt(serverStart(session))

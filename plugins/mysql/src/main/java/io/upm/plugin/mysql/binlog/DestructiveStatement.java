@@ -1,6 +1,6 @@
 package io.upm.plugin.mysql.binlog;
 
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

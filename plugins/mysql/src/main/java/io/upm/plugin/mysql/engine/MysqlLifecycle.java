@@ -3,7 +3,6 @@ package io.upm.plugin.mysql.engine;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.config.UnlistedSettings;
-import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -25,6 +24,7 @@ import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.plugin.mysql.live.StartupTimeZone;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Accounts;
@@ -192,7 +192,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     }
     DirectoryId.of(layout.server()).ifPresent(id -> command.add("--server-id=" + id));
     command.addAll(replicaOptions);
-    if (RecoverySteps.isTemporaryServer(instance)) {
+    if (RecoveryActions.isTemporary(instance)) {
       command.addAll(TEMPORARY_SERVER_OPTIONS);
     }
     return List.copyOf(command);
@@ -230,7 +230,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     Health health = probe.run(instance);
-    if (!RecoverySteps.isTemporaryServer(instance)) {
+    if (!RecoveryActions.isTemporary(instance)) {
       // A source passes its archiver's report on to its standbys.
       health =
           standby.onProbe(instance, health.alive() ? archiver.onProbe(instance, health) : health);

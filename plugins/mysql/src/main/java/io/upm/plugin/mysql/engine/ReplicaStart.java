@@ -1,12 +1,12 @@
 package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.kit.Directories;
-import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.ServerRun;
 import io.upm.plugin.mysql.client.UnsafeCrash;
 import io.upm.plugin.mysql.engine.RelayLogRetention.Kept;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ final class ReplicaStart {
     boolean mayKeep =
         MysqlEngine.replicates(instance.mode())
             && !crashedUnsafely
-            && !RecoverySteps.isTemporaryServer(instance);
+            && !RecoveryActions.isTemporary(instance);
     Kept kept = mayKeep ? relayLog.prepareStart() : relayLog.discard();
     RelaxedDurability.clear(layout);
 

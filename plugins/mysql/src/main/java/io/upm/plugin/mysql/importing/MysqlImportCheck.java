@@ -4,7 +4,6 @@ import static io.upm.plugin.mysql.importing.ImportedDatabases.column;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
@@ -15,6 +14,7 @@ import io.upm.plugin.mysql.dump.StoredProgram;
 import io.upm.plugin.mysql.dump.TableDefinition;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import java.sql.SQLException;

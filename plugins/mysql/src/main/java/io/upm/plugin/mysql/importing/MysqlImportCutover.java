@@ -2,7 +2,6 @@ package io.upm.plugin.mysql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.OmittedData;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MysqlFailure;
@@ -11,6 +10,7 @@ import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.plugin.mysql.event.ScheduledEvent;
 import io.upm.plugin.mysql.importing.MysqlImportRecord.Phase;
 import io.upm.spi.PluginException;
+import io.upm.spi.capability.ImportParameters;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

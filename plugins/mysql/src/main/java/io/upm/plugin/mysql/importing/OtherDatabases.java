@@ -2,8 +2,8 @@ package io.upm.plugin.mysql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.OmittedData;
+import io.upm.spi.capability.ImportParameters;
 import java.sql.SQLException;
 import java.util.List;
 

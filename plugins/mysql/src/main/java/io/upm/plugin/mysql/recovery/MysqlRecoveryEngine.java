@@ -3,16 +3,16 @@ package io.upm.plugin.mysql.recovery;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.recovery.RecoveryEngine;
-import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.binlog.RestorePointStatement;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.event.EventRefresh;
-import io.upm.records.recovery.RecoveredData;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class MysqlRecoveryEngine implements RecoveryEngine {
   @Override
   public Optional<String> writableRunId(ActionContext context) throws SQLException {
     try (MysqlSession server = LocalMysql.open(context)) {
-      return server.isWritable() || RecoverySteps.isTemporaryServer(context.instance())
+      return server.isWritable() || RecoveryActions.isTemporary(context.instance())
           ? Optional.of(server.value(START_TIME))
           : Optional.empty();
     }

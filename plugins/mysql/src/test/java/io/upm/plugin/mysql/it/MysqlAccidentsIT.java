@@ -13,10 +13,10 @@ import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
-import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.AccidentQuery;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ProcessRunner;
@@ -304,12 +304,9 @@ class MysqlAccidentsIT {
   }
 
   private AccidentList list() {
-    var parameters =
-        new ListAccidents.Parameters(DESTINATION, null, null, null, null, null, null, null, null);
-    return RecoveryCodec.decodeAccidents(
-        new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(new EventRefresh()))
-            .run(parameters, context())
-            .values());
+    var parameters = new AccidentQuery(DESTINATION, null, null, null, null, null, null, null, null);
+    return new ListAccidents(new BinlogAccidents(), new MysqlRecoveryEngine(new EventRefresh()))
+        .list(parameters, context());
   }
 
   private ActionContext context() {

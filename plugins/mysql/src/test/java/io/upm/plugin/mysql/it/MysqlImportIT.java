@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.kit.importing.ImportActions;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.EnableEvents;
@@ -14,6 +14,7 @@ import io.upm.plugin.mysql.importing.MysqlImporter;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
@@ -590,7 +591,8 @@ class MysqlImportIT {
     @SuppressWarnings("unchecked")
     var action =
         (AgentAction<ImportParameters>)
-            ImportActions.addTo(List.of(), MysqlImporter::new).stream()
+            CapabilityActions.of(new ImportActions(MysqlImporter::new), MysqlEngine.DESCRIPTOR)
+                .stream()
                 .filter(one -> one.descriptor().name().equals("import-" + step))
                 .findFirst()
                 .orElseThrow();

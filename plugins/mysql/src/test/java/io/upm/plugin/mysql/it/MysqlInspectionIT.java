@@ -3,15 +3,18 @@ package io.upm.plugin.mysql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.plugin.kit.backup.BackupParameters;
-import io.upm.plugin.kit.recovery.ReplayForward;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.MysqlPlugin;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.testkit.IdleAgent;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.S3Server;
 import java.io.IOException;
@@ -126,10 +129,15 @@ class MysqlInspectionIT {
   /** Returns the refusal. */
   private Optional<String> replay(String until) {
     temporary.stop();
-    Map<String, String> result =
-        new ReplayForward<>(new MysqlRestore(Clock.systemUTC()))
-            .run(parameters(until), context(temporary))
-            .values();
+    @SuppressWarnings("unchecked")
+    var action =
+        (AgentAction<MysqlRestore.Parameters>)
+            new PluginCapabilities(new MysqlPlugin(), new IdleAgent(context(temporary).accounts()))
+                .actions().stream()
+                    .filter(one -> one.descriptor().name().equals(RecoveryActions.REPLAY))
+                    .findFirst()
+                    .orElseThrow();
+    Map<String, String> result = action.run(parameters(until), context(temporary)).values();
     temporary.start();
     return RecoveryCodec.decodeRefusal(result);
   }

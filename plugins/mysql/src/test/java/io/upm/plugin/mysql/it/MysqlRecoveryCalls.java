@@ -2,20 +2,21 @@ package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.kit.recovery.CreateRestorePoint;
+import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.kit.recovery.RecoveryEngine;
-import io.upm.plugin.kit.recovery.RecoveryParameters;
 import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.MysqlInstances;
+import io.upm.plugin.mysql.backup.pitr.BinlogAccidents;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
-import io.upm.records.recovery.ExportedDump;
-import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.ExportedDump;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.RecoveryParameters;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.engine.S3Server;
 import java.time.InstantSource;
@@ -23,6 +24,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -81,8 +83,17 @@ final class MysqlRecoveryCalls {
   }
 
   static void createRestorePoint(String name, MysqlUnit unit) {
-    new CreateRestorePoint(new MysqlRecoveryEngine(new EventRefresh()))
-        .run(new CreateRestorePoint.Parameters(name), new MysqlUnitContext(unit));
+    steps(new MysqlRecoveryEngine(new EventRefresh()))
+        .createRestorePoint(name, new MysqlUnitContext(unit));
+  }
+
+  private static RecoverySteps steps(MysqlRecoveryEngine engine) {
+    return new RecoverySteps(
+        MysqlEngine.DESCRIPTOR,
+        engine,
+        new BinlogAccidents(),
+        Optional.empty(),
+        InstantSource.system());
   }
 
   static Instance asTemporary(MysqlUnit unit) {
@@ -146,14 +157,13 @@ final class MysqlRecoveryCalls {
   private Map<String, String> call(String name, MysqlUnit unit, ActionContext context) {
     var action =
         (AgentAction<RecoveryParameters>)
-            new RecoverySteps(
-                    MysqlEngine.DESCRIPTOR,
-                    new MysqlRecoveryEngine(new EventRefresh(), tablesPerStatement),
-                    InstantSource.system())
-                .actions().stream()
-                    .filter(one -> one.descriptor().name().equals(name))
-                    .findFirst()
-                    .orElseThrow();
+            CapabilityActions.of(
+                    steps(new MysqlRecoveryEngine(new EventRefresh(), tablesPerStatement)),
+                    MysqlEngine.DESCRIPTOR)
+                .stream()
+                .filter(one -> one.descriptor().name().equals(name))
+                .findFirst()
+                .orElseThrow();
     Map<String, String> values =
         action
             .run(

@@ -1,9 +1,9 @@
 package io.upm.plugin.postgresql.activity;
 
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.TargetSession;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -25,16 +25,16 @@ public final class PostgresSessionSignals {
 
   private PostgresSessionSignals() {}
 
-  public static boolean cancel(SessionAction.Parameters target, ActionContext context) {
+  public static boolean cancel(TargetSession target, ActionContext context) {
     return send("pg_cancel_backend", INTERRUPTIBLE + " AND " + CANCELLABLE, target, context);
   }
 
-  public static boolean terminate(SessionAction.Parameters target, ActionContext context) {
+  public static boolean terminate(TargetSession target, ActionContext context) {
     return send("pg_terminate_backend", INTERRUPTIBLE, target, context);
   }
 
   private static boolean send(
-      String function, String condition, SessionAction.Parameters target, ActionContext context) {
+      String function, String condition, TargetSession target, ActionContext context) {
     try (PostgresSession session =
         PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofSeconds(10))) {
       return !session

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
-import io.upm.plugin.kit.recovery.RecoverySteps;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class ArchiveSettings {
   /** A temporary server archives nothing, whatever variables it has inherited. */
   public static LogArchiveSettings of(Instance instance) {
     return new LogArchiveSettings(
-        NAMES, RecoverySteps.isTemporaryServer(instance) ? withoutArchive(instance) : instance);
+        NAMES, RecoveryActions.isTemporary(instance) ? withoutArchive(instance) : instance);
   }
 
   private static Instance withoutArchive(Instance instance) {

@@ -4,11 +4,8 @@ import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
-import io.upm.spi.action.ActionDescriptor;
-import io.upm.spi.action.ActionDescriptor.Engine;
-import io.upm.spi.action.ActionResult;
-import io.upm.spi.action.AgentAction;
-import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.LogArchiveCapability;
+import io.upm.spi.capability.LogArchiveCapability.FinalPosition;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
@@ -22,44 +19,19 @@ import java.util.concurrent.locks.LockSupport;
  * Proves that the archive has every commit of a stopped primary, and reports the recovery target
  * that restores them all. See {@link ShutdownPoint} for that target.
  */
-public final class FinishWalArchive implements AgentAction<FinishWalArchive.Parameters> {
-  static final String NAME = BackupProfile.FINISH_ACTION;
-
-  static final String FINAL_POSITION = BackupProfile.FINAL_POSITION;
-
+public final class FinishWalArchive implements LogArchiveCapability.Finisher {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration OWN_ARCHIVER_AFTER = Duration.ofSeconds(10);
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   private final AgentContext agent;
 
-  /** The action has no parameters. */
-  public record Parameters() {}
-
   public FinishWalArchive(AgentContext agent) {
     this.agent = agent;
   }
 
   @Override
-  public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.STOPPED, true);
-  }
-
-  @Override
-  public String description() {
-    return "Archives the last WAL of a stopped primary. A restore from it has every commit, but no"
-        + " replication slots and no settings from ALTER SYSTEM, and its subscriptions are disabled."
-        + " It is refused while there are rows in unlogged tables or logical slots, unless the"
-        + " UnitSet's annotation upm.io/omit names unlogged-rows or logical-slots.";
-  }
-
-  @Override
-  public boolean internal() {
-    return true;
-  }
-
-  @Override
-  public ActionResult run(Parameters parameters, ActionContext context) {
+  public FinalPosition finish(ActionContext context) {
     Instance instance = context.instance();
     HandoverGuard.requireNoObstacle(instance);
     var settings = ArchiveSettings.of(instance);
@@ -79,9 +51,7 @@ public final class FinishWalArchive implements AgentAction<FinishWalArchive.Para
               .formatted(point.lastFile(), archive.place()));
     }
     String until = BasePoint.formatLsn(point.lastRecord());
-    return new ActionResult(
-        "every commit is archived, up to the position " + until,
-        Map.of(FINAL_POSITION, until, "walFile", point.lastFile()));
+    return new FinalPosition(until, Map.of("walFile", point.lastFile()));
   }
 
   private static ShutdownPoint readShutdownPoint(Path data, ActionContext context) {

@@ -6,7 +6,7 @@ import io.upm.plugin.kit.recovery.AccidentRecorder;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.wal.WalAccidentScan;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;

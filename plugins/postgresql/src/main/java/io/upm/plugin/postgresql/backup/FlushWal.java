@@ -7,41 +7,37 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
-import io.upm.spi.action.ActionDescriptor;
-import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
-import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.LogArchiveCapability;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Archives the primary's current WAL file, so that any time up to now can be restored. It first
  * commits an empty transaction, because a recovery reaches a time only at a later commit.
  */
-public final class FlushWal implements AgentAction<FlushWal.Parameters> {
-  static final String NAME = BackupProfile.FLUSH_ACTION;
+public final class FlushWal implements LogArchiveCapability {
 
   private static final Duration SQL_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The action has no parameters. */
-  public record Parameters() {}
+  private final Finisher finisher;
 
-  @Override
-  public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, true);
+  public FlushWal(Finisher finisher) {
+    this.finisher = finisher;
   }
 
   @Override
-  public String description() {
-    return "Archives the primary's current WAL file, so that any time up to now can be restored.";
+  public Optional<Finisher> finisher() {
+    return Optional.of(finisher);
   }
 
   @Override
-  public ActionResult run(Parameters parameters, ActionContext context) {
+  public ActionResult flush(ActionContext context) {
     if (!ArchiveSettings.of(context.instance()).isEnabled()) {
       throw PluginException.user(
           "this unit doesn't archive its WAL: set spec.backup of its UnitSet");
@@ -69,7 +65,8 @@ public final class FlushWal implements AgentAction<FlushWal.Parameters> {
     try (PostgresSession session =
         PostgresSession.openLocal(context.instance(), context.accounts(), SQL_TIMEOUT)) {
       if (session.inRecovery()) {
-        throw PluginException.user("this unit is a standby: run %s on the primary".formatted(NAME));
+        throw PluginException.user(
+            "this unit is a standby: run %s on the primary".formatted(BackupProfile.FLUSH_ACTION));
       }
       // The commit has no data, so it need not wait for standbys that may be down.
       session.run("SET synchronous_commit = local");

@@ -2,7 +2,6 @@ package io.upm.plugin.postgresql.backup;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveGeneration;
@@ -17,6 +16,7 @@ import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -145,7 +145,7 @@ record RestoredData(
     // The subscriptions would consume changes from slots that the original's subscriptions still
     // need.
     statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
-    if (ReplayBase.isInspected(instance)) {
+    if (RecoveryActions.isInspected(instance)) {
       statements.add(lockOtherRoles(context));
     }
     statements.add(INVALID_DATABASES.formatted(Quoted.literal(outputFile.toString())));

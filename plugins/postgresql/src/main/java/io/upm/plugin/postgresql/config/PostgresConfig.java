@@ -3,12 +3,12 @@ package io.upm.plugin.postgresql.config;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.metric.CustomMetrics;
-import io.upm.plugin.kit.recovery.RecoverySteps;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.Problem;
+import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ConfigRenderer;
@@ -96,7 +96,7 @@ public final class PostgresConfig implements ConfigRenderer {
       settings.putAll(Map.of("sync_replication_slots", "on", "hot_standby_feedback", "on"));
     }
     settings.putAll(userSettings);
-    if (RecoverySteps.isTemporaryServer(instance)) {
+    if (RecoveryActions.isTemporary(instance)) {
       long locks =
           Math.max(
               Long.parseLong(settings.getOrDefault("max_locks_per_transaction", "64")),
@@ -126,7 +126,7 @@ public final class PostgresConfig implements ConfigRenderer {
       // For incremental backups.
       settings.put("summarize_wal", "on");
     }
-    if (RecoverySteps.isTemporaryServer(instance)) {
+    if (RecoveryActions.isTemporary(instance)) {
       // Subscriptions, pg_cron and other schedulers all need a background worker.
       settings.put("max_worker_processes", "0");
       settings.put("max_logical_replication_workers", "0");

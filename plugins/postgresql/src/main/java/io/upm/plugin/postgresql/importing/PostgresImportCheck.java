@@ -8,12 +8,12 @@ import static io.upm.plugin.postgresql.importing.ImportCatalog.relations;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.LockTable;
 import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.instance.Instance;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;

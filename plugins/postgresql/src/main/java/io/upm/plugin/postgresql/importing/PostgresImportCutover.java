@@ -1,13 +1,13 @@
 package io.upm.plugin.postgresql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.OmittedData;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.ImportParameters;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package io.upm.plugin.postgresql.importing;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.postgresql.client.OwnerCode;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.load.LoadSettings;
 import io.upm.plugin.postgresql.load.RestrictedRole;
 import io.upm.spi.PluginException;
+import io.upm.spi.capability.ImportParameters;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.upm.plugin.postgresql.recovery;
 
 import io.upm.plugin.kit.recovery.RecoveryEngine;
 import io.upm.plugin.postgresql.client.Quoted;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.upm.plugin.postgresql.recovery;
 
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.upm.plugin.postgresql.recovery;
 import io.upm.plugin.kit.recovery.ReferencedFirst;
 import io.upm.plugin.postgresql.recovery.CopyDifference.Column;
 import io.upm.plugin.postgresql.recovery.CopyDifference.Rows;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

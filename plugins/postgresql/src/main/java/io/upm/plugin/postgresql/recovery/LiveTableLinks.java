@@ -6,7 +6,7 @@ import io.upm.plugin.postgresql.recovery.LiveTableChanges.Alteration;
 import io.upm.plugin.postgresql.recovery.LiveTableChanges.Blocking;
 import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.Link;
 import io.upm.plugin.postgresql.recovery.PostgresRecoveryPlan.LinkKind;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

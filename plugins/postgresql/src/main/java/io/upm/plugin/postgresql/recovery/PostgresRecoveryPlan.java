@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.recovery;
 
 import io.upm.plugin.kit.recovery.LazyList;
-import io.upm.records.recovery.RecoveredData;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;

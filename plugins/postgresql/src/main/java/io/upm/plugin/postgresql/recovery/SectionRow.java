@@ -1,6 +1,6 @@
 package io.upm.plugin.postgresql.recovery;
 
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.TableName;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.upm.plugin.postgresql.wal;
 
 import io.upm.plugin.kit.recovery.PrecedingDrops;
 import io.upm.plugin.postgresql.wal.WalAccidentScan.Found;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.Accident.Kind;
-import io.upm.records.recovery.TableName;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.Accident.Kind;
+import io.upm.spi.capability.TableName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

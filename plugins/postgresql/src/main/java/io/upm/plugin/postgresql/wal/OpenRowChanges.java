@@ -1,6 +1,6 @@
 package io.upm.plugin.postgresql.wal;
 
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.upm.plugin.postgresql.wal;
 
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

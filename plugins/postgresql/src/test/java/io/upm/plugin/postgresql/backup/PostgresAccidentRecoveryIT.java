@@ -2,13 +2,13 @@ package io.upm.plugin.postgresql.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.kit.recovery.CreateRestorePoint;
+import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresUnit;
-import io.upm.records.recovery.RecoveredData;
-import io.upm.records.recovery.TableName;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -310,7 +310,7 @@ class PostgresAccidentRecoveryIT extends PostgresRecoveryFixture {
 
     unit.run(
         RecoveryActions.CREATE_RESTORE_POINT,
-        new CreateRestorePoint.Parameters("before-migration"));
+        new CapabilityActions.RestorePointName("before-migration"));
 
     assertThat(
             value(

@@ -2,14 +2,14 @@ package io.upm.plugin.postgresql.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.kit.recovery.ListAccidents;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.it.PostgresUnit;
-import io.upm.records.recovery.Accident;
-import io.upm.records.recovery.AccidentList;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.Accident;
+import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.AccidentQuery;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.S3Server;
 import java.io.IOException;
@@ -134,7 +134,7 @@ class PostgresAccidentsIT {
 
   private AccidentList list(PostgresUnit unit) {
     var parameters =
-        new ListAccidents.Parameters(
+        new AccidentQuery(
             ObjectStoreFixture.DESTINATION,
             bench.endpoint(unit),
             null,

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.ReadyWal;
@@ -22,6 +23,7 @@ import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.instance.Health;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.S3Server;
@@ -54,14 +56,14 @@ class PostgresPointInTimeIT {
   void unloggedTablesAreNamedAndTheirLossMustBeAccepted(String image) {
     try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();
-      assertThat(source.run(FlushWal.NAME, new FlushWal.Parameters()).values())
+      assertThat(source.run(BackupProfile.FLUSH_ACTION, new CapabilityActions.None()).values())
           .containsOnlyKeys("walFile");
 
       source.sql("CREATE UNLOGGED TABLE t AS SELECT 1 AS n");
 
       Map<String, String> omitted =
           Map.of("emptyUnloggedTables", "1", "emptyTableNames", "postgres.public.t");
-      assertThat(source.run(FlushWal.NAME, new FlushWal.Parameters()).values())
+      assertThat(source.run(BackupProfile.FLUSH_ACTION, new CapabilityActions.None()).values())
           .containsAllEntriesOf(omitted);
       Map<String, String> full = bench.backUp(source, "full");
       assertThat(full).containsAllEntriesOf(omitted);

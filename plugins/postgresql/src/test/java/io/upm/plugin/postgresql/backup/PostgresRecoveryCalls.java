@@ -3,12 +3,12 @@ package io.upm.plugin.postgresql.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.recovery.RecoveryEngine;
-import io.upm.plugin.kit.recovery.RecoveryParameters;
 import io.upm.plugin.postgresql.it.PostgresUnit;
-import io.upm.records.recovery.ExportedDump;
-import io.upm.records.recovery.RecoveredData;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.capability.ExportedDump;
+import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.RecoveryParameters;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -15,6 +14,7 @@ import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.ByteArrayInputStream;
@@ -475,6 +475,8 @@ class PostgresImportIT {
               null,
               "disable",
               null,
+              null,
+              null,
               null);
       Function<String, Map<String, String>> step =
           name ->
@@ -720,6 +722,8 @@ class PostgresImportIT {
               "unset",
               null,
               "disable",
+              null,
+              null,
               null,
               null);
       Function<String, Map<String, String>> step =

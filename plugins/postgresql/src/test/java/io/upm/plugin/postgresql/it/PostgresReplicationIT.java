@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.spi.capability.TargetSession;
 import io.upm.testkit.DataSafety;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -124,9 +124,7 @@ class PostgresReplicationIT {
     assertThat(loop.memory().intent()).isEmpty();
 
     assertThat(advice).contains("upm run pg-0 terminate-session session=" + pid + "@");
-    old.run(
-        "terminate-session",
-        new SessionAction.Parameters(advice.substring(advice.indexOf('=') + 1)));
+    old.run("terminate-session", new TargetSession(advice.substring(advice.indexOf('=') + 1)));
     assertThat(write).failsWithin(PostgresUnit.PATIENCE);
     loop.settle();
     loop.follow(PostgresLoop.set(units));

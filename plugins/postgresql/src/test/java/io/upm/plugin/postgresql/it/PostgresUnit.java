@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -263,10 +264,11 @@ public final class PostgresUnit implements AutoCloseable {
     @SuppressWarnings("unchecked")
     var action =
         (AgentAction<P>)
-            plugin.actions(agent).stream()
-                .filter(one -> one.descriptor().name().equals(name))
-                .findFirst()
-                .orElseThrow();
+            new PluginCapabilities(plugin, agent)
+                .actions().stream()
+                    .filter(one -> one.descriptor().name().equals(name))
+                    .findFirst()
+                    .orElseThrow();
     action.precheck(parameters, context);
     if (action.descriptor().engine() == ActionDescriptor.Engine.STOPPED) {
       stop();

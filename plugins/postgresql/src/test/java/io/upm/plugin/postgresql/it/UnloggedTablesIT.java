@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.postgresql.PostgresEngine;
-import io.upm.plugin.postgresql.archive.FinishWalArchive;
 import io.upm.plugin.postgresql.replication.ReleaseStart;
 import io.upm.plugin.postgresql.standby.PostgresStandby;
 import io.upm.records.standby.StandbyCodec;
@@ -83,7 +83,7 @@ class UnloggedTablesIT {
       unit.sql("INSERT INTO staging DEFAULT VALUES");
       assertThat(engine.handoverObstacle(unit.instance()).orElseThrow())
           .endsWith("upm.io/omit=unlogged-rows");
-      assertThatThrownBy(() -> unit.run("finish-log-archive", new FinishWalArchive.Parameters()))
+      assertThatThrownBy(() -> unit.run("finish-log-archive", new CapabilityActions.None()))
           .hasMessageContaining("Unlogged tables have rows");
 
       unit.become(

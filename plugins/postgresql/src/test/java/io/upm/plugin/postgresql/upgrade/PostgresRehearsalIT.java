@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.upm.plugin.kit.upgrade.CheckUpgrade;
+import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
@@ -148,7 +148,8 @@ class PostgresRehearsalIT {
   }
 
   private static String checkData(PostgresUnit old, PostgresUnit target) {
-    return old.run(UpgradeActions.CHECK, new CheckUpgrade.Parameters(version(target))).message();
+    return old.run(UpgradeActions.CHECK, new CapabilityActions.TargetVersion(version(target)))
+        .message();
   }
 
   private static void checkImage(PostgresUnit old, PostgresUnit target) {

@@ -7,7 +7,7 @@ import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.it.PostgresUnit;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.airlift.compress.Compressor;
 import io.airlift.compress.lz4.Lz4Compressor;
 import io.airlift.compress.zstd.ZstdCompressor;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.testkit.fuzz.Fuzzer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

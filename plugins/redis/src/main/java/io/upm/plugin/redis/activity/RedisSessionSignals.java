@@ -1,17 +1,17 @@
 package io.upm.plugin.redis.activity;
 
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.TargetSession;
 import java.time.Duration;
 
 /** Disconnects clients. */
 public final class RedisSessionSignals {
   private RedisSessionSignals() {}
 
-  public static boolean terminate(SessionAction.Parameters target, ActionContext context) {
+  public static boolean terminate(TargetSession target, ActionContext context) {
     try (RedisSession session =
         RedisSession.open(
             RedisLogin.administrator(context.instance(), context.accounts()),

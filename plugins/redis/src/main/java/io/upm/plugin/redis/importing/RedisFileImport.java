@@ -7,6 +7,7 @@ import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.records.capability.ImportCodec;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -63,7 +64,8 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>("import-file", Parameters.class, false, Engine.RUNNING, false);
+    return new ActionDescriptor<>(
+        ImportCodec.Step.FILE.action(), Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -86,7 +88,8 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
         target ->
             switch (parameters.step()) {
               case "prepare" -> prepare(directory, file, parameters, target.facts(), context);
-              case "check" -> check(file, parameters, target.facts(), context).toResult();
+              case "check" ->
+                  ImportCodec.encode(check(file, parameters, target.facts(), context).result());
               case "load" -> load(file, parameters, target, context);
               default -> {
                 Files.deleteIfExists(file);
@@ -104,7 +107,7 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
     var findings = new ImportFindings();
     RedisImportCheck.unusableTarget(target).ifPresent(reason -> findings.blockIf(true, reason));
     findings.requireSpace(context.instance(), COPIES * parameters.bytes());
-    ActionResult result = findings.toResult();
+    ActionResult result = ImportCodec.encode(findings.result());
     var values = new HashMap<>(result.values());
     values.put("path", file.toString());
     return new ActionResult(

@@ -1,15 +1,15 @@
 package io.upm.plugin.redis.importing;
 
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.importing.ImportParameters;
-import io.upm.plugin.kit.importing.ImportStatus;
-import io.upm.plugin.kit.importing.ImportStatus.State;
 import io.upm.plugin.kit.importing.Importer;
 import io.upm.plugin.kit.importing.TableComparison;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.ImportParameters;
+import io.upm.spi.capability.ImportStatus;
+import io.upm.spi.capability.ImportStatus.State;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

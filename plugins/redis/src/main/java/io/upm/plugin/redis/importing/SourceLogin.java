@@ -1,6 +1,5 @@
 package io.upm.plugin.redis.importing;
 
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.kit.importing.ImportSource.Tls;
 import io.upm.plugin.redis.RedisEngine;
@@ -9,6 +8,7 @@ import io.upm.plugin.redis.client.TlsSockets;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.ImportParameters;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,12 +2,12 @@ package io.upm.plugin.redis.it;
 
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.Password;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.testkit.engine.EngineBox;
 import java.nio.file.Path;
@@ -80,7 +80,8 @@ final class ForeignServer implements AutoCloseable {
   }
 
   ImportParameters parameters(String id, String user, int port, @Nullable String tls) {
-    return new ImportParameters(id, box.address(), port, user, null, null, tls, 30, null);
+    return new ImportParameters(
+        id, box.address(), port, user, null, null, tls, 30, null, null, null);
   }
 
   Path snapshot() {

@@ -2,7 +2,7 @@ package io.upm.plugin.redis.it;
 
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisInstances;
 import io.upm.plugin.redis.RedisPlugin;
@@ -11,6 +11,7 @@ import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.IdleAgent;
 import io.upm.testkit.engine.BenchContext;
@@ -139,8 +140,8 @@ final class ImportingSet implements AutoCloseable {
     RedisUnit unit = source();
     var action =
         (AgentAction<P>)
-            new RedisPlugin(relay(unit))
-                .actions(new IdleAgent(unit.accounts())).stream()
+            new PluginCapabilities(new RedisPlugin(relay(unit)), new IdleAgent(unit.accounts()))
+                .actions().stream()
                     .filter(one -> one.descriptor().name().equals("import-" + step))
                     .findFirst()
                     .orElseThrow();

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.importing.RedisFileImport;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.capability.ImportParameters;
 import io.upm.testkit.engine.EngineBox;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;

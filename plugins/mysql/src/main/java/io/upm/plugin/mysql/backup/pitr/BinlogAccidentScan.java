@@ -12,7 +12,7 @@ import io.upm.plugin.mysql.binlog.LoggedStatement;
 import io.upm.plugin.mysql.binlog.RestorePointStatement;
 import io.upm.plugin.mysql.binlog.RowCounter;
 import io.upm.plugin.mysql.binlog.RowCounter.LoggedTable;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.mysql.binlog.RowCounter.ChangedTable;
 import io.upm.plugin.mysql.binlog.RowCounter.LoggedTable;
-import io.upm.records.recovery.Accident;
+import io.upm.spi.capability.Accident;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

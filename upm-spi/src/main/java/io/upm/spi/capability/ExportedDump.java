@@ -1,4 +1,4 @@
-package io.upm.records.recovery;
+package io.upm.spi.capability;
 
 /**
  * The dump that the temporary server of a recovery has stored.

@@ -1,8 +1,4 @@
-package io.upm.plugin.kit.importing;
-
-import io.upm.spi.action.ActionResult;
-import java.util.Locale;
-import java.util.Map;
+package io.upm.spi.capability;
 
 /**
  * The state of an import.
@@ -50,10 +46,5 @@ public record ImportStatus(State state, String message, String lag) {
   /** Returns the status after the cutover. */
   public static ImportStatus complete() {
     return of(State.COMPLETE, "The cutover is done, and the UnitSet accepts writes.");
-  }
-
-  ActionResult toResult() {
-    return new ActionResult(
-        message, Map.of("state", state.name().toLowerCase(Locale.ROOT), "lag", lag));
   }
 }

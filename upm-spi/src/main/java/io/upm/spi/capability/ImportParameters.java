@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.importing;
+package io.upm.spi.capability;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import jakarta.validation.constraints.Max;
@@ -49,60 +49,9 @@ public record ImportParameters(
     @JsonPropertyDescription(
             "Comma-separated kinds of data that the import may leave out. Its check names those that the source has.")
         @Pattern(
-            regexp = OmittedData.KINDS + "(," + OmittedData.KINDS + ")*",
-            message = "a comma-separated list of " + OmittedData.KINDS)
+            regexp = "[a-z-]{1,40}(,[a-z-]{1,40}){0,19}",
+            message = "a comma-separated list of the kinds that the check names")
         @Nullable String omit) {
-
-  /** Creates parameters that don't trust the source's users, and omit no data. */
-  public ImportParameters(
-      String id,
-      String host,
-      @Nullable Integer port,
-      String user,
-      @Nullable String database,
-      @Nullable String targetDatabase,
-      @Nullable String tls,
-      @Nullable Integer maxPauseSeconds,
-      @Nullable Boolean targetOnly) {
-    this(
-        id,
-        host,
-        port,
-        user,
-        database,
-        targetDatabase,
-        tls,
-        maxPauseSeconds,
-        targetOnly,
-        null,
-        null);
-  }
-
-  /** Creates parameters that omit no data. */
-  public ImportParameters(
-      String id,
-      String host,
-      @Nullable Integer port,
-      String user,
-      @Nullable String database,
-      @Nullable String targetDatabase,
-      @Nullable String tls,
-      @Nullable Integer maxPauseSeconds,
-      @Nullable Boolean targetOnly,
-      @Nullable Boolean trustOwners) {
-    this(
-        id,
-        host,
-        port,
-        user,
-        database,
-        targetDatabase,
-        tls,
-        maxPauseSeconds,
-        targetOnly,
-        trustOwners,
-        null);
-  }
 
   /** Whether the code of the source's users may run with an administrator's privileges. */
   public boolean trustsOwners() {

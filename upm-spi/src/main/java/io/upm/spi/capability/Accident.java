@@ -1,4 +1,4 @@
-package io.upm.records.recovery;
+package io.upm.spi.capability;
 
 import java.time.Instant;
 import java.util.List;

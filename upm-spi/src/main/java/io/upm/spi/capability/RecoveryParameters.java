@@ -1,11 +1,6 @@
-package io.upm.plugin.kit.recovery;
+package io.upm.spi.capability;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.upm.plugin.kit.backup.BackupParameters;
-import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.backup.WantedEncoding;
-import io.upm.spi.action.ActionContext;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.List;
@@ -13,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters of all steps of a recovery. The first five come from the BackupStore. */
 public record RecoveryParameters(
-    @JsonPropertyDescription(BackupParameters.DESTINATION)
+    @JsonPropertyDescription(StoreParameters.DESTINATION)
         @NotNull
-        @Pattern(regexp = Place.FORM, message = Place.WORDS)
+        @Pattern(regexp = StoreParameters.LOCATION, message = StoreParameters.LOCATION_RULE)
         String destination,
-    @JsonPropertyDescription(BackupParameters.ENDPOINT) @Nullable String endpoint,
-    @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
-    @JsonPropertyDescription(BackupParameters.COMPRESSION) @Nullable String compression,
-    @JsonPropertyDescription(WantedEncoding.DESCRIPTION) @Nullable String encryption,
+    @JsonPropertyDescription(StoreParameters.ENDPOINT) @Nullable String endpoint,
+    @JsonPropertyDescription(StoreParameters.REGION) @Nullable String region,
+    @JsonPropertyDescription(StoreParameters.COMPRESSION) @Nullable String compression,
+    @JsonPropertyDescription(StoreParameters.ENCRYPTION) @Nullable String encryption,
     @JsonPropertyDescription("UnitSet that gets the data.")
         @NotNull
         @Pattern(regexp = "[a-z0-9][-a-z0-9]{0,62}", message = "the name of a UnitSet")
@@ -41,21 +36,4 @@ public record RecoveryParameters(
     @JsonPropertyDescription("Digest of the dump, as the export reported it.")
         @Nullable String digest,
     @JsonPropertyDescription("Disk space of the data, as the export reported it.")
-        @Nullable Long diskBytes) {
-
-  BackupParameters forBackup() {
-    return new BackupParameters(destination, endpoint, region, compression, encryption);
-  }
-
-  SourceParameters forReading(String location) {
-    return new SourceParameters(location, endpoint, region);
-  }
-
-  /** The folder follows from the id, so it can be deleted whatever has become of the export. */
-  Place dumpFolder(ActionContext context) {
-    return Place.of("destination", destination)
-        .below(context.instance().identity().namespace())
-        .below(unitSet + "_recovery")
-        .below(id);
-  }
-}
+        @Nullable Long diskBytes) {}

@@ -1,6 +1,8 @@
 package io.upm.plugin.postgresql.standby;
 
-import io.upm.plugin.kit.standby.DemoteAction;
+import io.upm.plugin.kit.standby.StandbyAgent;
+import io.upm.plugin.kit.standby.StandbySteps;
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.HandoverGuard;
 import io.upm.plugin.postgresql.archive.WalArchiver;
@@ -10,23 +12,35 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import java.util.function.Supplier;
 
-/** Ends a primary's WAL with a clean shutdown, which the agent does for this action. */
-public final class PostgresDemote extends DemoteAction {
+/**
+ * A standby's steps. A demotion ends the WAL with a clean shutdown, which the agent does for it.
+ */
+public final class PostgresStandbySteps extends StandbySteps {
   private final Supplier<WalArchiver> archiver;
 
-  public PostgresDemote(Supplier<WalArchiver> archiver) {
-    super(ActionDescriptor.Engine.STOPPED);
+  public PostgresStandbySteps(Supplier<StandbyAgent> standby, Supplier<WalArchiver> archiver) {
+    super(standby);
     this.archiver = archiver;
   }
 
   @Override
-  public void precheck(DemoteAction.Parameters parameters, ActionContext context) {
-    requireSwitchover(context);
+  public boolean isOfferedIn(String mode) {
+    return PostgresEngine.isReplicated(mode);
+  }
+
+  @Override
+  public ActionDescriptor.Engine stateForDemotion() {
+    return ActionDescriptor.Engine.STOPPED;
+  }
+
+  @Override
+  public void checkDemotion(ActionContext context) {
+    super.checkDemotion(context);
     RestartAsStandby.checkpoint(context);
   }
 
   @Override
-  protected String finishLog(ActionContext context) {
+  public String demote(ActionContext context) {
     // Clients have written since the switchover began.
     HandoverGuard.requireNoObstacle(context.instance());
     String position =
