@@ -290,6 +290,13 @@ spec:
                       type: string
                     description: "Action of a new set's scheduled backups, by mode."
                     type: object
+                  capabilities:
+                    additionalProperties:
+                      items:
+                        type: string
+                      type: array
+                    description: "Capabilities by mode: backups, logArchive, recovery, import, standby, activity and upgradeCheck. The empty key is for a set without a mode."
+                    type: object
                   databaseName:
                     description: Names that a Database may have. Absent if any is allowed.
                     properties:

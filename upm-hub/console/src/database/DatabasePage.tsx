@@ -74,14 +74,17 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
   );
 }
 
+/** A plugin may have backups that no schedule of a set can take. */
+const isBackup = ({ purpose }: { purpose: string }) => purpose === 'backup';
+
 function TabBar({ current }: { current: string }) {
   const { t } = useEngineTranslation();
   const { path, detail } = useDatabase();
   const engine = useOwnEngine().data;
   const lacking: Record<string, boolean | undefined> = {
-    activity: engine?.proxyFor !== undefined,
+    activity: detail.capabilities?.includes('activity') === false,
     access: engine && !engine.databases && !engine.users,
-    backups: engine && (engine.proxyFor !== undefined || engine.actions.length === 0),
+    backups: engine && !detail.capabilities?.includes('backups') && !engine.actions.some(isBackup),
   };
   const running = detail.status.calls.length;
   return (

@@ -3542,6 +3542,10 @@ components:
           enum: ['yes', 'no', unknown]
         status: {$ref: '#/components/schemas/Status', description: What upm status -o json prints.}
         spec: {type: object, additionalProperties: true, description: 'The spec, with the recorded defaults filled in.'}
+        capabilities:
+          type: array
+          description: "What the plugin offers in the set's mode: backups, logArchive, recovery, import, standby, activity and upgradeCheck. Absent while the plugin is missing."
+          items: {type: string}
         pluginVersion: {type: string, description: The pinned plugin version.}
         managedBy: {type: string}
         proxyOf: {type: string, description: The database whose spec.proxy created this set.}

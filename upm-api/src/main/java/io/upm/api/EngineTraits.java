@@ -31,11 +31,15 @@ public record EngineTraits(
         @Nullable NameRule databaseName,
     @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonPropertyDescription("Names that a DatabaseUser may have. Absent if any is allowed.")
-        @Nullable NameRule userName) {
+        @Nullable NameRule userName,
+    @JsonPropertyDescription(
+            "Capabilities by mode: backups, logArchive, recovery, import, standby, activity and upgradeCheck. The empty key is for a set without a mode.")
+        Map<String, List<String>> capabilities) {
 
   public EngineTraits {
     verifiableBackups = Lists.copy(verifiableBackups);
     series = Lists.copy(series);
+    capabilities = Lists.copy(capabilities);
     accounts = Lists.copy(accounts);
     backupActions = Lists.copy(backupActions);
     requiredSettings = Lists.copy(requiredSettings);

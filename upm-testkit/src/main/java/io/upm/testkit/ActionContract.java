@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.codec.RecordCodec;
+import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.action.ProvisionDescriptor;
+import io.upm.spi.capability.Capability;
+import io.upm.spi.capability.Capability.Kind;
+import io.upm.spi.instance.EngineLifecycle;
 import io.upm.testkit.crd.RecordSchema;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +36,25 @@ public interface ActionContract extends PluginUnderTest {
           .hasSizeLessThan(2);
       JsonNode schema = RecordSchema.of(descriptor.parameters());
       assertThat(schema.path("type").asText()).as(descriptor.name()).isEqualTo("object");
+    }
+  }
+
+  @Test
+  default void capabilitiesAreDeclaredOnceAndWithWhatTheyNeed() {
+    EnginePlugin plugin = plugin();
+    List<Kind> kinds =
+        plugin.capabilities(Samples.agentContext()).stream().map(Capability::kind).toList();
+    assertThat(kinds).doesNotHaveDuplicates();
+    if (kinds.contains(Kind.RECOVERY) || kinds.contains(Kind.STANDBY)) {
+      assertThat(kinds).as("a recovery or a standby needs it").contains(Kind.LOG_ARCHIVE);
+    }
+    if (kinds.contains(Kind.LOG_ARCHIVE)) {
+      assertThat(kinds).as("a log archive needs it").contains(Kind.BACKUPS);
+    }
+    try (EngineLifecycle lifecycle = plugin.lifecycle(Samples.agentContext())) {
+      if (lifecycle.activity().isPresent()) {
+        assertThat(kinds).as("the console shows activity only with it").contains(Kind.ACTIVITY);
+      }
     }
   }
 

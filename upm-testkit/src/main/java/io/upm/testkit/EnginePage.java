@@ -2,6 +2,7 @@ package io.upm.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.host.capability.PluginCapabilities;
+import io.upm.host.document.NewSetDefaults;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
@@ -230,6 +231,7 @@ public final class EnginePage {
         "Parameters",
         "name | value | default | a change takes effect | versions | description",
         all.stream()
+            .map(item -> NewSetDefaults.applyTo(item, plugin.revisedDefaults()))
             .sorted(Comparator.comparing(Parameter::name))
             .map(item ->
                 row(

@@ -181,6 +181,7 @@ class ArrowsTest {
             "io.upm.spi",
             "io.upm.spi.store..",
             "io.upm.spi.activity..",
+            "io.upm.spi.capability..",
             "io.upm.spi.config..",
             "io.upm.spi.engine..",
             "java..",

@@ -2,6 +2,7 @@ package ${package};
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.spi.EnginePlugin;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
@@ -14,6 +15,7 @@ import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -65,6 +67,12 @@ public final class KeyValuePlugin implements EnginePlugin {
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
     return new KeyValueLifecycle();
+  }
+
+  /** Add backups and activity here. The page "Capabilities" of UPM's manual shows how. */
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of();
   }
 
   /** The client that {@code upm connect} runs in the engine's container. */

@@ -7,6 +7,7 @@ import io.upm.api.Unit;
 import io.upm.cli.connect.PodProcess;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.records.capability.ImportCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ record FileImport(ImportWorkflow workflow, String id, Path file, long bytes) {
    */
   int run(BooleanSupplier proceeds) throws InterruptedException {
     GrpcCallStatus prepared = step("prepare");
-    if (!prepared.values().getOrDefault("blockers", "").isEmpty()) {
+    if (!ImportCodec.decodeFindings(/* message= */ "", prepared.values()).blockers().isEmpty()) {
       workflow.printFindings(prepared);
       return ExitCodes.FAILURE;
     }

@@ -17,6 +17,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.records.capability.ImportCodec.Step;
 import io.upm.view.DurationText;
 import io.upm.view.Fields;
 import io.upm.view.operation.ActionCall;
@@ -34,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs import actions on a UnitSet's current primary, and shows their progress. */
 final class ImportCalls {
   private static final String LABEL = "upm.io/import";
-  private static final String FILE = "file";
 
   /** The calls that change something are kept for a day, as a record. */
   private static final int RECORD_TTL_SECONDS = 86_400;
@@ -56,11 +56,11 @@ final class ImportCalls {
   }
 
   /**
-   * Runs the action {@code import-STEP}.
+   * Runs the action of a step.
    *
    * @throws CliException if it fails, or doesn't end in time
    */
-  GrpcCallStatus run(String step, Secret secret, ObjectNode options) throws InterruptedException {
+  GrpcCallStatus run(Step step, Secret secret, ObjectNode options) throws InterruptedException {
     return await(
         create(
             step,
@@ -71,7 +71,7 @@ final class ImportCalls {
 
   /** Runs the action {@code import-file}, which needs no Secret. */
   GrpcCallStatus runForFile(ObjectNode parameters) throws InterruptedException {
-    return await(create(FILE, parameters.path(ImportSecret.ID).asText(), parameters, null));
+    return await(create(Step.FILE, parameters.path(ImportSecret.ID).asText(), parameters, null));
   }
 
   /**
@@ -86,7 +86,7 @@ final class ImportCalls {
   /** Returns the result of a cutover that has succeeded, perhaps after its command had ended. */
   Optional<GrpcCallStatus> successfulCutover(Secret secret) {
     return all(secret)
-        .filter(call -> call.getSpec().action().equals("import-cutover"))
+        .filter(call -> call.getSpec().action().equals(Step.CUTOVER.action()))
         .map(GrpcCall::getStatus)
         .filter(status -> status != null && status.result() == GrpcCallStatus.Result.SUCCESS)
         .findFirst();
@@ -151,7 +151,7 @@ final class ImportCalls {
     }
     GrpcCallStatus.ProgressStatus done = status.progress();
     Integer percent = done == null ? null : done.percent();
-    boolean isNews = !call.getSpec().action().equals("import-status");
+    boolean isNews = !call.getSpec().action().equals(Step.STATUS.action());
     return new Poller.Result<>(
         call,
         false,
@@ -162,17 +162,14 @@ final class ImportCalls {
   }
 
   private GrpcCall create(
-      String step,
-      String id,
-      ObjectNode parameters,
-      GrpcCallSpec.@Nullable SecretReference secret) {
-    boolean isFirst = step.equals("check") || parameters.path("step").asText().equals("prepare");
+      Step step, String id, ObjectNode parameters, GrpcCallSpec.@Nullable SecretReference secret) {
+    boolean isFirst = step == Step.CHECK || parameters.path("step").asText().equals("prepare");
     Unit primary = isFirst ? unitForCheck() : primary();
-    boolean isQuery = step.equals("status") || step.equals("check");
+    boolean isQuery = step == Step.STATUS || step == Step.CHECK;
     var call = new GrpcCall();
     call.setMetadata(
         new ObjectMetaBuilder()
-            .withGenerateName("%s-import-%s-".formatted(set.getMetadata().getName(), step))
+            .withGenerateName("%s-%s-".formatted(set.getMetadata().getName(), step.action()))
             .withNamespace(set.getMetadata().getNamespace())
             .addToLabels(LABEL, id)
             .withOwnerReferences(ImportSecret.owner(set))
@@ -181,7 +178,7 @@ final class ImportCalls {
         new GrpcCallSpec(
             primary.getMetadata().getName(),
             EngineContainer.of(primary).map(EngineContainer::type).orElse(""),
-            "import-" + step,
+            step.action(),
             parameters,
             secret,
             isQuery ? QUERY_TTL_SECONDS : RECORD_TTL_SECONDS,
@@ -225,11 +222,15 @@ final class ImportCalls {
   }
 
   private static CliException unsupported(GrpcCall call) {
+    return unsupported(
+        call.getSpec().type(),
+        call.getSpec().action().equals(Step.FILE.action()) ? "a file" : "another server");
+  }
+
+  static CliException unsupported(String engine, String source) {
     return new CliException(
         ExitCodes.FAILURE,
         "the %1$s plugin can't import from %2$s. To list its actions, run: upm explain %1$s"
-            .formatted(
-                call.getSpec().type(),
-                call.getSpec().action().endsWith(FILE) ? "a file" : "another server"));
+            .formatted(engine, source));
   }
 }

@@ -5,11 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.cli.command.ClusterEngines;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
+import io.upm.spi.capability.Capability.Kind;
+import io.upm.view.EngineCapabilities;
 import io.upm.view.operation.TargetReader;
 import java.io.Console;
 import java.io.IOException;
@@ -220,8 +224,25 @@ public final class ImportCommand extends BaseCommand {
     }
   }
 
+  /** A user who can't read the Engine objects gets the plugin's own refusal later. */
+  private void requireCapability(KubernetesClient client, UnitSetSpec set) {
+    ClusterEngines.find(ClusterEngines.list(client, spec), set.type(), set.pluginVersion())
+        .map(engine -> new EngineCapabilities(engine.spec()))
+        .filter(capabilities -> !capabilities.of(set).contains(Kind.IMPORT))
+        .map(capabilities -> capabilities.modesWith(Kind.IMPORT))
+        .ifPresent(modes -> {
+          throw modes.isEmpty()
+              ? ImportCalls.unsupported(set.type(), "another server")
+              : new CliException(
+                  ExitCodes.FAILURE,
+                  "UnitSet %s can't be the target of an import. Use a UnitSet in one of these modes: %s"
+                      .formatted(name, String.join(", ", modes)));
+        });
+  }
+
   private int begin(ImportWorkflow workflow, SourceAddress address) throws InterruptedException {
     requireNoImport(workflow);
+    requireCapability(workflow.client(), workflow.set().effectiveSpec());
     Map<String, String> source =
         Map.ofEntries(
             Map.entry(ImportSecret.ID, newId()),

@@ -18,10 +18,15 @@ import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.records.capability.ImportCodec;
+import io.upm.records.capability.ImportCodec.Step;
+import io.upm.spi.capability.ImportCapability.Findings;
+import io.upm.spi.capability.ImportStatus.State;
 import io.upm.view.Fields;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,7 +54,7 @@ record ImportWorkflow(
     var cleanup = new Thread(() -> client.resource(secret).delete());
     Runtime.getRuntime().addShutdownHook(cleanup);
     try {
-      return printFindings(calls.run("check", secret, options));
+      return printFindings(calls.run(Step.CHECK, secret, options));
     } finally {
       Runtime.getRuntime().removeShutdownHook(cleanup);
       client.resource(secret).delete();
@@ -58,18 +63,18 @@ record ImportWorkflow(
 
   /** Returns whether nothing prevents the import. */
   boolean printFindings(GrpcCallStatus result) {
-    String blockers = result.values().getOrDefault("blockers", "");
-    print(Fields.text(result.message()));
-    printList("Not imported", result.values().getOrDefault("omissions", ""));
-    printList("Fix first", blockers);
-    return blockers.isEmpty();
+    Findings findings = ImportCodec.decodeFindings(Fields.text(result.message()), result.values());
+    print(findings.summary());
+    printList("Not imported", findings.omissions());
+    printList("Fix first", findings.blockers());
+    return findings.blockers().isEmpty();
   }
 
   int start(Map<String, String> source) throws InterruptedException {
     Secret secret =
         client.resource(ImportSecret.build(set, ImportSecret.name(set), source)).create();
     try {
-      calls.run("start", secret, options);
+      calls.run(Step.START, secret, options);
     } catch (CliException e) {
       throw new CliException(
           e.exitCode(),
@@ -83,24 +88,24 @@ record ImportWorkflow(
   /** Shows the progress until the copy is done, and then the lag. */
   int follow(Secret secret) throws InterruptedException {
     for (GrpcCall call : calls.unfinished(secret)) {
-      if (call.getSpec().action().equals("import-start")) {
+      if (call.getSpec().action().equals(Step.START.action())) {
         calls.await(call);
         reapplyDeclarations();
       }
     }
     String printed = "";
     while (true) {
-      GrpcCallStatus status = calls.run("status", secret, options);
+      GrpcCallStatus status = calls.run(Step.STATUS, secret, options);
       String message = Fields.text(status.message());
       if (!message.equals(printed)) {
         print(message);
         printed = message;
       }
-      String state = status.values().getOrDefault("state", "");
-      if (state.equals("absent") && calls.successfulCutover(secret).isPresent()) {
-        return printNextStep("complete");
+      State state = ImportCodec.decodeState(status.values()).orElse(State.BROKEN);
+      if (state == State.ABSENT && calls.successfulCutover(secret).isPresent()) {
+        return printNextStep(State.COMPLETE);
       }
-      if (!state.equals("copying")
+      if (state != State.COPYING
           || calls.remaining().compareTo(STATUS_INTERVAL.multipliedBy(2)) < 0) {
         return printNextStep(state);
       }
@@ -108,26 +113,25 @@ record ImportWorkflow(
     }
   }
 
-  private int printNextStep(String state) {
+  private int printNextStep(State state) {
     print(
         switch (state) {
-          case "following" ->
-              "To move the writes to the UnitSet, run: " + calls.command("--cutover");
-          case "complete" -> "To finish the cleanup, run: " + calls.command("--cutover");
-          case "copying", "stalled" -> "To check again, run: " + calls.command("");
-          default -> "To discard the import, run: " + calls.command("--abort");
+          case FOLLOWING -> "To move the writes to the UnitSet, run: " + calls.command("--cutover");
+          case COMPLETE -> "To finish the cleanup, run: " + calls.command("--cutover");
+          case COPYING, STALLED -> "To check again, run: " + calls.command("");
+          case ABSENT, BROKEN -> "To discard the import, run: " + calls.command("--abort");
         });
-    return state.equals("following") || state.equals("complete") ? ExitCodes.OK : ExitCodes.FAILURE;
+    return state == State.FOLLOWING || state == State.COMPLETE ? ExitCodes.OK : ExitCodes.FAILURE;
   }
 
   void compare(Secret secret) throws InterruptedException {
-    print(Fields.text(calls.run("compare", secret, options).message()));
+    print(Fields.text(calls.run(Step.COMPARE, secret, options).message()));
   }
 
   void cutOver(Secret secret) throws InterruptedException {
     GrpcCallStatus result;
     try {
-      result = calls.run("cutover", secret, options);
+      result = calls.run(Step.CUTOVER, secret, options);
     } catch (CliException e) {
       // An interrupted command's cutover continues, and then the unit has no import any more.
       result = calls.successfulCutover(secret).orElseThrow(() -> e);
@@ -135,7 +139,7 @@ record ImportWorkflow(
     printOpened(result);
     print(
         "The source stays read-only. To make it writable again, run there: "
-            + result.values().get("unfence"));
+            + ImportCodec.decodeUnfence(result.values()));
     client.resource(secret).delete();
     reapplyDeclarations();
     startFullBackup();
@@ -184,9 +188,9 @@ record ImportWorkflow(
 
   void abort(Secret secret) throws InterruptedException {
     calls.unfinished(secret).forEach(calls::cancel);
-    GrpcCallStatus result = calls.run("abort", secret, options);
+    GrpcCallStatus result = calls.run(Step.ABORT, secret, options);
     print(Fields.text(result.message()));
-    String cleanup = result.values().getOrDefault("cleanup", "");
+    String cleanup = ImportCodec.decodeCleanup(result.values());
     if (!cleanup.isEmpty()) {
       print("If the source still exists, run there: " + cleanup);
     }
@@ -210,10 +214,10 @@ record ImportWorkflow(
             client.resource(declared).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
   }
 
-  private void printList(String heading, String lines) {
+  private void printList(String heading, List<String> lines) {
     if (!lines.isEmpty()) {
       print("%n%s:".formatted(heading));
-      lines.lines().forEach(line -> print("  * " + line));
+      lines.forEach(line -> print("  * " + line));
     }
   }
 

@@ -2,6 +2,7 @@ package io.upm.runtime.engine;
 
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
+import io.upm.host.document.NewSetDefaults;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -216,7 +217,10 @@ public record EngineManual(
 
   private static List<Setting> settings(Engine engine) {
     return seriesByParameter(engine.descriptor(), engine::parameters).entrySet().stream()
-        .map(entry -> setting(entry.getKey(), List.copyOf(entry.getValue())))
+        .map(entry ->
+            setting(
+                NewSetDefaults.applyTo(entry.getKey(), engine.revisedDefaults()),
+                List.copyOf(entry.getValue())))
         .toList();
   }
 

@@ -8,6 +8,7 @@ import io.upm.api.Names;
 import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.codec.RecordCodec;
 import io.upm.host.codec.RecordField;
+import io.upm.host.document.NewSetDefaults;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.DetachedAgentContext;
@@ -18,6 +19,7 @@ import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
+import io.upm.spi.capability.Capability.Kind;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.Edition;
@@ -94,7 +96,10 @@ public final class EngineSpecs {
             .map(manager -> topology(manager.descriptor(), codec))
             .toList(),
         EngineManual.seriesByParameter(engine, plugin::parameters).entrySet().stream()
-            .map(entry -> parameter(entry.getKey(), List.copyOf(entry.getValue())))
+            .map(entry ->
+                parameter(
+                    NewSetDefaults.applyTo(entry.getKey(), plugin.revisedDefaults()),
+                    List.copyOf(entry.getValue())))
             .toList(),
         actions.provisioning(Subject.DATABASE, hasOwners(plugin)).orElse(null),
         actions.provisioning(Subject.USER, /* owner= */ false).orElse(null),
@@ -139,7 +144,16 @@ public final class EngineSpecs {
         backupActions(plugin),
         requiredSettings(plugin),
         nameRule(plugin, Subject.DATABASE).orElse(null),
-        nameRule(plugin, Subject.USER).orElse(null));
+        nameRule(plugin, Subject.USER).orElse(null),
+        capabilitiesByMode(plugin));
+  }
+
+  private static Map<String, List<String>> capabilitiesByMode(EnginePlugin plugin) {
+    var byMode = new TreeMap<String, List<String>>();
+    Stream.concat(Stream.of(""), plugin.descriptor().modes().stream().map(Mode::name))
+        .forEach(mode ->
+            byMode.put(mode, capabilities(plugin).kindsIn(mode).stream().map(Kind::id).toList()));
+    return byMode;
   }
 
   /** An action's schema omits the patterns that JavaScript can't read, and their messages. */

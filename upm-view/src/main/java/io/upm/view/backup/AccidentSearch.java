@@ -13,7 +13,9 @@ import io.upm.records.recovery.RecoveryCodec;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.capability.Accident;
 import io.upm.spi.capability.AccidentList;
+import io.upm.spi.capability.Capability.Kind;
 import io.upm.spi.capability.TableName;
+import io.upm.view.EngineCapabilities;
 import io.upm.view.ViewException;
 import io.upm.view.operation.GrowingPause;
 import io.upm.view.operation.Poller;
@@ -46,8 +48,8 @@ public record AccidentSearch(
   }
 
   /** Whether an engine's plugin can list accidents and recover tables. */
-  public static boolean isSupportedBy(EngineSpec engine) {
-    return engine.hasAction(RecoveryActions.LOAD);
+  public static boolean isSupportedBy(EngineSpec engine, UnitSet set) {
+    return new EngineCapabilities(engine).of(set.effectiveSpec()).contains(Kind.RECOVERY);
   }
 
   /** Returns why nothing can be recovered into a set, as a complete message. */

@@ -118,7 +118,7 @@ public final class RecoveryPlanner {
     this.bucket = bucket;
     this.now = now;
     this.canInspect = engine.stream().allMatch(spec -> spec.hasAction(RecoveryActions.REPLAY));
-    if (engine.filter(one -> !AccidentSearch.isSupportedBy(one)).isPresent()) {
+    if (engine.filter(one -> !AccidentSearch.isSupportedBy(one, set)).isPresent()) {
       throw refusal(
           "The plugin for %s can't recover a table or a database. To restore all data into a new set, run: upm restore %2$s-then --from %2$s -n %3$s"
               .formatted(set.getSpec().type(), name, namespace));

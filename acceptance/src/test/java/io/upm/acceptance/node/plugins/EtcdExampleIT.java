@@ -2,24 +2,19 @@ package io.upm.acceptance.node.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.acceptance.node.support.Calls;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.EtcdClient;
 import io.upm.acceptance.node.support.EtcdExample;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Lengthy;
 import io.upm.acceptance.node.support.NodeFaults;
-import io.upm.acceptance.node.support.Programs;
 import io.upm.acceptance.node.support.Tool;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,9 +41,6 @@ class EtcdExampleIT {
   /** An election takes a second or two. The rest allows for client timeouts. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
-  /** The user and group that the engine runs as. */
-  private static final String OWNER = "999:999";
-
   private static final String BACKUP =
       """
       apiVersion: upm.syntropycloud.io/v1alpha1
@@ -72,13 +64,12 @@ class EtcdExampleIT {
       """;
 
   private Cluster cluster;
-  private NodeFaults nodes;
   private EtcdExample example;
   private Tool upm;
 
   @BeforeAll
   void install() throws IOException {
-    nodes = NodeFaults.ofClusterUnderTest();
+    NodeFaults nodes = NodeFaults.ofClusterUnderTest();
     cluster = Cluster.inNamespace("acceptance-etcd");
     upm = new Tool(cluster.namespace);
     example = EtcdExample.build(cluster, nodes, upm);
@@ -200,48 +191,16 @@ class EtcdExampleIT {
 
   @Test
   @Order(7)
-  void aSnapshotBringsBackWhatThereWas() throws IOException {
-    try (var client = EtcdClient.at(readwrite())) {
-      client.put("snapshot/before", "there");
-      assertThat(done("snapshot", "registry-0")).contains("monday.db");
-      client.put("snapshot/later", "gone");
-    }
-    upm.run("stop", SET).expect(0);
-    Path snapshot = volume("registry-0").resolve("snapshots").resolve("monday.db");
-    for (String unit : units(3)) {
-      Path place = volume(unit).resolve("snapshots").resolve("monday.db");
-      if (!place.equals(snapshot)) {
-        Files.createDirectories(place.getParent());
-        Files.copy(snapshot, place);
-        List<String> own = List.of("chown", "-R", OWNER, place.getParent().toString());
-        Programs.run(volume(unit), Duration.ofSeconds(30), own).orFail(own);
-      }
-      assertThat(done("restore", unit)).contains("monday.db");
-    }
-    upm.run("start", SET).expect(0);
-    cluster.awaitReady(SET, 3);
-
-    assertThat(voters()).containsExactlyElementsOf(units(3));
-    try (var client = EtcdClient.at(readwrite())) {
-      // The Service works only once kube-proxy has seen the new endpoint.
-      cluster.await("the Service", () -> answers(client));
-      DataSafety.verify(
-          "the restored cluster has the keys of the snapshot",
-          () ->
-              assertThat(client.keys("snapshot/", "snapshot0")).containsExactly("snapshot/before"));
-    }
-  }
-
-  @Test
-  @Order(8)
   void aShortManifestStartsFromAVerifiedBackup(@TempDir Path directory) throws IOException {
     String host = URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost();
     try (var store = HostStore.start(host, directory)) {
       cluster.apply(store.secret("store", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="));
+      put("snapshot/before");
       cluster.apply(BACKUP.formatted(store.endpoint()));
       cluster.await("the test restore ends", () -> !verified().isEmpty());
       assertThat(verified()).isEqualTo("True");
 
+      put("snapshot/later");
       cluster.apply(RESTORED);
       cluster.awaitReady("copy", 3);
       try (var client = EtcdClient.at(cluster.podAddress("copy-2"))) {
@@ -257,11 +216,9 @@ class EtcdExampleIT {
     return Cluster.condition(cluster.find("Backup", "nightly").orElseThrow(), "Verified", "status");
   }
 
-  private static boolean answers(EtcdClient client) {
-    try {
-      return !client.voters().isEmpty();
-    } catch (IOException e) {
-      return false;
+  private void put(String key) throws IOException {
+    try (var client = EtcdClient.at(readwrite())) {
+      client.put(key, "value");
     }
   }
 
@@ -302,28 +259,6 @@ class EtcdExampleIT {
         .filter(
             found -> Cluster.condition(found, "ConfigApplied", "reason").equals("RestartNeeded"))
         .isPresent();
-  }
-
-  private Path volume(String unit) {
-    var claim =
-        cluster
-            .client
-            .persistentVolumeClaims()
-            .inNamespace(cluster.namespace)
-            .withName(unit + "-data")
-            .get();
-    var volume = cluster.client.persistentVolumes().withName(claim.getSpec().getVolumeName()).get();
-    return nodes.volume(volume.getSpec().getHostPath().getPath());
-  }
-
-  /** Runs an action, asserts that it succeeds, and returns its message. */
-  private String done(String action, String unit) {
-    var calls = new Calls(cluster, ENGINE);
-    String name = action + "-" + unit;
-    calls.make(name, unit, action, "name: monday");
-    GenericKubernetesResource call = calls.awaitEnd(name);
-    assertThat(Cluster.at(call, "status", "phase")).as(call.toString()).isEqualTo("Succeeded");
-    return String.valueOf(Cluster.at(call, "status", "message"));
   }
 
   private static Set<String> units(int count) {

@@ -61,8 +61,17 @@ record EtcdApi(String host, int port) {
             .toList());
   }
 
+  /** A zero byte, in base64, as both ends of a range selects all keys. */
+  JsonNode countKeys() throws IOException {
+    return post("/v3/kv/range", Map.of("key", "AA==", "range_end", "AA==", "count_only", true));
+  }
+
+  String url() {
+    return "http://%s:%d".formatted(host, port);
+  }
+
   JsonNode post(String path, Map<String, ?> body) throws IOException {
-    var url = URI.create("http://%s:%d%s".formatted(host, port, path)).toURL();
+    var url = URI.create(url() + path).toURL();
     var connection = (HttpURLConnection) url.openConnection();
     connection.setConnectTimeout(TIMEOUT_MILLIS);
     connection.setReadTimeout(TIMEOUT_MILLIS);

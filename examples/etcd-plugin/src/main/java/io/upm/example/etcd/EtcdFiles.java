@@ -11,17 +11,21 @@ import io.upm.spi.instance.Instance;
  *
  * @param data etcd's data directory
  * @param cluster the file that marks the volume as initialized, and has the id of its cluster
- * @param snapshots the directory for {@link EtcdSnapshots}
  */
-record EtcdFiles(Path data, Path cluster, Path snapshots) {
+record EtcdFiles(Path data, Path cluster) {
+  /** Stands in for the cluster id after a restore, until the server reports its new id. */
+  static final String RESTORED = "restored";
   static EtcdFiles of(Instance instance) {
     Path volume = instance.layout().data();
-    return new EtcdFiles(
-        volume.resolve("etcd"), volume.resolve("cluster"), volume.resolve("snapshots"));
+    return new EtcdFiles(volume.resolve("etcd"), volume.resolve("cluster"));
   }
 
   static int clientPort(Instance instance) {
     return instance.ports().getOrDefault(EtcdPlugin.CLIENT.name(), EtcdPlugin.CLIENT.number());
+  }
+
+  static EtcdApi api(Instance instance) {
+    return new EtcdApi(instance.identity().host(), clientPort(instance));
   }
 
   static String peerUrl(String host) {

@@ -26,7 +26,7 @@ final class EtcdLifecycle implements EngineLifecycle {
   public boolean isInitialized(Instance instance) {
     EtcdFiles files = EtcdFiles.of(instance);
     if (files.exchange().finish()) {
-      files.writeClusterId(EtcdSnapshots.RESTORED);
+      files.writeClusterId(EtcdFiles.RESTORED);
     }
     return Files.exists(files.cluster());
   }

@@ -2,12 +2,9 @@ package io.upm.example.etcd;
 
 import module java.base;
 
-import io.upm.plugin.kit.backup.DiscardBackup;
-import io.upm.plugin.kit.backup.VerifyBackup;
-import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.kit.snapshot.FileBackups;
 import io.upm.spi.*;
-import io.upm.spi.action.AgentAction;
-import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.*;
 import io.upm.spi.engine.*;
 import io.upm.spi.engine.SetDefaults;
@@ -51,12 +48,6 @@ public final class EtcdPlugin implements EnginePlugin {
         new SetDefaults("3.6.5", CLUSTER, CLUSTER, new Limits(512L << 20, 100), /* tls= */ false));
   }
 
-  /** Every member has all keys, so the snapshot of one is a backup of the set. */
-  @Override
-  public Optional<BackupProfile> backupProfile(String mode) {
-    return Optional.of(BackupProfile.withoutLogs(EtcdBackup.NAME));
-  }
-
   @Override
   public ParameterCatalog parameters(EngineVersion version) {
     return EtcdConfig.PARAMETERS;
@@ -73,16 +64,8 @@ public final class EtcdPlugin implements EnginePlugin {
   }
 
   @Override
-  public List<AgentAction<?>> actions(AgentContext context) {
-    return List.of(
-        new EtcdBackup(context.clock()),
-        new EtcdRestore(context.clock()),
-        new VerifyBackup(DESCRIPTOR),
-        new EtcdDataCheck(),
-        new DiscardBackup(EtcdBackup.SNAPSHOT::equals),
-        EtcdSnapshots.SAVE,
-        EtcdSnapshots.RESTORE,
-        new DiscardReplaced());
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of(FileBackups.of(DESCRIPTOR, new EtcdSnapshot(), context.clock()));
   }
 
   @Override

@@ -238,7 +238,7 @@ public final class MysqlPlugin implements EnginePlugin {
             new BinlogAccidents(),
             Optional.of(restore),
             context.clock()),
-        new ImportActions(MysqlImporter::new),
+        new ImportActions(MysqlImporter::new, mode -> !mode.equals(MysqlEngine.GROUP_REPLICATION)),
         new MysqlStandbySteps(() -> standby.orElseThrow(), () -> archiver.orElseThrow()),
         ActivityCapability.readOnly()
             .withCancel(MysqlSessionSignals::cancel)

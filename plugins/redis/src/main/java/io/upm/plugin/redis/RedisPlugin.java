@@ -205,7 +205,9 @@ public final class RedisPlugin implements EnginePlugin {
                 new DiscardBackup(
                     name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name))),
             List.of(new VerifyBackup(RedisEngine.DESCRIPTOR))),
-        new ImportActions((parameters, call) -> new RedisImporter(parameters, call, importRelay)),
+        new ImportActions(
+            (parameters, call) -> new RedisImporter(parameters, call, importRelay),
+            mode -> !RedisEngine.isCluster(mode)),
         ActivityCapability.readOnly().withTerminate(RedisSessionSignals::terminate));
   }
 

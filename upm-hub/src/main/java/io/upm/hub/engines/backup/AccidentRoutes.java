@@ -109,7 +109,9 @@ public record AccidentRoutes(RequestedSet.Finder sets) {
   }
 
   static boolean isSupported(RequestedSet set) {
-    return set.engine().filter(AccidentSearch::isSupportedBy).isPresent();
+    return set.engine()
+        .filter(engine -> AccidentSearch.isSupportedBy(engine, set.set()))
+        .isPresent();
   }
 
   /** Returns the newest first. A search with another filter or store would hide accidents. */

@@ -20,6 +20,8 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.spi.capability.Capability.Kind;
+import io.upm.view.EngineCapabilities;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.ViewException;
@@ -44,6 +46,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       String writable,
       StatusView status,
       JsonNode spec,
+      @Nullable List<String> capabilities,
       @Nullable String pluginVersion,
       @Nullable String managedBy,
       @Nullable String proxyOf,
@@ -103,6 +106,11 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
             SetStatusReader.writable(snapshot, status),
             status,
             RequestedSet.visibleSpec(cluster, set),
+            new RequestedSet(cluster, set, sets.engines())
+                .engine()
+                .map(engine -> new EngineCapabilities(engine).of(set.effectiveSpec()))
+                .map(kinds -> kinds.stream().map(Kind::id).toList())
+                .orElse(null),
             pinned.isEmpty() ? null : pinned,
             GitOpsTools.managing(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),

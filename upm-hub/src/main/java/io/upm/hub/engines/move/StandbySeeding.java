@@ -8,7 +8,8 @@ import io.upm.api.SetTopologySpec;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.records.standby.AllowedStandbys;
-import io.upm.spi.topology.StandbyProtocol;
+import io.upm.spi.capability.Capability.Kind;
+import io.upm.view.EngineCapabilities;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.catalog.CatalogCodec;
@@ -45,8 +46,7 @@ record StandbySeeding(RequestedSet set, Snapshot snapshot) {
   }
 
   static Optional<String> pluginObstacle(EngineSpec engine, UserCluster cluster) {
-    return engine.actions().stream()
-            .anyMatch(action -> action.name().equals(StandbyProtocol.DEMOTE_ACTION))
+    return !new EngineCapabilities(engine).modesWith(Kind.STANDBY).isEmpty()
         ? Optional.empty()
         : Optional.of(
             "Version %s of the %s plugin in cluster %s doesn't support standbys."
@@ -57,16 +57,7 @@ record StandbySeeding(RequestedSet set, Snapshot snapshot) {
    * An Engine doesn't list the modes with standbys. They share the kind of its usual replication.
    */
   private Optional<String> modeObstacle(EngineSpec engine) {
-    String usual =
-        Optional.ofNullable(engine.defaults()).map(EngineSpec.Defaults::replicatedMode).orElse("");
-    List<String> modes =
-        engine.modes().stream()
-            .filter(mode -> mode.name().equals(usual))
-            .flatMap(mode -> Stream.ofNullable(mode.topologyKind()))
-            .flatMap(
-                kind -> engine.modes().stream().filter(mode -> kind.equals(mode.topologyKind())))
-            .map(EngineSpec.Mode::name)
-            .toList();
+    List<String> modes = new EngineCapabilities(engine).modesWith(Kind.STANDBY);
     return Optional.ofNullable(set.spec().topology())
             .map(SetTopologySpec::mode)
             .filter(modes::contains)

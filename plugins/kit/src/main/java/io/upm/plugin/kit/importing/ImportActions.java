@@ -13,14 +13,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The procedure of an import, on top of an engine's {@link Importer}. It checks before the start,
  * rolls back a start that fails, and compares before the cutover.
+ *
+ * @param modes whether a set in a mode can be the target
  */
-public record ImportActions(BiFunction<ImportParameters, ActionContext, Importer> importers)
+public record ImportActions(
+    BiFunction<ImportParameters, ActionContext, Importer> importers, Predicate<String> modes)
     implements ImportCapability {
+
+  /** Creates the import into sets of all modes. */
+  public ImportActions(BiFunction<ImportParameters, ActionContext, Importer> importers) {
+    this(importers, _ -> true);
+  }
+
+  @Override
+  public boolean isOfferedIn(String mode) {
+    return modes.test(mode);
+  }
 
   private interface Work<T> {
     T with(Importer importer) throws SQLException;
