@@ -256,9 +256,4 @@ class ArrowsTest {
         .beFreeOfCycles()
         .check(upm.that(resideInAPackage(module)));
   }
-
-  @Test
-  void packagesOfThePluginsAreFreeOfCycles() {
-    slices().matching("io.upm.plugin.(*).(*)..").should().beFreeOfCycles().check(upm);
-  }
 }

@@ -2,9 +2,9 @@ package io.upm.records.catalog;
 
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,11 +64,12 @@ public final class ArchiveReportCodec {
             .results()
             .map(one ->
                 new Gap(
-                    time(one.group(1)).orElse(Instant.EPOCH),
-                    time(one.group(2)).orElse(Instant.MAX)))
+                    StoredTime.parse(one.group(1)).orElse(Instant.EPOCH),
+                    StoredTime.parse(one.group(2)).orElse(Instant.MAX)))
             .toList();
     return word.find()
-        ? new ArchiveReport.Start(time(word.group(2)), word.group(1).equals("inherited"), elsewhere)
+        ? new ArchiveReport.Start(
+            StoredTime.parse(word.group(2)), word.group(1).equals("inherited"), elsewhere)
         : null;
   }
 
@@ -84,10 +85,10 @@ public final class ArchiveReportCodec {
         switch (end) {
           case NOW -> State.CURRENT;
           case BACKUP -> State.FAILING;
-          default -> time(end).isPresent() ? State.FAILING : State.UNCHECKED;
+          default -> StoredTime.parse(end).isPresent() ? State.FAILING : State.UNCHECKED;
         };
     return new ArchiveReport(
-        state, time(end).orElse(null), parseGaps(text), lastObserved, parseStart(text));
+        state, StoredTime.parse(end).orElse(null), parseGaps(text), lastObserved, parseStart(text));
   }
 
   public static String formatGaps(List<Gap> gaps) {
@@ -99,19 +100,10 @@ public final class ArchiveReportCodec {
   public static List<Gap> parseGaps(String text) {
     var gaps = new ArrayList<Gap>();
     for (var gap : GAP.matcher(text).results().toList()) {
-      time(gap.group(1))
-          .flatMap(from -> time(gap.group(2)).map(until -> new Gap(from, until)))
+      StoredTime.parse(gap.group(1))
+          .flatMap(from -> StoredTime.parse(gap.group(2)).map(until -> new Gap(from, until)))
           .ifPresent(gaps::add);
     }
     return gaps;
-  }
-
-  /** Parses a stored time. A year with a sign is refused, because calculations may overflow. */
-  public static Optional<Instant> time(@Nullable String text) {
-    try {
-      return Optional.ofNullable(text).filter(one -> one.matches("\\d.*")).map(Instant::parse);
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,6 +1,6 @@
 package io.upm.records.standby;
 
-import io.upm.records.catalog.ArchiveReportCodec;
+import io.upm.records.time.StoredTime;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -59,9 +59,8 @@ public final class StoredClaimCodec {
    * @param written the time of its manifest, which is the only one that 0.3.0 records
    */
   public static Optional<StoredClaim> decode(Map<String, String> values, Instant written) {
-    Instant since = ArchiveReportCodec.time(values.get(SINCE)).orElse(written);
-    Instant fork =
-        ArchiveReportCodec.time(values.get(FORKED_AT)).filter(since::isAfter).orElse(since);
+    Instant since = StoredTime.parse(values.get(SINCE)).orElse(written);
+    Instant fork = StoredTime.parse(values.get(FORKED_AT)).filter(since::isAfter).orElse(since);
     try {
       return StandbyCodec.decodeClaim(values).map(claim -> new StoredClaim(claim, since, fork));
     } catch (NumberFormatException damaged) {

@@ -19,8 +19,8 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
-import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.OmittedRows;
+import io.upm.records.time.StoredTime;
 import io.upm.view.catalog.CatalogCodec;
 import io.upm.view.catalog.DataOrigin;
 import io.upm.view.operation.DeclaredName;
@@ -308,7 +308,7 @@ public record SetDefinition(JsonNode tree) {
 
   /** Whether the set is known to be newer than this time. 0.3.0 didn't record that. */
   public boolean wasCreatedAfter(Instant time) {
-    return ArchiveReportCodec.time(tree.path(CatalogCodec.SET_CREATED).asText())
+    return StoredTime.parse(tree.path(CatalogCodec.SET_CREATED).asText())
         .filter(time::isBefore)
         .isPresent();
   }

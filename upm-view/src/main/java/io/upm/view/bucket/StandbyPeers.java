@@ -3,8 +3,8 @@ package io.upm.view.bucket;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
-import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.StoredClaimCodec;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.store.BackupManifest;
 import io.upm.view.catalog.CatalogCodec;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class StandbyPeers {
 
   static boolean isOutdated(JsonNode manifest, Instant now) {
     return !manifest.path("position").has(StoredClaimCodec.ANNOUNCES)
-        && ArchiveReportCodec.time(manifest.path("began").asText())
+        && StoredTime.parse(manifest.path("began").asText())
             .filter(now.minus(MAX_AGE)::isBefore)
             .isPresent();
   }

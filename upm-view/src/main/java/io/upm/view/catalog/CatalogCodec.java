@@ -1,7 +1,5 @@
 package io.upm.view.catalog;
 
-import static io.upm.records.catalog.ArchiveReportCodec.time;
-
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -14,6 +12,7 @@ import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.ArchiveReport.State;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.catalog.StoredBackup.Content;
 import io.upm.view.unit.EngineReport;
@@ -194,7 +193,7 @@ public final class CatalogCodec {
 
   /** Returns how far the logs reach, by the result of a log backup or a flush. */
   public static Optional<Instant> logsUntil(Map<String, String> values) {
-    return time(values.get(CatalogKeys.UNTIL));
+    return StoredTime.parse(values.get(CatalogKeys.UNTIL));
   }
 
   /** 0.3.0 recorded only when a log file was uploaded, which says nothing during a backlog. */
@@ -207,8 +206,8 @@ public final class CatalogCodec {
     String text = backup.position().getOrDefault(BackupDescriptor.DEFINITION, "{}");
     JsonNode definition = parse(text.getBytes(StandardCharsets.UTF_8));
     return new DataOrigin(
-        time(definition.path(SET_CREATED).asText()),
-        time(
+        StoredTime.parse(definition.path(SET_CREATED).asText()),
+        StoredTime.parse(
             backup
                 .position()
                 .getOrDefault(VOLUMES_CREATED, definition.path(VOLUMES_CREATED).asText())),
@@ -225,10 +224,11 @@ public final class CatalogCodec {
       if (logs.content() == Content.LOGS) {
         Map<String, String> values = logs.position();
         if (values.containsKey(BackupDescriptor.LOG_GAP)) {
-          gaps.add(new Gap(reached, time(values.get(CatalogKeys.FROM)).orElse(logs.time())));
+          gaps.add(
+              new Gap(reached, StoredTime.parse(values.get(CatalogKeys.FROM)).orElse(logs.time())));
         }
         gaps.addAll(ArchiveReportCodec.parseGaps(values.getOrDefault(CatalogKeys.GAPS, "")));
-        time(values.get(CatalogKeys.INCOMPLETE_SINCE))
+        StoredTime.parse(values.get(CatalogKeys.INCOMPLETE_SINCE))
             .ifPresent(since -> gaps.add(new Gap(since, logs.time())));
         reached = logs.time();
       }
@@ -240,13 +240,13 @@ public final class CatalogCodec {
       Content content, Map<String, String> values, String ended) {
     return content == Content.LOGS
         ? logsUntil(values)
-        : time(values.getOrDefault(CatalogKeys.FROM, ended));
+        : StoredTime.parse(values.getOrDefault(CatalogKeys.FROM, ended));
   }
 
   private static Instant completeUntil(
       Map<String, String> values, @Nullable String began, Instant end) {
-    return time(values.get(CatalogKeys.COMPLETE_UNTIL))
-        .or(() -> time(began))
+    return StoredTime.parse(values.get(CatalogKeys.COMPLETE_UNTIL))
+        .or(() -> StoredTime.parse(began))
         .filter(end::isAfter)
         .orElse(end);
   }

@@ -1,7 +1,5 @@
 package io.upm.view.unit;
 
-import static io.upm.records.catalog.ArchiveReportCodec.time;
-
 import io.upm.api.LogArchiveStatus;
 import io.upm.api.LogArchiveStatus.OldestBackup;
 import io.upm.api.LogArchiveStatus.Period;
@@ -9,6 +7,7 @@ import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.ArchiveReport.Start;
 import io.upm.records.catalog.ArchiveReport.State;
+import io.upm.records.time.StoredTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -49,16 +48,18 @@ public final class LogArchiveCodec {
           case LogArchiveStatus.FAILING -> State.FAILING;
           case null, default -> State.UNCHECKED;
         },
-        time(status.until()).orElse(null),
+        StoredTime.parse(status.until()).orElse(null),
         toGaps(status.gaps()),
         // An outdated report must not pass for a current one because its time is unreadable.
         Optional.ofNullable(status.lastObserved())
-            .map(text -> time(text).orElse(Instant.EPOCH))
+            .map(text -> StoredTime.parse(text).orElse(Instant.EPOCH))
             .orElse(null),
         oldest == null
             ? null
             : new Start(
-                time(oldest.time()), oldest.inherited(), toGaps(oldest.primaryElsewhere())));
+                StoredTime.parse(oldest.time()),
+                oldest.inherited(),
+                toGaps(oldest.primaryElsewhere())));
   }
 
   private static List<Period> toPeriods(List<Gap> gaps) {
@@ -73,7 +74,9 @@ public final class LogArchiveCodec {
   private static List<Gap> toGaps(List<Period> periods) {
     return periods.stream()
         .map(one ->
-            new Gap(time(one.from()).orElse(Instant.EPOCH), time(one.until()).orElse(Instant.MAX)))
+            new Gap(
+                StoredTime.parse(one.from()).orElse(Instant.EPOCH),
+                StoredTime.parse(one.until()).orElse(Instant.MAX)))
         .toList();
   }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Runs the tool {@code elasticsearch-node} after the cluster has permanently lost its quorum. */
 public final class RecoverNode implements AgentAction<RecoverNode.Parameters> {
-  public static final String NAME = "recover";
+  public static final String NAME = ElasticsearchStart.RECOVER_ACTION;
   public static final String BOOTSTRAP = "unsafe-bootstrap";
   public static final String DETACH = "detach-cluster";
 

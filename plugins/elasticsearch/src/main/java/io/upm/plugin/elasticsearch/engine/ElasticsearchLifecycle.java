@@ -1,7 +1,6 @@
 package io.upm.plugin.elasticsearch.engine;
 
 import io.upm.plugin.elasticsearch.account.AdminPassword;
-import io.upm.plugin.elasticsearch.action.RecoverNode;
 import io.upm.plugin.elasticsearch.activity.ElasticsearchActivity;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.VolumeState;
@@ -90,7 +89,8 @@ public final class ElasticsearchLifecycle implements EngineLifecycle {
     Path home = files.distribution().home();
     return List.of(
         ImageRequirement.program(files.script("")),
-        ImageRequirement.program(files.script("-node")).forActions(RecoverNode.NAME),
+        ImageRequirement.program(files.script("-node"))
+            .forActions(ElasticsearchStart.RECOVER_ACTION),
         ImageRequirement.file(
                 home.resolve("plugins/repository-s3"), home.resolve("modules/repository-s3"))
             .forActions("snapshot", "restore", "restore-indices")

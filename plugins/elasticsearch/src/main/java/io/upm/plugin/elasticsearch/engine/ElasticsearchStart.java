@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * with.
  */
 public record ElasticsearchStart(NodeFiles files) {
+  /** The action that lets a node start after its cluster has lost its quorum. */
+  public static final String RECOVER_ACTION = "recover";
+
   /**
    * Matches the image's JVM options that write to its read-only file system or set the heap size.
    */

@@ -3,10 +3,10 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
-import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.SetHistory;
 import io.upm.records.standby.StoredClaim;
 import io.upm.records.standby.StoredClaimCodec;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
@@ -97,7 +97,7 @@ public record SetHistories(ObjectStore store, ActionContext secret) {
             StandbyManifests.isAuthentic(folder, manifest, secret)
                 || (Place.allKeys(secret).isEmpty() && !ManifestAuthentication.isRequired(secret)))
         .flatMap(manifest ->
-            ArchiveReportCodec.time(manifest.ended())
+            StoredTime.parse(manifest.ended())
                 .flatMap(written -> StoredClaimCodec.decode(manifest.position(), written)))
         .orElseThrow(() ->
             PluginException.user(

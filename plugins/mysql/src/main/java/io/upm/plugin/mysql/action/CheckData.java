@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.action;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.mysql.client.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;

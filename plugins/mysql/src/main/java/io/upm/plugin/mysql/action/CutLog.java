@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.action;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.client.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.engine.BinlogTruncation;

@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.plugin.mysql.engine.TimeZones;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -87,7 +88,7 @@ final class BackupLoader {
     Files.createDirectory(
         newData,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
-    source.unpack(PhysicalBackup.DATA, newData, progress);
+    source.unpack(ArchivedBackup.CLONE_OBJECT, newData, progress);
     PrivateServer server =
         PrivateServer.openRestoring(context.instance(), context.processes(), newData, staging);
     try {

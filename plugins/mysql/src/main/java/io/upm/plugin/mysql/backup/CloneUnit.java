@@ -7,8 +7,10 @@ import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.kit.volume.DirectoryProgress;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlDataLayout;
-import io.upm.plugin.mysql.action.GtidParameter;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
+import io.upm.plugin.mysql.client.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MessageText;
@@ -24,6 +26,7 @@ import io.upm.plugin.mysql.engine.DataReplacement;
 import io.upm.plugin.mysql.engine.DataVersion;
 import io.upm.plugin.mysql.engine.InstalledServer;
 import io.upm.plugin.mysql.engine.LoggedTransactions;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -51,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * a restore does. It shares the set's history, so the set may have other units.
  */
 public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
-  public static final String NAME = "clone";
+  public static final String NAME = MysqlActions.CLONE;
   private static final Duration STALL_TIMEOUT = Duration.ofHours(1);
 
   private final InstantSource clock;
@@ -197,7 +200,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
           context.progress(new Progress(bytes, bytes, "replacing the data"));
           return new ActionResult(
               "the data of unit %s was cloned".formatted(donor.unit()),
-              Map.of(LogicalBackup.GTID_SET, executed.toString()));
+              Map.of(ArchivedBackup.GTID_SET, executed.toString()));
         });
   }
 

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.clone.LocalClone;
@@ -16,7 +17,7 @@ import java.util.Optional;
 
 /** Takes a physical backup, which restores fastest, or a dump where that isn't possible. */
 public final class FullBackup extends BackupAction<BackupParameters> {
-  public static final String NAME = "full-backup";
+  public static final String NAME = MysqlActions.FULL_BACKUP;
 
   public FullBackup(InstantSource clock) {
     super(MysqlEngine.DESCRIPTOR, NAME, BackupParameters.class, clock);

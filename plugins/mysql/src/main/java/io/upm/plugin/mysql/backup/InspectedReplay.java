@@ -2,11 +2,13 @@ package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogRecoveryTarget;
 import io.upm.plugin.mysql.backup.pitr.PointInTimePlan;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.SuperuserAccounts;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.spi.action.ActionContext;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,7 +25,7 @@ record InspectedReplay(ReplayBase base, ActionContext context) {
     Instant lastCommit =
         previous.map(saved -> saved.get(LAST_COMMIT)).map(Instant::parse).orElse(Instant.EPOCH);
     if (previous.isPresent()) {
-      GtidSet executed = GtidSet.parse(previous.get().getOrDefault(LogicalBackup.GTID_SET, ""));
+      GtidSet executed = GtidSet.parse(previous.get().getOrDefault(ArchivedBackup.GTID_SET, ""));
       PointInTimePlan logs =
           plan.history()
               .filter(found -> !hasPassed(found.until(), executed, lastCommit))
@@ -46,8 +48,8 @@ record InspectedReplay(ReplayBase base, ActionContext context) {
     base.save(
         until,
         Map.of(
-            LogicalBackup.GTID_SET,
-            reached.position().getOrDefault(LogicalBackup.GTID_SET, ""),
+            ArchivedBackup.GTID_SET,
+            reached.position().getOrDefault(ArchivedBackup.GTID_SET, ""),
             LAST_COMMIT,
             (reached.lastCommit().isAfter(lastCommit) ? reached.lastCommit() : lastCommit)
                 .toString()));

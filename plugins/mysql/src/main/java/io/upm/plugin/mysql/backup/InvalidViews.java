@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpScope;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,11 +9,14 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpScope;
+import io.upm.plugin.mysql.dump.MemoryTables;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.action.ActionContext;
@@ -35,9 +38,7 @@ import org.jspecify.annotations.Nullable;
  * server into an object store.
  */
 public final class LogicalBackup extends GuardedBackupAction<LogicalBackup.Parameters> {
-  public static final String NAME = "logical-backup";
-  public static final String DATA = "data.sql";
-  public static final String GTID_SET = "gtidExecuted";
+  public static final String NAME = MysqlActions.LOGICAL_BACKUP;
 
   /**
    * The action's parameters.

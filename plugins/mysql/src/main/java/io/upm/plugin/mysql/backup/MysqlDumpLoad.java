@@ -50,7 +50,7 @@ record MysqlDumpLoad(FoundBackup source, Path staging) {
     try (StagingFolder folder = StagingFolder.make(context.instance().layout().data(), ".dump-")) {
       Path definitions = folder.path().resolve("definitions.sql");
       source.get(
-          LogicalBackup.DATA,
+          ArchivedBackup.DUMP_OBJECT,
           DumpRepair.into(
               OldDumpCheck.saveDefinitions(definitions), staging.resolve(UNCHECKED_PROGRAMS)),
           bytes ->
@@ -89,7 +89,9 @@ record MysqlDumpLoad(FoundBackup source, Path staging) {
   void run(ProcessSpec client, Connector server, LongConsumer progress) throws IOException {
     create(SeparatePrograms.BEFORE_DUMP, server);
     source.get(
-        LogicalBackup.DATA, DumpRepair.into(client, staging.resolve(UNCHECKED_PROGRAMS)), progress);
+        ArchivedBackup.DUMP_OBJECT,
+        DumpRepair.into(client, staging.resolve(UNCHECKED_PROGRAMS)),
+        progress);
     create(SeparatePrograms.AFTER_DUMP, server);
   }
 

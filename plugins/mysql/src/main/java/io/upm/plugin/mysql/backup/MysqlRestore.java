@@ -10,16 +10,19 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogRecoveryTarget;
 import io.upm.plugin.mysql.backup.pitr.BinlogReplay;
+import io.upm.plugin.mysql.backup.pitr.MysqlRestoreRules;
 import io.upm.plugin.mysql.backup.pitr.PointInTimePlan;
 import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.DataReplacement;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.plugin.mysql.event.EventStates;
 import io.upm.records.standby.SetHistory;
@@ -48,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * server has shut down cleanly. Nothing is changed before that, and nothing is deleted afterwards.
  */
 public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> {
-  public static final String NAME = "restore";
+  public static final String NAME = MysqlActions.RESTORE;
 
   private final InstantSource clock;
 
@@ -240,7 +243,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     Reached replayLogs(PrivateServer server, ActionContext context) throws IOException {
       Map<String, String> position = source.manifest().position();
       if (ArchivedBackup.of(source).isPhysical()) {
-        position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
+        position = Map.of(ArchivedBackup.GTID_SET, server.executed().toString());
       }
       EventStates events =
           RestoredEvents.read(server, DisabledEvents.fromPosition(source.manifest().position()));
@@ -251,7 +254,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         var replay = new BinlogReplay(server, events, replayed, context::cancelled);
         GtidSet reached = replay.run(history.get());
         lastCommit = replay.lastCommit();
-        position = Map.of(LogicalBackup.GTID_SET, reached.toString());
+        position = Map.of(ArchivedBackup.GTID_SET, reached.toString());
       }
       List<String> enabled = RestoredEvents.enable(server, events, lastCommit);
       if (!enabled.isEmpty()) {

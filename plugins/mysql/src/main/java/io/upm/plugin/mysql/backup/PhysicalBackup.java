@@ -6,13 +6,16 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.standby.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.clone.CloneRules;
 import io.upm.plugin.mysql.clone.LocalClone;
+import io.upm.plugin.mysql.dump.MemoryTables;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.action.ActionContext;
@@ -32,13 +35,9 @@ import java.util.Map;
  * the running server.
  */
 public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> {
-  public static final String NAME = "physical-backup";
-  public static final String DATA = "data.tar";
+  public static final String NAME = MysqlActions.PHYSICAL_BACKUP;
 
   static final String STAGING = ".backup-";
-
-  /** The position key for the server's GTID set at the end of the clone. */
-  public static final String GTIDS_AT_END = "gtidAtEnd";
 
   public PhysicalBackup(InstantSource clock) {
     super(MysqlEngine.DESCRIPTOR, NAME, BackupParameters.class, clock);
@@ -86,14 +85,14 @@ public final class PhysicalBackup extends GuardedBackupAction<BackupParameters> 
     OmittedRows omitted = LocalMysql.query(context, MemoryTables::find);
     Map<String, String> position =
         Map.of(
-            LogicalBackup.GTID_SET,
+            ArchivedBackup.GTID_SET,
             before.toString(),
-            GTIDS_AT_END,
+            ArchivedBackup.GTIDS_AT_END,
             LocalMysql.query(context, MysqlSession::executed).toString());
     // Manifest times are whole seconds, so round up to a second after the clone ended.
     Instant ended = clock().instant().plusSeconds(1);
     backup.pack(
-        DATA,
+        ArchivedBackup.CLONE_OBJECT,
         copy,
         packed ->
             context.progress(

@@ -9,15 +9,18 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
+import io.upm.plugin.mysql.backup.pitr.MysqlRestoreRules;
 import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
+import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.client.WritableServer;
+import io.upm.plugin.mysql.dump.DumpScope;
 import io.upm.plugin.mysql.dump.LoadRules;
 import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.event.DisabledEvents;
@@ -46,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * another name first.
  */
 public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parameters> {
-  public static final String NAME = "restore-database";
+  public static final String NAME = MysqlActions.RESTORE_DATABASE;
 
   private static final String CHARSET_NAME = "[a-z0-9_]{1,64}";
 
@@ -225,7 +228,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
     Path options = run.resolve("restore-database.cnf");
     OwnerOnly.write(options, ClientOptions.of(context));
     var client = new ArrayList<>(List.of("mysql", "--defaults-file=" + options));
-    client.addAll(MysqlPrograms.CLIENT_OPTIONS);
+    client.addAll(MysqlClients.CLIENT_OPTIONS);
     client.addAll(
         List.of(
             "--init-command=" + LoadRules.initCommand(context.instance()), "--database=" + target));

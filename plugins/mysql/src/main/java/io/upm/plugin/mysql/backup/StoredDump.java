@@ -5,11 +5,13 @@ import io.upm.plugin.kit.backup.AcceptedOmissions;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.dump.DumpLimits;
+import io.upm.plugin.mysql.dump.DumpScope;
 import io.upm.plugin.mysql.dump.DumpScripts;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.ExactDump;
@@ -124,7 +126,9 @@ record StoredDump(
                 arguments(dump.tables()),
                 shell ->
                     backup.put(
-                        LogicalBackup.DATA, new Feed(shell, new byte[0], estimate), this::report));
+                        ArchivedBackup.DUMP_OBJECT,
+                        new Feed(shell, new byte[0], estimate),
+                        this::report));
         Map<String, String> position = takeSnapshots(dump, upload, lock);
         defaults.restore();
         var separate = new EnumMap<SeparatePrograms, List<String>>(SeparatePrograms.class);
@@ -224,7 +228,7 @@ record StoredDump(
             }
           });
       if (part.isEmpty()) {
-        position.put(LogicalBackup.GTID_SET, locker.executed().toString());
+        position.put(ArchivedBackup.GTID_SET, locker.executed().toString());
       }
       if (prepared > 0) {
         position.put(PREPARED, Integer.toString(prepared));
@@ -280,7 +284,7 @@ record StoredDump(
     }
     scripts.addToHead(
         "SET @@SESSION.SQL_LOG_BIN = 0;\nSET @@GLOBAL.GTID_PURGED = '+%s';\n"
-            .formatted(position.get(LogicalBackup.GTID_SET)));
+            .formatted(position.get(ArchivedBackup.GTID_SET)));
     for (Map<String, String> space : server.rows(TABLESPACES)) {
       scripts.addToHead(
           "CREATE TABLESPACE %s FILE_BLOCK_SIZE = %s;\n"

@@ -2,7 +2,6 @@ package io.upm.plugin.mysql.bootstrap;
 
 import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
@@ -12,6 +11,7 @@ import io.upm.plugin.mysql.config.OptionValue;
 import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.NewDataStep;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.client;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -8,6 +9,18 @@ import java.util.function.Predicate;
 
 /** Disconnects a server's clients. Replicas don't count as clients. */
 public final class MysqlClients {
+  /**
+   * The options of every {@code mysql} client that reads users' names or definitions. They turn off
+   * the client's own commands, such as {@code system}, and its access to files.
+   */
+  public static final List<String> CLIENT_OPTIONS =
+      List.of(
+          "--binary-mode",
+          "--local-infile=0",
+          "--comments",
+          "--default-character-set=utf8mb4",
+          "--max-allowed-packet=1G");
+
   private static final Set<String> SYSTEM_USERS = Set.of("system user", "event_scheduler");
 
   /** The errors for an unknown thread, another user's thread and a missing privilege. */

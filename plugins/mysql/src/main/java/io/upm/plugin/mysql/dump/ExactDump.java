@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.dump;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.volume.StagingFolder;
-import io.upm.plugin.mysql.MysqlPrograms;
+import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.OptionFiles;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
@@ -58,7 +58,7 @@ public final class ExactDump implements AutoCloseable {
       [[ -e $dir/target.cnf ]] || { dump "$@"; exit; }
       dump "$@" | LC_ALL=C sed "$repair" | mysql --defaults-file="$dir/target.cnf" %1$s
       """
-          .formatted(String.join(" ", MysqlPrograms.CLIENT_OPTIONS));
+          .formatted(String.join(" ", MysqlClients.CLIENT_OPTIONS));
 
   static final String SETTINGS =
       """

@@ -11,6 +11,7 @@ import io.upm.plugin.mysql.account.LoginWatch;
 import io.upm.plugin.mysql.account.MysqlLivePasswords;
 import io.upm.plugin.mysql.account.SuperuserWatch;
 import io.upm.plugin.mysql.activity.MysqlActivity;
+import io.upm.plugin.mysql.client.BackgroundWork;
 import io.upm.plugin.mysql.client.BlockingWriters;
 import io.upm.plugin.mysql.client.MonitoringLogins;
 import io.upm.plugin.mysql.client.MysqlFailure;

@@ -7,8 +7,8 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.recovery.SectionFile;
 import io.upm.plugin.kit.volume.StagingFolder;
-import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.backup.ClientOptions;
+import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.dump.LoadRules;
 import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.spi.action.ActionContext;
@@ -146,7 +146,7 @@ final class RecoveryTransfer implements AutoCloseable {
     Path login = file("client.cnf");
     FileWork.run(FILE_FAILURE, () -> OwnerOnly.write(login, ClientOptions.of(context)));
     var command = new ArrayList<>(List.of("mysql", "--defaults-file=" + login, "--skip-reconnect"));
-    command.addAll(MysqlPrograms.CLIENT_OPTIONS);
+    command.addAll(MysqlClients.CLIENT_OPTIONS);
     command.addAll(List.of(options));
     return command;
   }

@@ -10,12 +10,12 @@ import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;
 import io.upm.plugin.kit.standby.Upstream;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
-import io.upm.plugin.mysql.backup.MysqlRestoreRules;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.backup.pitr.BinlogFeed;
 import io.upm.plugin.mysql.backup.pitr.LastAppliedCommit;
+import io.upm.plugin.mysql.backup.pitr.MysqlRestoreRules;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.MysqlFailure;
@@ -117,7 +117,7 @@ public final class MysqlStandby implements StandbyEngine {
         new MysqlRestore(agent.clock()).seed(backup, source.passwords().getFirst(), context);
     new LastAppliedCommit(context.instance())
         .recordSeed(
-            GtidSet.parse(result.values().getOrDefault(LogicalBackup.GTID_SET, "")),
+            GtidSet.parse(result.values().getOrDefault(ArchivedBackup.GTID_SET, "")),
             Instant.parse(backup.manifest().ended()));
     return result;
   }

@@ -1,11 +1,11 @@
 package io.upm.plugin.mysql.upgrade;
 
-import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.VerbatimSession;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.upgrade;
 
-import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;

@@ -25,14 +25,14 @@ public final class MysqlBackups {
 
   public static ArchivedBackup full(int ended, String gtids) {
     return archived(
-        LogicalBackup.NAME, ended, Map.of(LogicalBackup.GTID_SET, gtids), minute(ended));
+        LogicalBackup.NAME, ended, Map.of(ArchivedBackup.GTID_SET, gtids), minute(ended));
   }
 
   /** Returns a binlog backup whose last transaction was committed a minute before the backup. */
   public static ArchivedBackup link(int made, String base, String gtids) {
     var position = new HashMap<String, String>();
     position.put(ArchivedBackup.GTID_BASE, base);
-    position.put(LogicalBackup.GTID_SET, gtids);
+    position.put(ArchivedBackup.GTID_SET, gtids);
     position.put(CatalogKeys.FROM, BEGAN.toString());
     position.put(CatalogKeys.UNTIL, minute(made).toString());
     if (!base.equals(gtids)) {

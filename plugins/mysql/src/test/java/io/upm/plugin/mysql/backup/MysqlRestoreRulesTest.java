@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.backup;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.mysql.backup.pitr.MysqlRestoreRules;
 import io.upm.spi.engine.EngineVersion;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -8,6 +8,7 @@ import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.spi.action.ActionContext;
@@ -269,12 +270,12 @@ class MysqlOwnerCodeIT {
     var data =
         store
             .put(
-                prefix + LogicalBackup.DATA,
-                new Encoding(old.compression(), Optional.empty(), LogicalBackup.DATA),
+                prefix + ArchivedBackup.DUMP_OBJECT,
+                new Encoding(old.compression(), Optional.empty(), ArchivedBackup.DUMP_OBJECT),
                 writer,
                 _ -> {})
             .object()
-            .at(LogicalBackup.DATA);
+            .at(ArchivedBackup.DUMP_OBJECT);
     store.publish(
         prefix,
         new BackupManifest(

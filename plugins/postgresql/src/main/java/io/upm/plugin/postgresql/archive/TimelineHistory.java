@@ -16,6 +16,10 @@ import java.util.stream.IntStream;
  * @param text its content
  */
 public record TimelineHistory(long timeline, String text) {
+  /** The whole content of the history file of a timeline that a promotion must skip. */
+  public static final String SKIPPED_TIMELINE =
+      "# skipped: another server may have had this timeline";
+
   public static final String SUFFIX = ".history";
 
   /**

@@ -5,8 +5,8 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
 import io.upm.plugin.kit.recovery.AccidentJournal;
-import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
@@ -159,7 +159,7 @@ public final class WalArchive {
   /** Returns the time up to which the newest file reaches, if that is recorded. */
   Optional<Instant> endTime() {
     return newestManifest()
-        .flatMap(file -> ArchiveReportCodec.time(file.position().get(CatalogKeys.UNTIL)));
+        .flatMap(file -> StoredTime.parse(file.position().get(CatalogKeys.UNTIL)));
   }
 
   AccidentJournal accidents() {

@@ -7,7 +7,6 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.standby.ReplayLimit;
 import io.upm.plugin.kit.standby.Upstream;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
@@ -329,7 +328,7 @@ public final class WalFeed {
               ? newest
               : newest
                   .ofAncestor(number)
-                  .orElse(new TimelineHistory(number, StandbyStart.SKIPPED_TIMELINE + "\n"));
+                  .orElse(new TimelineHistory(number, TimelineHistory.SKIPPED_TIMELINE + "\n"));
       if (!local.history(number).map(TimelineHistory::forks).equals(Optional.of(one.forks()))) {
         Directories.write(local.file(one.name()), one.text());
       }

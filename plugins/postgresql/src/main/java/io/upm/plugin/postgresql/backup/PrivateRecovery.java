@@ -12,8 +12,8 @@ import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
-import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -202,7 +202,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
   boolean covers(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target) {
     return target.isTime()
         && replayPath.files() > 0
-        && ArchiveReportCodec.time(
+        && StoredTime.parse(
                 archive
                     .file(replayPath.lastName(), context)
                     .manifest()

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ExcessWal;
+import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -99,10 +100,6 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
       FROM (SELECT pg_is_in_recovery() AS standby, current_setting('%s', true) AS standing) server
       """
           .formatted(IS_STREAMING, REPLAY_CONFLICT, DATA_MARKER);
-
-  /** The whole content of the history file of a timeline that a promotion must skip. */
-  public static final String SKIPPED_TIMELINE =
-      "# skipped: another server may have had this timeline";
 
   public static final String STANDBY_SIGNAL = "standby.signal";
 
@@ -372,7 +369,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
               .filter(file -> file.toString().endsWith(".history"))
               .sorted(Comparator.reverseOrder())
               .toList()) {
-        if (!SKIPPED_TIMELINE.startsWith(Files.readString(history).strip())) {
+        if (!TimelineHistory.SKIPPED_TIMELINE.startsWith(Files.readString(history).strip())) {
           return;
         }
         Files.delete(history);

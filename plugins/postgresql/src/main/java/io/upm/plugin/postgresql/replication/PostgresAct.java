@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.replication;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.ReplicationTrust;
+import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
@@ -310,7 +311,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           .isEmpty()) {
         session.run(
             "COPY (SELECT %s) TO %s"
-                .formatted(Quoted.literal(StandbyStart.SKIPPED_TIMELINE), Quoted.literal(file)));
+                .formatted(Quoted.literal(TimelineHistory.SKIPPED_TIMELINE), Quoted.literal(file)));
       }
     }
   }

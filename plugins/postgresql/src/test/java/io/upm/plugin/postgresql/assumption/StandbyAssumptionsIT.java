@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.assumption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.plugin.postgresql.replication.LastWal;
@@ -93,7 +94,7 @@ class StandbyAssumptionsIT {
     assertThat(unit.value("SELECT pg_last_wal_receive_lsn()")).isEmpty();
     unit.sql(
         "COPY (SELECT '%s') TO '%s/pg_wal/00000002.history'"
-            .formatted(StandbyStart.SKIPPED_TIMELINE, unit.layout().data()),
+            .formatted(TimelineHistory.SKIPPED_TIMELINE, unit.layout().data()),
         "SELECT pg_promote()");
     assertThat(unit.value("SELECT pg_walfile_name(pg_current_wal_lsn())")).startsWith("00000003");
   }

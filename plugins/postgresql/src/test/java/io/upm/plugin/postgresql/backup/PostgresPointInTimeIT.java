@@ -14,11 +14,11 @@ import io.upm.host.capability.CapabilityActions;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.ReadyWal;
+import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.records.catalog.ArchiveReportCodec;
@@ -287,7 +287,7 @@ class PostgresPointInTimeIT {
       for (String skipped : List.of("00000002.history", "00000003.history")) {
         Files.writeString(
             replica.layout().data().resolve("pg_wal").resolve(skipped),
-            StandbyStart.SKIPPED_TIMELINE);
+            TimelineHistory.SKIPPED_TIMELINE);
       }
       replica.sql("SELECT pg_promote()", "INSERT INTO t VALUES (3)");
       assertThat(replica.value("SELECT pg_walfile_name(pg_current_wal_lsn())"))

@@ -7,7 +7,6 @@ import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.importing.ImportHold;
-import io.upm.plugin.redis.replication.sentinel.SentinelAct;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Credential;

@@ -1,8 +1,5 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.sentinel.ExternalSentinels;
-import io.upm.plugin.redis.replication.sentinel.ManagedSentinels;
-import io.upm.plugin.redis.replication.sentinel.StandaloneSentinels;
 import io.upm.spi.topology.Decision;
 
 /** Hands a decision to the rules for whoever performs failovers: Sentinels or UPM. */

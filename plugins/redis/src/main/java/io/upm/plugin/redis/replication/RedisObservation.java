@@ -1,6 +1,5 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.sentinel.SentinelState;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Collection;

@@ -4,8 +4,6 @@ import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.plugin.redis.client.BusyReply;
 import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
-import io.upm.plugin.redis.replication.sentinel.SentinelState;
-import io.upm.plugin.redis.replication.sentinel.StandaloneSentinels;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.Reading;

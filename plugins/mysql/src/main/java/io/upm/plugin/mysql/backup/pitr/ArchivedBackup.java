@@ -2,11 +2,10 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.DumpScope;
-import io.upm.plugin.mysql.backup.LogicalBackup;
-import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.dump.DumpScope;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
@@ -23,6 +22,15 @@ import java.util.Optional;
  * @param manifest its manifest
  */
 public record ArchivedBackup(Place place, BackupManifest manifest) {
+  /** The position key for the server's GTID set at the end of the clone. */
+  public static final String GTIDS_AT_END = "gtidAtEnd";
+
+  public static final String CLONE_OBJECT = "data.tar";
+
+  public static final String GTID_SET = "gtidExecuted";
+
+  public static final String DUMP_OBJECT = "data.sql";
+
   /** The position key for the GTID set that it continues from. */
   public static final String GTID_BASE = "gtidBase";
 
@@ -38,12 +46,12 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
 
   /** Whether it contains all data. */
   public boolean isFull() {
-    return hasMethod(LogicalBackup.NAME) || isPhysical();
+    return hasMethod(MysqlActions.LOGICAL_BACKUP) || isPhysical();
   }
 
   /** Whether it is a copy of the server's files. */
   public boolean isPhysical() {
-    return hasMethod(PhysicalBackup.NAME);
+    return hasMethod(MysqlActions.PHYSICAL_BACKUP);
   }
 
   boolean isBinlogBackup() {
@@ -62,12 +70,12 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
 
   /** Returns the transactions that a restore yields. A physical backup may contain more. */
   public GtidSet gtids() {
-    return GtidSet.parse(position(LogicalBackup.GTID_SET));
+    return GtidSet.parse(position(GTID_SET));
   }
 
   /** Returns all transactions that a restore may yield. */
   GtidSet maxGtids() {
-    String atEnd = position(PhysicalBackup.GTIDS_AT_END);
+    String atEnd = position(GTIDS_AT_END);
     return atEnd.isEmpty() ? gtids() : gtids().plus(GtidSet.parse(atEnd));
   }
 
@@ -112,7 +120,7 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
   /** Returns the same backup, as if it ended with these transactions and at this time. */
   ArchivedBackup endingAt(GtidSet gtids, Instant until) {
     var position = new HashMap<>(manifest.position());
-    position.put(LogicalBackup.GTID_SET, gtids.toString());
+    position.put(GTID_SET, gtids.toString());
     position.put(CatalogKeys.UNTIL, until.toString());
     return new ArchivedBackup(
         place,

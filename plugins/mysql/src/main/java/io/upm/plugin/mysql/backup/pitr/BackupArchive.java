@@ -3,8 +3,6 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
-import io.upm.plugin.mysql.backup.LogicalBackup;
-import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.records.catalog.ArchiveReport.Gap;
 import io.upm.spi.PluginException;
@@ -60,8 +58,8 @@ public final class BackupArchive {
 
   /** Whether one of the backup methods creates objects with this name. */
   public static boolean isBackupObject(String name) {
-    return name.equals(LogicalBackup.DATA)
-        || name.equals(PhysicalBackup.DATA)
+    return name.equals(ArchivedBackup.DUMP_OBJECT)
+        || name.equals(ArchivedBackup.CLONE_OBJECT)
         || BinlogBackup.FILE.matcher(name).matches();
   }
 
@@ -99,8 +97,8 @@ public final class BackupArchive {
 
   /** The listing shows which manifests are worth reading. */
   private boolean hasFullData(Place place) {
-    return keys.contains(place.prefix() + LogicalBackup.DATA)
-        || keys.contains(place.prefix() + PhysicalBackup.DATA);
+    return keys.contains(place.prefix() + ArchivedBackup.DUMP_OBJECT)
+        || keys.contains(place.prefix() + ArchivedBackup.CLONE_OBJECT);
   }
 
   Optional<ArchivedBackup> newestBinlogBackup() {

@@ -7,10 +7,9 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.recovery.AccidentJournal;
 import io.upm.plugin.kit.recovery.AccidentRecorder;
 import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.LogicalBackup;
-import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -87,7 +86,8 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
               .orElseThrow(() ->
                   PluginException.user(
                       "there is no backup in %s to continue from: take a %s or %s first"
-                          .formatted(set, LogicalBackup.NAME, PhysicalBackup.NAME)));
+                          .formatted(
+                              set, MysqlActions.LOGICAL_BACKUP, MysqlActions.PHYSICAL_BACKUP)));
       GtidSet archived = archive.archivedGtids(base);
       Pending pending =
           LocalMysql.query(
@@ -165,7 +165,7 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
     if (logs.hasReusedGtids(base, directory)) {
       throw PluginException.user(
           "This unit's data were reset to a state before %s, so take a %s or %s"
-              .formatted(base.place(), LogicalBackup.NAME, PhysicalBackup.NAME));
+              .formatted(base.place(), MysqlActions.LOGICAL_BACKUP, MysqlActions.PHYSICAL_BACKUP));
     }
     // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock().instant();
@@ -182,7 +182,7 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
           ("%s is archived, but this unit doesn't have it. Its history has diverged,"
                       + " so take a")
                   .formatted(unknown)
-              + " %s or %s".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
+              + " %s or %s".formatted(MysqlActions.LOGICAL_BACKUP, MysqlActions.PHYSICAL_BACKUP));
     }
     boolean isReplica = logs.isReplica();
     BinlogSelection files = logs.flush(archived);
@@ -233,7 +233,7 @@ public final class BinlogBackup extends GuardedBackupAction<BackupParameters> {
     var position = new LinkedHashMap<String, String>();
     position.put(BASE, base.place().toString());
     position.put(ArchivedBackup.GTID_BASE, pending.since().toString());
-    position.put(LogicalBackup.GTID_SET, pending.reached().toString());
+    position.put(ArchivedBackup.GTID_SET, pending.reached().toString());
     times.first().ifPresent(time -> position.put("firstTransaction", time.toString()));
     times.last().ifPresent(time -> position.put(ArchivedBackup.LAST, time.toString()));
     position.put(CatalogKeys.FROM, base.from().toString());

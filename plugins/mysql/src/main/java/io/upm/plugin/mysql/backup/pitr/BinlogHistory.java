@@ -8,6 +8,7 @@ import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.records.standby.SetHistory;
 import io.upm.records.standby.SetHistory.Term;
+import io.upm.records.time.StoredTime;
 import io.upm.spi.store.ObjectStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -143,7 +144,7 @@ record BinlogHistory(SetHistory history, ObjectStore store) {
       return position;
     }
     Instant doubtedSince =
-        ArchiveReportCodec.time(position.remove(CatalogKeys.INCOMPLETE_SINCE)).orElse(Instant.MAX);
+        StoredTime.parse(position.remove(CatalogKeys.INCOMPLETE_SINCE)).orElse(Instant.MAX);
     var gaps = new LinkedHashSet<>(head.gaps());
     gaps.addAll(gapsOfOtherSets());
     for (int index = 1; index < fulls.size(); index++) {

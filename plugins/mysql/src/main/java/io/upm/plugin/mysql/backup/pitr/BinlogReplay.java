@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.plugin.mysql.event.EventStates;
 import io.upm.spi.PluginException;
 import java.io.IOException;

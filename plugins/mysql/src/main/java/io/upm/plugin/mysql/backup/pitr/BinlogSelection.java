@@ -1,7 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.mysql.backup.LogicalBackup;
-import io.upm.plugin.mysql.backup.PhysicalBackup;
+import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.spi.PluginException;
 import java.util.ArrayList;
@@ -51,7 +50,8 @@ record BinlogSelection(List<BinlogFile> complete, GtidSet purged, GtidSet reache
           ("this unit's binary logs lack %s, which is not archived: use a unit that"
                       + " still has them,")
                   .formatted(gap)
-              + " or take a %s or %s".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
+              + " or take a %s or %s"
+                  .formatted(MysqlActions.LOGICAL_BACKUP, MysqlActions.PHYSICAL_BACKUP));
     }
     var needed = new ArrayList<BinlogFile>();
     for (int index = 0; index < complete.size(); index++) {

@@ -9,7 +9,6 @@ import io.upm.plugin.kit.recovery.AccidentJournal;
 import io.upm.plugin.kit.recovery.AccidentRecorder;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.catalog.CatalogKeys;
@@ -164,7 +163,7 @@ final class BinlogUploader {
                 BinlogArchive.generationFrom(now),
                 BinlogArchive.SEQUENCE,
                 "0",
-                LogicalBackup.GTID_SET,
+                ArchivedBackup.GTID_SET,
                 promoted.get().toString(),
                 CatalogKeys.UNTIL,
                 now.toString(),
@@ -217,7 +216,7 @@ final class BinlogUploader {
             "0",
             CatalogKeys.GAPS,
             gaps,
-            LogicalBackup.GTID_SET,
+            ArchivedBackup.GTID_SET,
             full.gtids().toString(),
             CatalogKeys.UNTIL,
             full.until().toString());
@@ -251,7 +250,7 @@ final class BinlogUploader {
             recordAccidents(
                 List.of(files.get(index)),
                 head,
-                GtidSet.parse(position.getOrDefault(LogicalBackup.GTID_SET, ""))));
+                GtidSet.parse(position.getOrDefault(ArchivedBackup.GTID_SET, ""))));
         var ofLink = new HashMap<>(position);
         ofLink.put(ArchivedBackup.GTID_BASE, head.gtids().toString());
         ofLink.put(ArchivedBackup.BASE_UNTIL, head.until().toString());
@@ -303,7 +302,7 @@ final class BinlogUploader {
 
   private static Map<String, String> advanced(ArchivedBackup head, GtidSet reached, Instant until) {
     var position = new HashMap<>(head.manifest().position());
-    position.put(LogicalBackup.GTID_SET, head.gtids().plus(reached).toString());
+    position.put(ArchivedBackup.GTID_SET, head.gtids().plus(reached).toString());
     position.put(CatalogKeys.UNTIL, later(until, head.until()).toString());
     return position;
   }

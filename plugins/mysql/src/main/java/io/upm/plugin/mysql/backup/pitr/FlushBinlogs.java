@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.mysql.backup.MemoryTables;
 import io.upm.plugin.mysql.client.LocalMysql;
+import io.upm.plugin.mysql.dump.MemoryTables;
 import io.upm.records.catalog.CatalogKeys;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;

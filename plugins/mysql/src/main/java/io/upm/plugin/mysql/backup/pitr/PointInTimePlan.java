@@ -4,7 +4,6 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
-import io.upm.plugin.mysql.backup.MysqlRestoreRules;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.records.standby.SetHistory;
 import io.upm.spi.PluginException;

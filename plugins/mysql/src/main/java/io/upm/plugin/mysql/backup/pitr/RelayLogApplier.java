@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MessageText;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.spi.PluginException;
 import java.io.IOException;
 import java.nio.file.Files;

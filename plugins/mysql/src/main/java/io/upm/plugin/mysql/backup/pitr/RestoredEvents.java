@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.plugin.mysql.event.EventStates;
 import io.upm.plugin.mysql.event.ScheduledEvent;

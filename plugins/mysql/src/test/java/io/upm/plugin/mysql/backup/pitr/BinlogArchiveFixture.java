@@ -70,7 +70,10 @@ abstract class BinlogArchiveFixture {
 
   ArchivedBackup full(int day) {
     return archive.read(
-        put(SET.below("2026110" + day), LogicalBackup.DATA, manifest(LogicalBackup.NAME, day)));
+        put(
+            SET.below("2026110" + day),
+            ArchivedBackup.DUMP_OBJECT,
+            manifest(LogicalBackup.NAME, day)));
   }
 
   Place link(int day) {
@@ -103,7 +106,7 @@ abstract class BinlogArchiveFixture {
             String.valueOf(day),
             ArchivedBackup.GTID_BASE,
             upTo + (day + 1),
-            LogicalBackup.GTID_SET,
+            ArchivedBackup.GTID_SET,
             upTo + (day + 2)));
   }
 

@@ -1,18 +1,8 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.Questions;
-import io.upm.plugin.redis.replication.Address;
-import io.upm.plugin.redis.replication.InSyncReplicas;
-import io.upm.plugin.redis.replication.ReattachDelay;
-import io.upm.plugin.redis.replication.RedisDecide;
-import io.upm.plugin.redis.replication.RedisFailover;
-import io.upm.plugin.redis.replication.RedisFirstSource;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Monitor;
-import io.upm.plugin.redis.replication.RedisSituation;
 import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
-import io.upm.plugin.redis.replication.RedisSteps;
-import io.upm.plugin.redis.replication.RedisSwitchover;
-import io.upm.plugin.redis.replication.ReplacedSource;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;

@@ -1,6 +1,5 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.RedisSituation;
 import java.util.Optional;
 
 /**

@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.backup;
+package io.upm.plugin.mysql.dump;
 
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -23,7 +23,7 @@ public final class MemoryTables {
   }
 
   /** Returns a clause for the result of a backup, or nothing. */
-  static String describeLoss(OmittedRows rows) {
+  public static String describeLoss(OmittedRows rows) {
     return rows.count() == 0
         ? ""
         : "; these MEMORY tables will be empty after a restore: " + rows.names();

@@ -1,14 +1,12 @@
-package io.upm.plugin.mysql.backup;
+package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
-import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.dump.LoadRules;
-import io.upm.plugin.mysql.engine.PrivateServerOptions;
-import io.upm.plugin.mysql.engine.ServerLog;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
@@ -79,7 +77,7 @@ public final class PrivateServer implements AutoCloseable {
   /**
    * Starts a server that recreates the tables of a dump or a log as their original server had them.
    */
-  static PrivateServer openRestoring(
+  public static PrivateServer openRestoring(
       Instance instance, ProcessRunner processes, Path data, Path directory) {
     List<String> command = options(instance, data, directory);
     command.addAll(LoadRules.SERVER_OPTIONS);
@@ -90,7 +88,7 @@ public final class PrivateServer implements AutoCloseable {
    * Starts a server and forces an upgrade of its system tables, which may come from an earlier
    * release than the data directory.
    */
-  static PrivateServer openUpgrading(
+  public static PrivateServer openUpgrading(
       Instance instance, ProcessRunner processes, Path data, Path directory) {
     List<String> command = options(instance, data, directory);
     command.addAll(LoadRules.SERVER_OPTIONS);
@@ -166,7 +164,7 @@ public final class PrivateServer implements AutoCloseable {
 
   private ProcessSpec client(List<String> options) {
     return program(
-        "mysql", Stream.concat(MysqlPrograms.CLIENT_OPTIONS.stream(), options.stream()).toList());
+        "mysql", Stream.concat(MysqlClients.CLIENT_OPTIONS.stream(), options.stream()).toList());
   }
 
   /** Call it before the grant tables are loaded. */

@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.backup;
+package io.upm.plugin.mysql.dump;
 
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
@@ -26,12 +26,12 @@ public record DumpScope(String database, List<String> tables) {
   public static final String METHOD = "database-backup";
 
   /** The position key for the database. */
-  static final String DATABASE = "database";
+  public static final String DATABASE = "database";
 
   /** The position key for the database's default character set. */
-  static final String CHARACTER_SET = "characterSet";
+  public static final String CHARACTER_SET = "characterSet";
 
-  static final String COLLATION = "collation";
+  public static final String COLLATION = "collation";
 
   /** The position key for the number of tables. It is absent for a whole database. */
   static final String TABLES = "tables";
@@ -48,7 +48,7 @@ public record DumpScope(String database, List<String> tables) {
    *
    * @throws PluginException of kind USER if they contradict each other
    */
-  static Optional<DumpScope> of(
+  public static Optional<DumpScope> of(
       @Nullable String type, @Nullable String database, @Nullable List<String> tables) {
     List<String> named = tables == null ? List.of() : tables;
     String name = database == null ? "" : database;
@@ -82,7 +82,7 @@ public record DumpScope(String database, List<String> tables) {
    *
    * @throws PluginException of kind USER if the database or a table doesn't exist
    */
-  Map<String, String> manifestValues(MysqlSession server) throws SQLException {
+  public Map<String, String> manifestValues(MysqlSession server) throws SQLException {
     if (database.matches(Sql.SYSTEM_DATABASES)) {
       throw Place.wrong("database", database, "a database that isn't a system database");
     }
@@ -123,12 +123,12 @@ public record DumpScope(String database, List<String> tables) {
   }
 
   /** Whether a table is in the scope. */
-  boolean includes(String schema, String table) {
+  public boolean includes(String schema, String table) {
     return database.equals(schema) && (tables.isEmpty() || tables.contains(table));
   }
 
   /** Returns the size of the tables, as an estimate for the dump. */
-  long bytes(MysqlSession server) throws SQLException {
+  public long bytes(MysqlSession server) throws SQLException {
     var sum = new AtomicLong();
     server.forEachRow(
         "SELECT table_name AS name, COALESCE(data_length, 0) AS bytes FROM information_schema.tables WHERE table_schema = ?",
@@ -147,7 +147,7 @@ public record DumpScope(String database, List<String> tables) {
    *
    * @param skipped the tables that mysqldump must not dump
    */
-  List<String> arguments(List<String> skipped) {
+  public List<String> arguments(List<String> skipped) {
     Set<String> names = Set.copyOf(skipped);
     var arguments = new ArrayList<String>();
     if (!tables.isEmpty() && names.containsAll(tables)) {

@@ -1,9 +1,6 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.Address;
-import io.upm.plugin.redis.replication.RedisSituation;
 import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
-import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import java.util.Collections;

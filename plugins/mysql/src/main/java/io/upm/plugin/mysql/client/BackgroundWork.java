@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.engine;
+package io.upm.plugin.mysql.client;
 
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;

@@ -1,18 +1,9 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.redis.replication.Address;
-import io.upm.plugin.redis.replication.FencingDelay;
-import io.upm.plugin.redis.replication.RedisGuards;
-import io.upm.plugin.redis.replication.RedisModel;
-import io.upm.plugin.redis.replication.RedisObservation;
-import io.upm.plugin.redis.replication.RedisReplication;
-import io.upm.plugin.redis.replication.RedisReplicationSpec;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Monitor;
-import io.upm.plugin.redis.replication.RedisServerState;
 import io.upm.plugin.redis.replication.RedisServerState.ReplicationPosition;
-import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;

@@ -1,7 +1,6 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.WriteQuorum;
-import io.upm.plugin.redis.replication.Address;
 import io.upm.spi.topology.Reading;
 import java.util.Collection;
 import java.util.Comparator;

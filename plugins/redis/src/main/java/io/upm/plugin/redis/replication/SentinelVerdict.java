@@ -1,11 +1,7 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.Address;
-import io.upm.plugin.redis.replication.RedisReplicationSpec;
-import io.upm.plugin.redis.replication.RedisSituation;
 import io.upm.plugin.redis.replication.RedisSituation.Facts;
 import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
-import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.spi.topology.Decision;
 import java.util.Optional;
 

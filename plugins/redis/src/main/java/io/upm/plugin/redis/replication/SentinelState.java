@@ -1,8 +1,7 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
-import io.upm.plugin.redis.replication.Address;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

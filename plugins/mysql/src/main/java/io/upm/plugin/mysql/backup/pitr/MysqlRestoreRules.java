@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.backup;
+package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.spi.PluginException;
@@ -49,7 +49,7 @@ public final class MysqlRestoreRules {
    *
    * @throws PluginException of kind USER if the set has other replicating units
    */
-  static void requireSingleUnit(Instance instance) {
+  public static void requireSingleUnit(Instance instance) {
     if (MysqlEngine.sharesData(instance.mode()) && instance.peers().size() > 1) {
       throw PluginException.user(
           "UnitSet %s has %d units that replicate: scale it to 1, or restore into another set"

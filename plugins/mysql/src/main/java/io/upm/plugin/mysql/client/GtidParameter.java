@@ -1,13 +1,13 @@
-package io.upm.plugin.mysql.action;
+package io.upm.plugin.mysql.client;
 
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.mysql.client.GtidSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a GTID set in an action's parameters. */
 public final class GtidParameter {
-  static final String EXPECTED = "a GTID set, as in 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77";
+  public static final String EXPECTED =
+      "a GTID set, as in 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77";
 
   private GtidParameter() {}
 

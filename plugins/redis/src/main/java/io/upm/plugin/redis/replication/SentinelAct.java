@@ -1,13 +1,9 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
-import io.upm.plugin.redis.replication.RedisLogins;
-import io.upm.plugin.redis.replication.RedisObserve;
-import io.upm.plugin.redis.replication.RedisReplicationSpec;
-import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;

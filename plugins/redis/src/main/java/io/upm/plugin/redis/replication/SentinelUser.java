@@ -1,4 +1,4 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.redis.account.SentinelAccount;
 import io.upm.plugin.redis.client.RedisFailure;

@@ -1,6 +1,5 @@
-package io.upm.plugin.redis.replication.sentinel;
+package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.RedisReplicationSpec;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Monitor;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.plugin.redis.sentinel.SentinelParameters;
