@@ -73,7 +73,7 @@ public record DumpScope(String database, List<String> tables) {
   }
 
   /** Returns the folder for a set's partial backups. */
-  static Place folder(Place set) {
+  public static Place folder(Place set) {
     return set.below(FOLDER);
   }
 
