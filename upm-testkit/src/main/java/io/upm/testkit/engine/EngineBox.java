@@ -178,7 +178,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     }
   }
 
-  private static List<String> withEnvironment(ProcessSpec spec) {
+  static List<String> withEnvironment(ProcessSpec spec) {
     var command = new ArrayList<>(List.of("env"));
     spec.environment().forEach((name, value) -> command.add(name + "=" + value));
     command.addAll(spec.command());

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -35,16 +38,26 @@ public final class FolderStore implements ObjectStore {
 
   private final EngineBox box;
   private final Path folder;
-  private final Map<String, BackupManifest> manifests = new ConcurrentSkipListMap<>();
+  private final Map<String, BackupManifest> manifests;
 
   public FolderStore(EngineBox box) {
+    this(box, box.root().resolve("store"), new ConcurrentSkipListMap<>());
+  }
+
+  private FolderStore(EngineBox box, Path folder, Map<String, BackupManifest> manifests) {
     this.box = box;
-    this.folder = box.root().resolve("store");
+    this.folder = folder;
+    this.manifests = manifests;
     try {
       Files.createDirectories(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the same objects for another container's programs, until the first one is closed. */
+  public FolderStore accessedFrom(EngineBox other) {
+    return new FolderStore(other, folder, manifests);
   }
 
   /** Returns the file that holds an object. */
@@ -54,9 +67,12 @@ public final class FolderStore implements ObjectStore {
 
   @Override
   public Stored put(String key, Encoding encoding, Feed writer, LongConsumer progress) {
-    shell(shellCommand(writer.program()) + " >" + file(key), writer.input());
+    // An object appears only once it is complete.
+    Path upload = scratchFile();
+    shell(shellCommand(writer.program()) + " >" + upload, writer.input());
     try {
-      byte[] content = Files.readAllBytes(file(key));
+      byte[] content = Files.readAllBytes(upload);
+      Files.move(upload, file(key), StandardCopyOption.ATOMIC_MOVE);
       int head = Math.min(HEAD_BYTES, content.length);
       return new Stored(
           new StoredObject(key, content.length, sha256(content), content.length, sha256(content)),
@@ -72,29 +88,40 @@ public final class FolderStore implements ObjectStore {
     StoredObject stored = put(key, encoding, writer, progress).object();
     String name = String.valueOf(member.getFileName());
     List<String> tar = List.of("tar", "-C", member.resolveSibling("").toString(), "-x", name);
-    get(stored, encoding, Feed.of(new ProcessSpec(tar, Map.of(), folder)), _ -> {});
+    get(stored, encoding, Feed.of(new ProcessSpec(tar, Map.of(), box.root())), _ -> {});
     return Optional.of(stored);
   }
 
   @Override
   public void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress) {
     check(object, encoding, progress);
-    String first = shellCommand(reader.program()) + " <" + file(object.key());
-    if (reader.next().isEmpty()) {
-      shell(first, new byte[0]);
-      return;
+    Path download = scratchFile();
+    String first = shellCommand(reader.program()) + " <" + download;
+    Path code = scratchFile();
+    try {
+      Files.copy(file(object.key()), download);
+      shell(
+          reader
+              .next()
+              .map(next ->
+                  "{ %s; echo $? >%s; } | %s && exit $(cat %s)"
+                      .formatted(first, code, shellCommand(next), code))
+              .orElse(first),
+          new byte[0]);
+      Files.delete(download);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    Path code = folder.resolve("code");
-    shell(
-        "{ %s; echo $? >%s; } | %s && exit $(cat %s)"
-            .formatted(first, code, shellCommand(reader.next().get()), code),
-        new byte[0]);
+  }
+
+  private Path scratchFile() {
+    return box.root().resolve("transfer-" + UUID.randomUUID());
   }
 
   @Override
   public StoredObject pack(String key, Encoding encoding, Path directory, LongConsumer progress) {
     ProcessSpec tar =
-        new ProcessSpec(List.of("tar", "-C", directory.toString(), "-c", "."), Map.of(), folder);
+        new ProcessSpec(List.of("tar", "-C", directory.toString(), "-c", "."), Map.of(), box.root());
     return put(key, encoding, Feed.of(tar), progress).object();
   }
 
@@ -102,7 +129,7 @@ public final class FolderStore implements ObjectStore {
   public void unpack(
       StoredObject object, Encoding encoding, Path directory, LongConsumer progress) {
     ProcessSpec tar =
-        new ProcessSpec(List.of("tar", "-C", directory.toString(), "-x"), Map.of(), folder);
+        new ProcessSpec(List.of("tar", "-C", directory.toString(), "-x"), Map.of(), box.root());
     get(object, encoding, Feed.of(tar), progress);
   }
 
@@ -112,6 +139,8 @@ public final class FolderStore implements ObjectStore {
       if (!sha256(Files.readAllBytes(file(object.key()))).equals(object.sha256())) {
         throw PluginException.user(object.key() + " is damaged");
       }
+    } catch (NoSuchFileException e) {
+      throw PluginException.user(object.key() + " is missing", e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -160,9 +189,13 @@ public final class FolderStore implements ObjectStore {
   }
 
   private static String shellCommand(ProcessSpec spec) {
-    return spec.command().stream()
-        .map(word -> "'" + word.replace("'", "'\\''") + "'")
-        .collect(Collectors.joining(" "));
+    return EngineBox.withEnvironment(spec).stream()
+        .map(FolderStore::quote)
+        .collect(Collectors.joining(" ", "(cd %s && exec ".formatted(quote(spec.directory())), ")"));
+  }
+
+  private static String quote(Object word) {
+    return "'" + word.toString().replace("'", "'\\''") + "'";
   }
 
   private static String sha256(byte[] content) {

@@ -1,5 +1,6 @@
 package io.upm.testkit.engine;
 
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.spi.engine.EngineVersion;
@@ -45,6 +46,22 @@ public record LocalImages(String engine) {
   /** Like {@link #oldestUnlessLong}, but with the newest image. */
   public List<String> newestUnlessLong() {
     return Boolean.getBoolean(LONG) ? all() : List.of(all().getLast());
+  }
+
+  /**
+   * Returns the image in the system property {@code upm.engine.image}. Without it, the test is
+   * skipped.
+   */
+  public static String configured() {
+    String image = System.getProperty("upm.engine.image", "").strip();
+    if (image.isEmpty()) {
+      String notice =
+          "The plugin was not tested against its running engine. To do that, add --test-image IMAGE, or set upm.engine.image in pom.xml.";
+      // Maven doesn't show why a test is skipped.
+      System.out.println(notice);
+      abort(notice);
+    }
+    return image;
   }
 
   /** Returns the version in an image's tag. */

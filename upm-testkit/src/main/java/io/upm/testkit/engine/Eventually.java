@@ -1,0 +1,37 @@
+package io.upm.testkit.engine;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Waits for a condition, without a further library on authors' class paths. It is experimental. */
+public final class Eventually {
+  /** It allows for a busy machine. */
+  public static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  private Eventually() {}
+
+  /** Fails with the message if the condition doesn't hold within {@link #TIMEOUT}. */
+  public static void holds(BooleanSupplier condition, Supplier<String> failure) {
+    holds(TIMEOUT, condition, failure);
+  }
+
+  /** Fails with the message if the condition doesn't hold within the timeout. */
+  public static void holds(Duration timeout, BooleanSupplier condition, Supplier<String> failure) {
+    Instant deadline = Instant.now().plus(timeout);
+    while (!condition.getAsBoolean()) {
+      if (Instant.now().isAfter(deadline)) {
+        throw new AssertionError(failure.get());
+      }
+      try {
+        Thread.sleep(POLL_INTERVAL);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+}

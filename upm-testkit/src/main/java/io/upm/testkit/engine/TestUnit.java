@@ -1,0 +1,298 @@
+package io.upm.testkit.engine;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.host.capability.PluginCapabilities;
+import io.upm.host.codec.RecordCodec;
+import io.upm.spi.EnginePlugin;
+import io.upm.spi.Password;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.config.ConfigFile;
+import io.upm.spi.config.ConfigInput;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Volume;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.Peer;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * One unit of any engine, run as its agent runs it. The plugin's lifecycle and actions run in this
+ * JVM, and its processes in an {@link EngineBox}. Its ports are open on {@code localhost}. It is
+ * experimental.
+ */
+public final class TestUnit implements AutoCloseable {
+  /** The password of every account. */
+  public static final String PASSWORD = "s3cret-that-must-not-show";
+
+  private static final String HOST = "localhost";
+  private static final Duration STOP_BUDGET = Duration.ofSeconds(30);
+  private static final int SHOWN_LOG_LINES = 40;
+
+  private final EnginePlugin plugin;
+  private final EngineBox box;
+  private final AgentContext agent = new BoxAgent();
+  private final RecordCodec codec;
+  private final EngineLifecycle lifecycle;
+  private volatile UnitPlan plan;
+  private volatile Function<StoreLocation, ObjectStore> stores =
+      _ -> {
+        throw new UnsupportedOperationException("This test has given the unit no object store.");
+      };
+  private volatile Optional<BoxProcess> server = Optional.empty();
+
+  /**
+   * Creates the container with empty volumes.
+   *
+   * @param plugin an instance for this unit alone
+   */
+  public TestUnit(EnginePlugin plugin, UnitPlan plan) {
+    this.plugin = plugin;
+    this.plan = plan;
+    this.codec = new RecordCodec(plugin.getClass().getClassLoader());
+    EngineDescriptor engine = plugin.descriptor();
+    this.lifecycle = plugin.lifecycle(agent);
+    this.box = new EngineBox(plan.image(), engine.engine(), plan.memoryMiB(), engine);
+  }
+
+  public EnginePlugin plugin() {
+    return plugin;
+  }
+
+  public EngineBox box() {
+    return box;
+  }
+
+  public EngineLifecycle lifecycle() {
+    return lifecycle;
+  }
+
+  public Accounts accounts() {
+    return _ -> Optional.of(Password.of(PASSWORD));
+  }
+
+  /** Returns the port for clients, which is the same on localhost and in the container. */
+  public int port() {
+    return requireNonNull(instance().ports().get(plugin.descriptor().clientPort().name()));
+  }
+
+  public Instance instance() {
+    EngineDescriptor engine = plugin.descriptor();
+    Map<String, Path> volumes =
+        engine.volumes().stream()
+            .collect(Collectors.toMap(Volume::name, volume -> box.root().resolve(volume.name())));
+    Path data = box.root().resolve(engine.dataVolume().name());
+    var ports = new HashMap<String, Integer>();
+    engine.ports().forEach(port -> ports.put(port.name(), box.ports().get(ports.size())));
+    UnitPlan current = plan;
+    String name = current.set() + "-0";
+    return new Instance(
+        new Instance.Identity("default", current.set(), name, 0, HOST),
+        current.version(),
+        current.mode(),
+        new Limits((long) current.memoryMiB() << 20, Math.max(1000, engine.minimum().cpuMillis())),
+        new Layout(data, data.resolve("conf"), box.root().resolve("run"), volumes),
+        current.settings(),
+        ports,
+        List.of(new Peer(name, 0, HOST)));
+  }
+
+  /** Adds or replaces settings. The configuration follows at the next start. */
+  public void addSettings(Map<String, String> settings) {
+    plan = plan.withSettings(settings);
+  }
+
+  /** Sets how the lifecycle's own work, such as log archiving, reaches an object store. */
+  public void useStores(Function<StoreLocation, ObjectStore> opener) {
+    stores = opener;
+  }
+
+  public boolean isInitialized() {
+    box.own();
+    return lifecycle.isInitialized(instance());
+  }
+
+  public boolean isRunning() {
+    return server.filter(process -> !process.hasExited()).isPresent();
+  }
+
+  public Health probe() {
+    return lifecycle.probe(instance());
+  }
+
+  /** Starts the engine as {@link #launch} does, and waits until it is ready. */
+  public void start() {
+    launch();
+    Supplier<String> failure =
+        () -> "The engine did not become ready: %s.%n%s".formatted(probe().reason(), logTail());
+    Eventually.holds(
+        () -> {
+          assertThat(isRunning()).withFailMessage(failure).isTrue();
+          return probe().ready();
+        },
+        failure);
+  }
+
+  /** Renders the configuration, initializes an empty volume, and starts the engine's process. */
+  public void launch() {
+    if (isRunning()) {
+      return;
+    }
+    configure();
+    if (!isInitialized()) {
+      lifecycle.initialize(instance());
+      assertThat(isInitialized()).as("the volume is initialized").isTrue();
+    }
+    Eventually.holds(
+        () -> lifecycle.awaits(instance()).isEmpty(),
+        () -> "The engine's start still waits: " + lifecycle.awaits(instance()));
+    server = Optional.of(new BoxProcess(box, lifecycle.start(instance())));
+  }
+
+  /** Stops the engine, if it runs, with the plugin's signal and grace period. */
+  public void stop() {
+    if (isRunning()) {
+      server.orElseThrow().stop(lifecycle.stop(instance(), STOP_BUDGET));
+    }
+  }
+
+  private void configure() {
+    Instance instance = instance();
+    var input = new ConfigInput(instance, plan.parameters());
+    assertThat(plugin.config().check(input)).as("problems of the configuration").isEmpty();
+    try {
+      for (Path volume : instance.layout().volumes().values()) {
+        Files.createDirectories(volume);
+      }
+      for (ConfigFile file : plugin.config().render(input)) {
+        Path path = instance.layout().config().resolve(file.path());
+        Files.createDirectories(requireNonNull(path.getParent()));
+        Files.writeString(path, file.content());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns what a host knows about the plugin, whichever SPI it was written for. */
+  public PluginCapabilities capabilities() {
+    return new PluginCapabilities(plugin, agent);
+  }
+
+  public Optional<AgentAction<?>> findAction(String name) {
+    return capabilities().actions().stream()
+        .filter(action -> action.descriptor().name().equals(name))
+        .findFirst();
+  }
+
+  /** Returns the names of an action's parameters. */
+  public Set<String> parametersOf(String action) {
+    var names = new HashSet<String>();
+    codec
+        .form(requireAction(action).descriptor().parameters())
+        .json()
+        .path("properties")
+        .fieldNames()
+        .forEachRemaining(names::add);
+    return names;
+  }
+
+  /**
+   * Runs an action with the parameters of a GrpcCall. If the action needs a stopped engine, a
+   * running one is stopped after the precheck, and is not started again.
+   *
+   * @throws PluginException if the parameters are invalid, or the action fails
+   */
+  public ActionResult call(String action, Map<String, ?> parameters, ActionContext context) {
+    return call(requireAction(action), parameters, context);
+  }
+
+  private <P extends Record> ActionResult call(
+      AgentAction<P> action, Map<String, ?> values, ActionContext context) {
+    P parameters = codec.read(action.descriptor().parameters(), values, "parameters").orThrow();
+    if (action.descriptor().engine() == ActionDescriptor.Engine.STOPPED) {
+      if (isRunning()) {
+        action.precheck(parameters, context);
+        stop();
+      }
+      configure();
+    }
+    box.own();
+    return action.run(parameters, context);
+  }
+
+  private AgentAction<?> requireAction(String name) {
+    return findAction(name)
+        .orElseThrow(() -> new AssertionError("The plugin has no action %s.".formatted(name)));
+  }
+
+  /** Returns the end of the engine's output, for a failure's message. */
+  public String logTail() {
+    List<String> lines = box.log().lines().toList();
+    return "The output of %s ends with:%n%s"
+        .formatted(
+            this,
+            String.join(
+                "\n", lines.subList(Math.max(0, lines.size() - SHOWN_LOG_LINES), lines.size())));
+  }
+
+  @Override
+  public String toString() {
+    return plan.set() + "-0";
+  }
+
+  @Override
+  public void close() {
+    try (box) {
+      lifecycle.close();
+    }
+  }
+
+  private final class BoxAgent implements AgentContext {
+    @Override
+    public ProcessRunner processes() {
+      return (spec, input, limit) -> box.run(spec, input, limit);
+    }
+
+    @Override
+    public Accounts accounts() {
+      return TestUnit.this.accounts();
+    }
+
+    @Override
+    public Clock clock() {
+      return Clock.systemUTC();
+    }
+
+    @Override
+    public ObjectStore store(StoreLocation location) {
+      return stores.apply(location);
+    }
+  }
+}
