@@ -130,10 +130,7 @@ final class ModelPod implements AgentContext {
   }
 
   private Map<String, String> reseed() {
-    return standby
-        .agent()
-        .seed(standby.agent().reseeder(instance), engine.archive(instance).mountedSecret(this))
-        .values();
+    return standby.reseed(engine.archive(instance).mountedSecret(this)).values();
   }
 
   ModelCall call(String action) {

@@ -7,12 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Injects faults into the control plane that {@code UPM_CONTROL_PLANE} names. */
 public final class ControlPlane {
-  private static final Path SCRIPT =
-      Path.of("..", "hack", "cluster", "cluster").toAbsolutePath().normalize();
+  /** Modules at different depths use this class. */
+  public static final Path CHECKOUT =
+      Stream.iterate(Path.of("").toAbsolutePath(), Path::getParent)
+          .filter(folder -> Files.exists(folder.resolve("mvnw")))
+          .findFirst()
+          .orElseThrow();
+
+  private static final Path SCRIPT = CHECKOUT.resolve("hack/cluster/cluster");
   private static final long LIMIT_SECONDS = 120;
 
   private final Path state;

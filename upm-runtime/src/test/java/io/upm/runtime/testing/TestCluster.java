@@ -150,7 +150,8 @@ public final class TestCluster implements AutoCloseable {
   private static void install(KubernetesClient client, String crd) throws IOException {
     CustomResourceDefinition definition =
         TestManifests.SERIALIZATION.unmarshal(
-            Files.readString(Path.of("..", "crds", crd + ".yaml")), CustomResourceDefinition.class);
+            Files.readString(ControlPlane.CHECKOUT.resolve("crds", crd + ".yaml")),
+            CustomResourceDefinition.class);
     client
         .resource(definition)
         .patch(

@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.AgentContext;
 import java.time.Duration;
 
@@ -12,6 +14,10 @@ public record SteppedAgent(StandbyAgent agent) {
   /** Returns the pause until the next round. */
   public Duration runRound() {
     return agent.runRound();
+  }
+
+  public ActionResult reseed(ActionContext context) {
+    return agent.seed(agent.reseeder(context.instance()), context);
   }
 
   /** Returns whether a probe or a poll has ended that pause. */
