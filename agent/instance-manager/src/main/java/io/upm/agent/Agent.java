@@ -39,7 +39,7 @@ import io.upm.agent.scrape.VolumeScraper;
 import io.upm.agent.scrape.VolumeUsage;
 import io.upm.agent.state.StateDirectory;
 import io.upm.agent.store.Mover;
-import io.upm.agent.supervise.EngineTarget;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.supervise.EngineTargetCache;
 import io.upm.agent.supervise.PluginProbation;
 import io.upm.agent.supervise.Supervisor;

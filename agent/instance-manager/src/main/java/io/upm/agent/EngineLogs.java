@@ -4,7 +4,7 @@ import io.upm.agent.log.LogFile;
 import io.upm.agent.log.LogRotation;
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.plugin.PluginSlot;
-import io.upm.agent.supervise.EngineTarget;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;

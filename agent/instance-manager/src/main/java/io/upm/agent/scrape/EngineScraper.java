@@ -1,6 +1,6 @@
 package io.upm.agent.scrape;
 
-import io.upm.agent.supervise.EngineTarget;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.spi.metric.EngineMetrics;
 import io.upm.spi.metric.MetricSample;

@@ -1,5 +1,6 @@
 package io.upm.agent.supervise;
 
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.EngineLifecycle;

@@ -1,6 +1,5 @@
-package io.upm.agent.supervise;
+package io.upm.agent.plugin;
 
-import io.upm.agent.plugin.ActivePlugin;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
 import io.upm.spi.PluginException;
