@@ -76,7 +76,8 @@ jobs:
           cp "$RUNNER_TEMP"/cache/bin/versitygw-*/versitygw "$RUNNER_TEMP/"
       - name: Build the release
         run: |
-          ./mvnw --version
+          # The release is built as root, and looks for Maven in its home.
+          sudo -H --preserve-env=JAVA_HOME ./mvnw --version
           ./upm release --out "$RUNNER_TEMP/release"
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with: {name: release, path: "${{ runner.temp }}/release", include-hidden-files: true, compression-level: 0, retention-days: 3}

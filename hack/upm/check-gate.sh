@@ -48,9 +48,14 @@ records() {
   rm -rf "$WORK/recorded"
   mkdir -p "$WORK"/recorded/{outcomes,reports/hub/failsafe-reports}
   echo '<testsuite name="a.ConsoleIT" time="11.5">' >"$WORK/recorded/reports/hub/failsafe-reports/TEST-a.ConsoleIT.xml"
-  printf '%s\n' '* 45' 'hub/ConsoleIT 99' >"$WORK/durations"
+  printf '%s\n' '* 45' 'hub/ConsoleIT 99 estimated' >"$WORK/durations"
   suites "DURATIONS=$WORK/durations LOGS=$WORK/recorded; DUE=(hub/ConsoleIT); count hub/ConsoleIT $2; record_durations" &&
     [[ $(grep '^hub/ConsoleIT ' "$WORK/durations") == "hub/ConsoleIT $1" ]]
+}
+
+describes_estimates() {
+  printf '%s\n' 'kit 50' 'link 60 estimated' >"$WORK/durations"
+  suites "DURATIONS=$WORK/durations"'; read_catalogue; TARGETS=(kit link); read_costs; describe_cost kit link'
 }
 
 SHARED_BACKUP=plugins/kit/src/main/java/io/upm/plugin/kit/backup/Place.java
@@ -85,4 +90,5 @@ check "a shard that doesn't exist is refused" says 'is "4/3", but must be I/N' l
 check "a missing shard is refused" says 'must be I/N' listed --all --shard
 check "every recorded duration belongs to a target" recorded_targets_exist
 check "a measured duration replaces the recorded one" records 12 "1 0 1"
-check "… but not if all tests were skipped" records 99 "0 0 2"
+check "… but not if all tests were skipped" records "99 estimated" "0 0 2"
+check "an estimate is planned with, and counted as one" says "about 2 min after the build and the setup. 1 of them have only an estimated" describes_estimates

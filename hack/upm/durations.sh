@@ -8,13 +8,13 @@ IMAGE_SECONDS=30
 # The estimate for a class that runs only with --long.
 LENGTHY_SECONDS=600
 
-# Fills DURATION with the seconds that each target takes, COST with those that it adds to its lane, and IS_ESTIMATED if they aren't recorded.
+# Fills DURATION with the seconds that each target takes, COST with those that it adds to its lane, and IS_ESTIMATED if they aren't measured.
 read_costs() {
-  local target name seconds patterns=()
-  local -A known=()
+  local target name seconds mark patterns=()
+  local -A known=() marks=()
   declare -gA DURATION=() COST=() IS_ESTIMATED=()
-  while read -r name seconds; do
-    known["$name"]=$seconds
+  while read -r name seconds mark; do
+    known["$name"]=$seconds marks["$name"]=$mark
     if [[ $name == *\** ]]; then patterns+=("$name"); fi
   done < <(grep -v '^#' "$DURATIONS")
   for target in "${TARGETS[@]}"; do
@@ -22,10 +22,8 @@ read_costs() {
     if is_shortened "$target"; then name+=:short; fi
     seconds=${known[$name]:-}
     if has_tag "${target#*/}" lengthy; then seconds=$((LONG ? LENGTHY_SECONDS : 0)); fi
-    if [[ -z $seconds ]]; then
-      IS_ESTIMATED[$target]=1
-      seconds=${known["$(first_match "$name" "${patterns[@]}")"]}
-    fi
+    if [[ -z $seconds || ${marks[$name]:-} == estimated ]]; then IS_ESTIMATED[$target]=1; fi
+    if [[ -z $seconds ]]; then seconds=${known["$(first_match "$name" "${patterns[@]}")"]}; fi
     DURATION[$target]=$seconds
     # These are the forkCounts of the POMs.
     case $target in
@@ -68,7 +66,7 @@ planned_seconds() {
 describe_cost() {
   local target estimated=0
   for target; do estimated=$((estimated + ${IS_ESTIMATED[$target]:-0})); done
-  echo "These $# targets take about $((($(planned_seconds "$@") + 59) / 60)) min after the build and the setup. $estimated of them have no recorded duration."
+  echo "These $# targets take about $((($(planned_seconds "$@") + 59) / 60)) min after the build and the setup. $estimated of them have only an estimated duration."
 }
 
 # print_run_order TARGET…: prints a statistics file with which Failsafe starts the longest class first, so that it doesn't run alone at the end.

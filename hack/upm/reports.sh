@@ -137,11 +137,17 @@ conclude() {
     fi
     if is_unsafe "$target"; then
       remember_result "$target" unsafe "$LOGS"
-    elif has_passed "$target" && ! grep -qs '^aborted' "$(outcome "$target").skips"; then
+      add_to_history "$target" unsafe
+    elif ! has_passed "$target"; then
+      remember_result "$target" failed
+      add_to_history "$target" failed
+    elif grep -qs '^aborted' "$(outcome "$target").skips"; then
+      remember_result "$target" failed
+      add_to_history "$target" skipped
+    else
       read -r passed _ < <(sum_counts "$target")
       remember_result "$target" passed "$passed"
-    else
-      remember_result "$target" failed
+      if ((passed)); then add_to_history "$target" passed; else add_to_history "$target" skipped; fi
     fi
   done
 }

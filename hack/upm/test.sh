@@ -6,7 +6,7 @@ DEFERRED=()
 
 run_test() {
   parse_test_options "$@"
-  if ((GATE)); then run_gate; else run_chosen; fi
+  if ((STATUS_ONLY)); then print_history "${!CHOSEN[@]}"; elif ((GATE)); then run_gate; else run_chosen; fi
 }
 
 # The default tier comes first, because it finds most faults sooner and on a smaller cluster.
@@ -38,6 +38,8 @@ run_chosen() {
     return
   fi
   stamp=$(default_tier_stamp)
+  # shellcheck disable=SC2034 # for history.sh
+  TESTED_COMMIT=$(describe_checkout)
   plan_images
   forget_old_results
   # An earlier run may have been killed, and these tests must not find what it left.
@@ -71,7 +73,7 @@ run_chosen() {
 # shellcheck disable=SC2034 # for the other files
 parse_test_options() {
   local all=0 narrowed=0 named=0 option
-  LONG=0 LIST_ONLY=0 NO_CACHE=0 RECORD=0 DEFAULT_TIER=0
+  LONG=0 LIST_ONLY=0 STATUS_ONLY=0 NO_CACHE=0 RECORD=0 DEFAULT_TIER=0
   declare -gA CHOSEN=()
   read_catalogue
   unset SHARD
@@ -90,10 +92,12 @@ parse_test_options() {
       --record) RECORD=1 ;;
       --no-cache) NO_CACHE=1 ;;
       --list) LIST_ONLY=1 ;;
-      -*) die "test: unknown option $option; there are --gate[=COMMIT], --all, --long, --changed[=COMMIT], --shard I/N, --record, --no-cache and --list" ;;
+      --status) STATUS_ONLY=1 all=1 ;;
+      -*) die "test: unknown option $option; there are --gate[=COMMIT], --all, --long, --changed[=COMMIT], --shard I/N, --record, --no-cache, --list and --status" ;;
       *) narrowed=1 named=1; choose_named "$option" ;;
     esac
   done
+  if ((STATUS_ONLY && (GATE || RECORD || LONG || LIST_ONLY || NO_CACHE))); then die "test: --status runs no tests. Add only names, --changed or --shard."; fi
   if ((GATE)) && { ((all || narrowed)) || [[ -v SHARD ]]; }; then die "test: --gate chooses its own tests. Add only --list, --record or --no-cache."; fi
   if ((RECORD && LONG)); then die "test: --record doesn't work with --long, because the durations are those of the first two tiers."; fi
   WHOLE_TIER=$((!narrowed))
