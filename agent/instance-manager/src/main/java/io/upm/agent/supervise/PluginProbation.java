@@ -3,10 +3,7 @@ package io.upm.agent.supervise;
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.ProbationFiles;
-import io.upm.agent.plugin.ProbationFiles.Failure;
 import io.upm.agent.plugin.ProbationFiles.Probation;
-import io.upm.agent.protocol.v1.PluginRef;
-import io.upm.agent.protocol.v1.ProbationReport;
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
 import io.upm.agent.report.StatusHolder;
@@ -19,11 +16,12 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -42,22 +40,17 @@ import org.slf4j.LoggerFactory;
  *   <li>The engine's next start may come weeks later, so the previous version is kept for that too.
  *   <li>A rejected version is reported, and refused for an hour or until the runtime drops it.
  * </ol>
+ *
+ * <p>{@link ProbationState} has the rules. This class loads and switches the versions, and keeps
+ * the files.
  */
 public final class PluginProbation {
   private static final Logger LOG = LoggerFactory.getLogger(PluginProbation.class);
-
-  private static final Duration DURATION = Duration.ofHours(1);
-
-  /** An agent that has run for this long with a version doesn't crash because of it. */
-  private static final Duration STABLE_AFTER = Duration.ofMinutes(2);
 
   private static final int MAX_AGENT_EXITS = 2;
 
   /** Without a fallback, this many consecutive faults of an operation are reported. */
   private static final int REPORTED_FAULTS = 3;
-
-  /** It is longer than the intervals at which the agent repeats its calls. */
-  private static final Duration FAULT_EXPIRY = Duration.ofSeconds(90);
 
   private final PluginSlot slot;
   private final ProbationFiles files;
@@ -70,12 +63,9 @@ public final class PluginProbation {
   /** Guards the files and each change of the active plugin. */
   private final ReentrantLock changing = new ReentrantLock();
 
-  private volatile Optional<Probation> probation = Optional.empty();
-  private volatile Optional<Failure> rejection = Optional.empty();
-  private volatile Optional<Failure> lastingFault = Optional.empty();
-  private volatile Optional<PluginKey> verifying = Optional.empty();
-  private volatile boolean suspended;
-  private Instant stableAt = Instant.MAX;
+  /** A failing call changes it without the lock, whose holder may be waiting for that call. */
+  private final AtomicReference<ProbationState> state =
+      new AtomicReference<>(ProbationState.INITIAL);
 
   private interface Change {
     void run() throws IOException;
@@ -101,15 +91,15 @@ public final class PluginProbation {
   public void recover(Optional<PluginKey> desired) throws IOException {
     slot.onFault(this::onFault);
     change(() -> {
-      rejection = files.readRejection();
-      probation = files.readProbation();
-      if (probation.filter(this::isInFirstHour).isPresent()) {
-        PluginKey candidate = probation.get().candidate();
-        countLoad(candidate).ifPresent(reason -> reject(candidate, reason));
+      apply(new ProbationEvent.Recovered(files.readProbation(), files.readRejection()));
+      Optional<PluginKey> candidate =
+          state().probationInFirstHour(clock.instant()).map(Probation::candidate);
+      if (candidate.isPresent()) {
+        countLoad(candidate.get()).ifPresent(reason -> reject(candidate.get(), reason));
       }
     });
-    slot.recover(probation.map(Probation::fallback).or(() -> desired));
-    if (probation.filter(one -> !slot.uses(one.candidate().digest())).isPresent()) {
+    slot.recover(state().probation().map(Probation::fallback).or(() -> desired));
+    if (state().probation().filter(one -> !slot.uses(one.candidate().digest())).isPresent()) {
       change(this::endProbation);
     }
     recovered.countDown();
@@ -129,7 +119,7 @@ public final class PluginProbation {
       if (current.isEmpty() || isFallback(key.digest())) {
         slot.activate(key);
         endProbation();
-      } else if (suspended) {
+      } else if (state().isSuspended()) {
         throw new IllegalStateException(
             "the previous version of the plugin is starting the engine");
       } else if (!current.get().plugin().key().equals(key)) {
@@ -144,7 +134,8 @@ public final class PluginProbation {
   }
 
   private void requireNotRejected(PluginKey key) {
-    rejection
+    state()
+        .rejection()
         .filter(one -> one.plugin().equals(key))
         .ifPresent(one -> {
           throw new IllegalStateException(one.reason());
@@ -193,11 +184,10 @@ public final class PluginProbation {
   }
 
   private void beginProbation(ActivePlugin candidate, PluginKey current) throws IOException {
-    PluginKey fallback = fallbackOf(current).filter(_ -> isVerifying(current)).orElse(current);
-    var next = new Probation(candidate.key(), fallback, clock.instant().plus(DURATION));
+    Probation next =
+        state().planProbation(candidate.key(), current, enginePhase(), clock.instant());
     files.writeProbation(next);
-    probation = Optional.of(next);
-    verifying = Optional.of(candidate.key()).filter(_ -> board.latest().value().ready());
+    apply(new ProbationEvent.Began(next, board.latest().value().ready()));
     publish();
     slot.switchTo(candidate);
   }
@@ -207,7 +197,7 @@ public final class PluginProbation {
    * the heap.
    */
   private Optional<String> countLoad(PluginKey key) throws IOException {
-    stableAt = clock.instant().plus(STABLE_AFTER);
+    apply(new ProbationEvent.Loading());
     int exits = files.countLoad(key);
     return exits < MAX_AGENT_EXITS
         ? Optional.empty()
@@ -217,52 +207,40 @@ public final class PluginProbation {
 
   /** Whether the zip with this digest is needed to return to the previous version. */
   public boolean isFallback(String digest) {
-    return probation.filter(one -> one.fallback().digest().equals(digest)).isPresent();
+    return state().probation().filter(one -> one.fallback().digest().equals(digest)).isPresent();
   }
 
   /** Lets a rejected version be activated again. */
   public void forgetRejection(String digest) {
-    change(() -> {
-      if (rejection.filter(one -> one.plugin().digest().equals(digest)).isPresent()) {
-        rejection = Optional.empty();
-        files.deleteRejection();
-      }
-    });
+    change(() -> applyAndDeleteFiles(new ProbationEvent.Dropped(digest)));
   }
 
   /** Returns the version that would replace this one, or empty if it is not on probation. */
   Optional<PluginKey> fallbackOf(PluginKey key) {
-    return probation
-        .filter(one -> one.candidate().equals(key))
-        .filter(
-            one -> isInFirstHour(one) || board.latest().value().process().phase() != Phase.RUNNING)
-        .map(Probation::fallback);
-  }
-
-  private boolean isInFirstHour(Probation one) {
-    return clock.instant().isBefore(one.until());
+    return state().fallbackOf(key, enginePhase(), clock.instant());
   }
 
   /** Ends the probation if only a start of the engine was missing. */
   void onEngineStarted() {
-    if (probation.filter(one -> !isInFirstHour(one)).isPresent()) {
+    if (state().endsWithEngineStart(clock.instant())) {
       change(this::endProbation);
     }
   }
 
   boolean isVerifying(PluginKey key) {
-    return verifying.equals(Optional.of(key));
+    return state().isVerifying(key);
   }
 
   void markVerified(PluginKey key) {
-    change(() -> verifying = verifying.filter(other -> !other.equals(key)));
+    change(() -> apply(new ProbationEvent.Verified(key)));
   }
 
   /** Probes once with the previous version. Returns empty if that gives no result. */
   Optional<Health> probeWithFallback(EngineTarget target) throws InterruptedException {
     changing.lock();
     try {
-      Optional<PluginKey> fallback = fallbackOf(target.plugin().key()).filter(_ -> !suspended);
+      Optional<PluginKey> fallback =
+          fallbackOf(target.plugin().key()).filter(_ -> !state().isSuspended());
       if (fallback.isEmpty()) {
         return Optional.empty();
       }
@@ -287,14 +265,14 @@ public final class PluginProbation {
     change(() -> {
       if (fallbackOf(key).isPresent()) {
         slot.activate(fallbackOf(key).orElseThrow());
-        suspended = true;
+        apply(new ProbationEvent.FallbackStarting());
       }
     });
   }
 
   void resume(PluginKey key) {
     change(() -> {
-      suspended = false;
+      apply(new ProbationEvent.FallbackFailed());
       if (fallbackOf(key).isPresent()) {
         slot.activate(key);
       }
@@ -318,14 +296,11 @@ public final class PluginProbation {
 
   private void recordRejection(PluginKey key, String reason) throws IOException {
     LOG.error("plugin {} is rejected, and the previous version is used: {}", key, reason);
-    rejection = Optional.of(new Failure(key, reason, clock.instant().plus(DURATION)));
-    files.writeRejection(rejection.get());
+    files.writeRejection(apply(new ProbationEvent.Rejected(key, reason)).rejection().orElseThrow());
   }
 
   private void endProbation() throws IOException {
-    probation = Optional.empty();
-    verifying = Optional.empty();
-    suspended = false;
+    apply(new ProbationEvent.Ended());
     slot.retireInactive();
     files.deleteProbation();
     files.resetLoads();
@@ -343,7 +318,7 @@ public final class PluginProbation {
         Thread.ofVirtual().name("plugin-rejection").start(() -> reject(key, reason));
       }
     } else if (plugin.faults(operation) >= REPORTED_FAULTS) {
-      lastingFault = Optional.of(new Failure(key, reason, clock.instant().plus(FAULT_EXPIRY)));
+      apply(new ProbationEvent.KeepsFailing(key, reason));
       publish();
     }
   }
@@ -352,12 +327,10 @@ public final class PluginProbation {
    * Rejects a version whose calls hang, and ends what has expired. It is called every few seconds.
    */
   public void checkDeadlines() {
-    if (changing.isLocked()
-        || (probation.isEmpty() && rejection.isEmpty() && lastingFault.isEmpty())) {
+    if (changing.isLocked() || state().isIdle()) {
       return;
     }
     change(() -> {
-      Instant now = clock.instant();
       Status status = board.latest().value();
       // A hung engine may block the calls of any version.
       slot.active()
@@ -365,17 +338,8 @@ public final class PluginProbation {
               fallbackOf(plugin.key()).isPresent()
                   && (status.ready() || status.process().pid() == 0))
           .ifPresent(this::rejectIfHung);
-      // An engine that was stopped meanwhile can't verify anything.
-      verifying = verifying.filter(_ -> status.process().pid() != 0);
-      lastingFault = lastingFault.filter(one -> now.isBefore(one.until()));
-      rejection
-          .filter(one -> now.isAfter(one.until()))
-          .ifPresent(one -> forgetRejection(one.plugin().digest()));
-      if (now.isAfter(stableAt)) {
-        stableAt = Instant.MAX;
-        files.resetLoads();
-      }
-      if (probation.filter(this::isInFirstHour).isEmpty()) {
+      applyAndDeleteFiles(new ProbationEvent.TimePassed(status.process().pid() != 0));
+      if (state().probationInFirstHour(clock.instant()).isEmpty()) {
         slot.retireInactive();
       }
     });
@@ -414,23 +378,31 @@ public final class PluginProbation {
     }
   }
 
+  private ProbationState apply(ProbationEvent event) {
+    return state.updateAndGet(current -> current.after(event, clock.instant()));
+  }
+
+  /** Also deletes the files of what the event ends. The caller holds the lock. */
+  private void applyAndDeleteFiles(ProbationEvent event) throws IOException {
+    ProbationState before = state();
+    ProbationState after = apply(event);
+    if (before.rejection().isPresent() && after.rejection().isEmpty()) {
+      files.deleteRejection();
+    }
+    if (before.stableAt().isPresent() && after.stableAt().isEmpty()) {
+      files.resetLoads();
+    }
+  }
+
+  private ProbationState state() {
+    return Objects.requireNonNull(state.get());
+  }
+
+  private Phase enginePhase() {
+    return board.latest().value().process().phase();
+  }
+
   private void publish() {
-    board.update(status -> {
-      var report = ProbationReport.newBuilder().setVerifying(verifying.isPresent());
-      probation
-          .filter(this::isInFirstHour)
-          .ifPresent(one -> report.setFallbackDigest(one.fallback().digest()));
-      rejection
-          .or(() -> lastingFault.filter(one -> slot.uses(one.plugin().digest())))
-          .ifPresent(one ->
-              report
-                  .setFailure(one.reason())
-                  .setFailed(
-                      PluginRef.newBuilder()
-                          .setId(one.plugin().id())
-                          .setVersion(one.plugin().version())
-                          .setDigest(one.plugin().digest())));
-      return status.withProbation(report.build());
-    });
+    board.update(status -> status.withProbation(state().report(slot::uses, clock.instant())));
   }
 }
