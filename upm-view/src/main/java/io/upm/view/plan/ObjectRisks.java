@@ -127,7 +127,7 @@ public final class ObjectRisks {
           add(
               !deletes && changes("/owner"),
               WIDENS_ACCESS,
-              "gets an owner, a login that may have all privileges on it, and may be able to create other databases");
+              "gives the user in spec.owner full access to its data. On some engines, that user can also create other databases");
       case "DatabaseUser" ->
           add(
               !deletes
