@@ -3,7 +3,6 @@ package io.upm.runtime.plugin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Plugin;
-import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.runtime.plugin.source.ClusterArchives;
 import io.upm.view.plugin.PluginInstallProgress;
@@ -26,9 +25,9 @@ final class ArchiveRetention {
   }
 
   /** Stores the builds that a status needs, before it is written. Returns why that failed. */
-  Optional<String> store(String id, PluginPackageStatus status) {
+  Optional<String> store(String id, List<VersionStatus> versions) {
     try {
-      for (VersionStatus entry : needed(status)) {
+      for (VersionStatus entry : needed(versions)) {
         archives.store(
             new ClusterArchives.Copy(
                 id, String.valueOf(entry.engine()), DesiredBuilds.bare(entry.digest())));
@@ -53,14 +52,14 @@ final class ArchiveRetention {
   private static boolean isUnused(ClusterArchives.Copy copy, Plugin plugin) {
     PluginInstallProgress progress = PluginInstallProgress.of(plugin);
     return (progress.done() || progress.rejected())
-        && needed(plugin.getStatus()).stream()
+        && needed(plugin.getStatus().versions()).stream()
             .noneMatch(entry -> DesiredBuilds.bare(entry.digest()).equals(copy.digest()));
   }
 
   /** The active version is first, and the previous one or a canary second. */
-  static List<VersionStatus> needed(PluginPackageStatus status) {
-    return status.versions().stream()
-        .filter(entry -> entry.unitSets() > 0 || status.versions().indexOf(entry) < 2)
+  static List<VersionStatus> needed(List<VersionStatus> versions) {
+    return versions.stream()
+        .filter(entry -> entry.unitSets() > 0 || versions.indexOf(entry) < 2)
         .toList();
   }
 }

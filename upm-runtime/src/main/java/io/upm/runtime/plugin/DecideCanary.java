@@ -13,8 +13,10 @@ import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.plugin.DecideRollback.Rollback;
 import io.upm.runtime.rollout.RolloutProgress;
+import io.upm.runtime.rollout.UnitFinding;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,15 +27,19 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>Only a version that is new to this Plugin gets a canary, and only while another version is
  *       active.
- *   <li>It is rolled back if it fails in the runtime or in an agent, if its failed calls exceed the
- *       budget, or if one of its units loses its readiness.
+ *   <li>It is rolled back if it fails in the runtime, if its failed calls exceed the budget, or if
+ *       {@link RolloutProgress#canaryVerdict} finds it faulty for all its namespaces.
  *   <li>After the pause, it is promoted to all UnitSets, once all its units are ready with it. A
  *       canary without UnitSets proves nothing, so the pause starts with the first one.
+ *   <li>If it works in all its namespaces but one, that one only delays the promotion.
  * </ol>
  */
 final class DecideCanary {
   static final String CANARY = "Canary";
   private static final int ALL = 100;
+
+  /** The time in which a slow namespace can finish, or a user can react to its failure. */
+  private static final Duration MAX_DELAY_BY_ONE_NAMESPACE = Duration.ofMinutes(10);
 
   private DecideCanary() {}
 
@@ -135,7 +141,7 @@ final class DecideCanary {
     int budget = spec(view).errorBudgetOrDefault();
     return view.callsOf(digest)
         .failure()
-        .or(view.callsOf(digest).agents()::lostReadiness)
+        .or(() -> view.callsOf(digest).agents().canaryVerdict().failureForAll())
         .or(() ->
             Optional.of(
                     "%d of its %d calls failed, and the budget is %d percent"
@@ -153,16 +159,7 @@ final class DecideCanary {
     int sets = countCanarySets(view);
     boolean pauseOver = !view.now().isBefore(end);
     if (pauseOver && sets > 0) {
-      return Stream.concat(agents.pending().stream(), agents.unready().stream())
-          .findFirst()
-          .map(obstacle ->
-              waiting(
-                      view,
-                      "the canary version %s is not promoted yet: %s"
-                          .formatted(version(view), obstacle))
-                  .awaiting(
-                      "all units of the canary are ready with it",
-                      "fix that unit, or change spec.rollout so that it doesn't select its UnitSet"));
+      return waitForUnits(view, end, agents);
     }
     return Optional.of(
         pauseOver
@@ -172,6 +169,43 @@ final class DecideCanary {
                     "change spec.rollout so that it selects some UnitSets, or remove it")
             : waiting(view, "version %s is a canary on %d UnitSets".formatted(version(view), sets))
                 .awaiting("the canary pause ends at " + Conditions.time(end), ""));
+  }
+
+  /**
+   * Returns a decision to wait for the units that aren't ready with the canary, if there are any.
+   */
+  private static Optional<PluginDecision> waitForUnits(
+      PluginView view, Instant pauseEnd, RolloutProgress agents) {
+    List<UnitFinding> obstacles =
+        Stream.of(agents.failures(), agents.pending(), agents.unready())
+            .flatMap(List::stream)
+            .toList();
+    if (obstacles.isEmpty()) {
+      return Optional.empty();
+    }
+    String namespace = obstacles.getFirst().namespace();
+    PluginDecision waiting =
+        waiting(
+            view,
+            "the canary version %s is not promoted yet: %s"
+                .formatted(version(view), obstacles.getFirst().description()));
+    boolean worksInAllOthers =
+        obstacles.stream().allMatch(unit -> unit.namespace().equals(namespace))
+            && agents.done().stream().anyMatch(unit -> !unit.namespace().equals(namespace));
+    if (!worksInAllOthers) {
+      return Optional.of(
+          waiting.awaiting(
+              "all units of the canary are ready with it",
+              "fix that unit, or change spec.rollout so that it doesn't select its UnitSet"));
+    }
+    Instant deadline = pauseEnd.plus(MAX_DELAY_BY_ONE_NAMESPACE);
+    return view.now().isBefore(deadline)
+        ? Optional.of(
+            waiting.awaiting(
+                "the canary's units in namespace %s are ready with it, or it is %s"
+                    .formatted(namespace, Conditions.time(deadline)),
+                "to prevent the promotion, set the active version in spec.version"))
+        : Optional.empty();
   }
 
   private static PluginDecision waiting(PluginView view, String message) {

@@ -10,6 +10,8 @@ import io.upm.runtime.engine.PluginLoadCheck.Result;
 import io.upm.runtime.plugin.DecideRollback.Rollback;
 import io.upm.runtime.plugin.source.PluginSource;
 import io.upm.runtime.rollout.RolloutProgress;
+import io.upm.runtime.rollout.RolloutVerdict;
+import io.upm.runtime.rollout.UnitFinding;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
@@ -31,7 +33,8 @@ import java.util.stream.Collectors;
  *       active before; the CRD then stays unchanged.
  *   <li>If the spec asks for a canary, that comes first; see {@link DecideCanary}.
  *   <li>A new build is not allowed if it would make a valid UnitSet invalid.
- *   <li>The Plugin is ready when all reachable units work with the build.
+ *   <li>The Plugin is ready when all reachable units work with the build, except in a namespace
+ *       that is held back.
  * </ol>
  */
 final class DecidePlugin {
@@ -104,20 +107,27 @@ final class DecidePlugin {
 
   private PluginDecision whenActive(PluginView.Calls calls) {
     RolloutProgress agents = calls.agents();
+    RolloutVerdict verdict = agents.verdict();
+    Optional<String> failure = verdict.failureForAll();
+    List<UnitFinding> pending = agents.pendingUnlessHeldBack();
     boolean mayFailSoon =
         calls.suspicion().undecided()
             && calls.failureOnProbation().isEmpty()
             && DecideRollback.isOnProbation(view.plugin(), view.now());
-    if (wasRolledOut()
-        || (agents.failure().isEmpty() && agents.pending().isEmpty() && !mayFailSoon)) {
+    if (wasRolledOut() || (failure.isEmpty() && pending.isEmpty() && !mayFailSoon)) {
+      String exception =
+          verdict instanceof RolloutVerdict.HeldBack held
+              ? ", but namespace %s is held back: %s".formatted(held.namespace(), held.reason())
+              : "";
       return PluginDecision.of(
-          Conditions.TRUE, "Serving", "version %s is active".formatted(spec.version()));
+          Conditions.TRUE,
+          "Serving",
+          "version %s is active%s".formatted(spec.version(), exception));
     }
-    if (agents.failure().isPresent()) {
+    if (failure.isPresent()) {
       return notReady(
               "RolloutHalted",
-              "no further unit gets version %s: %s"
-                  .formatted(spec.version(), agents.failure().get()))
+              "no further unit gets version %s: %s".formatted(spec.version(), failure.get()))
           .awaiting(
               "the spec changes",
               "set a fixed version in spec.version, or run: upm plugin rollback " + view.id());
@@ -127,11 +137,12 @@ final class DecidePlugin {
             ROLLING_OUT,
             "%d of %d units have version %s; %s"
                 .formatted(
-                    agents.done(),
-                    agents.done() + agents.pending().size(),
+                    agents.done().size(),
+                    agents.done().size() + pending.size(),
                     spec.version(),
-                    agents.pending().stream()
+                    pending.stream()
                         .findFirst()
+                        .map(UnitFinding::description)
                         .orElse("a call in the runtime is being rechecked")))
         .awaiting(
             "all reachable units work with version " + spec.version(),

@@ -350,7 +350,7 @@ final class PluginFollower implements AutoCloseable {
    */
   private List<DesiredBuild> otherBuilds(Plugin plugin) {
     Set<String> used = new HashSet<>();
-    ArchiveRetention.needed(plugin.getStatus())
+    ArchiveRetention.needed(plugin.getStatus().versions())
         .forEach(entry -> used.add(DesiredBuilds.bare(entry.digest())));
     return desiredBuilds.others(plugin).stream()
         .filter(build ->

@@ -149,9 +149,8 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     }
     PluginView view = observe(plugin);
     PluginDecision decision = refuseIfIncompatible(view, DecidePlugin.decide(view));
-    Optional<String> storageProblem =
-        retention.store(view.id(), PluginReport.status(view, decision));
-    PluginPackageStatus status = PluginReport.status(view, decision, storageProblem);
+    var report = new PluginReport(view, decision);
+    PluginPackageStatus status = report.status(retention.store(view.id(), report.versions()));
     UpdateControl<Plugin> control = write(plugin, status, decision, requeueDelay(view, decision));
     if (control.isPatchStatus()) {
       events.publish(plugin, PluginReport.notes(plugin.getStatus(), status), view.now());

@@ -11,6 +11,7 @@ import io.upm.host.plugin.PluginPhase;
 import io.upm.runtime.engine.PluginLoadCheck.Result;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.plugin.source.PluginSource;
+import io.upm.runtime.rollout.RolloutVerdict;
 import io.upm.spi.engine.EngineSeries;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ final class PluginReport {
   static final String READY = ConditionTypes.READY;
   static final String SERVING = "Serving";
   static final String HEALTHY = "Healthy";
+  private static final String NAMESPACE_HELD_BACK = "NamespaceHeldBack";
 
   /**
    * The runtime doesn't look for the cause itself. That takes a heap dump, which would write
@@ -38,42 +40,39 @@ final class PluginReport {
   private final PluginView view;
   private final PluginDecision decision;
   private final @Nullable PluginPackageStatus last;
-  private final Optional<String> storageProblem;
+  private final @Nullable String version;
+  private final @Nullable String digest;
+  private final List<VersionStatus> versions;
 
-  private PluginReport(PluginView view, PluginDecision decision, Optional<String> storageProblem) {
-    this.storageProblem = storageProblem;
+  PluginReport(PluginView view, PluginDecision decision) {
     this.view = view;
     this.decision = decision;
     this.last = view.plugin().getStatus();
+    Optional<VersionStatus> next = decision.activate().or(decision::canary).map(this::newEntry);
+    Optional<VersionStatus> active =
+        decision.activate().isPresent() ? next : activeWithoutActivation();
+    this.version = active.map(VersionStatus::version).orElse(null);
+    this.digest = active.map(VersionStatus::digest).orElse(null);
+    this.versions = listVersions(next);
   }
 
-  static PluginPackageStatus status(PluginView view, PluginDecision decision) {
-    return status(view, decision, Optional.empty());
+  private Optional<VersionStatus> activeWithoutActivation() {
+    return decision.rollback().isPresent()
+        ? decision.rollback().get().to()
+        : DesiredBuilds.entries(view.plugin()).stream()
+            .filter(one -> DesiredBuilds.isActive(view.plugin(), one))
+            .findFirst();
+  }
+
+  /** Returns the versions that the status will list. */
+  List<VersionStatus> versions() {
+    return versions;
   }
 
   /**
    * @param storageProblem why a zip could not be copied into the cluster
    */
-  static PluginPackageStatus status(
-      PluginView view, PluginDecision decision, Optional<String> storageProblem) {
-    return new PluginReport(view, decision, storageProblem).status();
-  }
-
-  private PluginPackageStatus status() {
-    Optional<VersionStatus> next = decision.activate().or(decision::canary).map(this::newEntry);
-    Optional<VersionStatus> activeVersion =
-        decision.activate().isPresent()
-            ? next
-            : decision.rollback().isPresent()
-                ? decision.rollback().get().to()
-                : last == null
-                    ? Optional.empty()
-                    : last.versions().stream()
-                        .filter(one -> DesiredBuilds.isActive(view.plugin(), one))
-                        .findFirst();
-    String digest = activeVersion.map(VersionStatus::digest).orElse(null);
-    String version = activeVersion.map(VersionStatus::version).orElse(null);
-    List<VersionStatus> versions = versions(next, digest);
+  PluginPackageStatus status(Optional<String> storageProblem) {
     Long generation = view.plugin().getMetadata().getGeneration();
     return new PluginPackageStatus(
         generation,
@@ -86,7 +85,7 @@ final class PluginReport {
         Conditions.merge(
             last == null ? null : last.conditions(),
             Stream.concat(
-                    Stream.of(ready(), servingCondition(version, digest), healthy(version, digest)),
+                    Stream.of(ready(), servingCondition(), healthy()),
                     storageProblem.map(PluginReport::notStored).stream())
                 .toList(),
             generation,
@@ -94,7 +93,7 @@ final class PluginReport {
   }
 
   /** Lists the active version first, then the others. Only a few unused ones are kept. */
-  private List<VersionStatus> versions(Optional<VersionStatus> next, @Nullable String digest) {
+  private List<VersionStatus> listVersions(Optional<VersionStatus> next) {
     var all = new ArrayList<VersionStatus>();
     next.ifPresent(all::add);
     (last == null ? List.<VersionStatus>of() : last.versions())
@@ -238,7 +237,7 @@ final class PluginReport {
     return new DesiredCondition(READY, decision.ready(), decision.reason(), decision.message());
   }
 
-  private DesiredCondition servingCondition(@Nullable String version, @Nullable String digest) {
+  private DesiredCondition servingCondition() {
     if (digest != null && view.isActive(DesiredBuilds.bare(digest))) {
       return DesiredCondition.is(SERVING, "Serving", "version %s is active".formatted(version));
     }
@@ -259,28 +258,30 @@ final class PluginReport {
             : "version %s is not downloaded yet; databases keep running".formatted(version));
   }
 
-  private DesiredCondition healthy(@Nullable String version, @Nullable String digest) {
-    return Optional.ofNullable(digest)
-        .flatMap(active -> view.callsOf(active).failure())
-        .map(failure ->
-            DesiredCondition.not(
-                HEALTHY, "CallsFail", "version %s is failing: %s".formatted(version, failure)))
-        .orElseGet(
-            () -> DesiredCondition.is(HEALTHY, "CallsSucceed", "calls to the plugin succeed"));
+  private DesiredCondition healthy() {
+    PluginView.Calls calls = digest == null ? PluginView.Calls.NONE : view.callsOf(digest);
+    Optional<String> failure = calls.failure();
+    if (failure.isPresent()) {
+      return DesiredCondition.not(
+          HEALTHY, "CallsFail", "version %s is failing: %s".formatted(version, failure.get()));
+    }
+    if (calls.agents().verdict() instanceof RolloutVerdict.HeldBack held) {
+      return DesiredCondition.not(
+          HEALTHY,
+          NAMESPACE_HELD_BACK,
+          "no further unit in namespace %s gets version %s: %s; to roll it back in all namespaces, run: upm plugin rollback %s"
+              .formatted(held.namespace(), version, held.reason(), view.id()));
+    }
+    return DesiredCondition.is(HEALTHY, "CallsSucceed", "calls to the plugin succeed");
   }
 
   /** Returns the Events to publish: rejections, and phase changes of builds. */
   static List<Note> notes(@Nullable PluginPackageStatus before, PluginPackageStatus after) {
     var notes = new ArrayList<Note>();
-    Conditions.find(after.conditions(), READY)
-        .filter(ready -> Conditions.FALSE.equals(ready.getStatus()))
-        .filter(ready ->
-            before == null
-                || Conditions.find(before.conditions(), READY)
-                    .filter(old -> old.getReason().equals(ready.getReason()))
-                    .filter(old -> Conditions.FALSE.equals(old.getStatus()))
-                    .isEmpty())
-        .ifPresent(ready -> notes.add(new Note(true, ready.getReason(), ready.getMessage())));
+    newProblem(before, after, READY).ifPresent(notes::add);
+    newProblem(before, after, HEALTHY)
+        .filter(note -> note.reason().equals(NAMESPACE_HELD_BACK))
+        .ifPresent(notes::add);
     RolloutReport.note(before == null ? null : before.rollout(), after.rollout())
         .ifPresent(notes::add);
     for (VersionStatus entry : after.versions()) {
@@ -297,6 +298,20 @@ final class PluginReport {
       misbehaving(entry, before).ifPresent(notes::add);
     }
     return notes;
+  }
+
+  /** Returns a warning if a condition has become false, or is false for another reason. */
+  private static Optional<Note> newProblem(
+      @Nullable PluginPackageStatus before, PluginPackageStatus after, String type) {
+    return Conditions.find(after.conditions(), type)
+        .filter(now -> Conditions.FALSE.equals(now.getStatus()))
+        .filter(now ->
+            before == null
+                || Conditions.find(before.conditions(), type)
+                    .filter(old -> old.getReason().equals(now.getReason()))
+                    .filter(old -> Conditions.FALSE.equals(old.getStatus()))
+                    .isEmpty())
+        .map(now -> new Note(true, now.getReason(), now.getMessage()));
   }
 
   private static Optional<Note> misbehaving(

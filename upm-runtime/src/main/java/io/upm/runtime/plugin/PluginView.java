@@ -66,9 +66,11 @@ record PluginView(
             CircuitBreaker.Suspicion.NONE,
             RolloutProgress.NONE);
 
-    /** Returns how the build fails in the runtime or in an agent. */
+    /** Returns how the build fails in the runtime, or in agents for all namespaces. */
     Optional<String> failure() {
-      return trip.map(CircuitBreaker.Trip::sentence).or(agents::failure).or(suspicion::wrongResult);
+      return trip.map(CircuitBreaker.Trip::sentence)
+          .or(() -> agents.verdict().failureForAll())
+          .or(suspicion::wrongResult);
     }
 
     /** Also counts a single failed call, which is enough against a new version. */

@@ -9,14 +9,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Chooses the units that get another plugin version next. Has no side effects.
  *
  * <ol>
  *   <li>One unit of a set changes at a time, and the primary is last.
- *   <li>A few sets of each plugin change at a time, in the order of their names.
- *   <li>No further unit gets a version that has failed anywhere.
+ *   <li>A few sets of each plugin change at a time, in the order of their names; see {@link
+ *       RolloutSlots}.
+ *   <li>A unit whose namespace is held back gets no turn, and takes no slot; see {@link
+ *       RolloutVerdict}.
  *   <li>A set whose agent can't be updated, such as on a full volume, doesn't hold up the others.
  * </ol>
  */
@@ -27,12 +31,15 @@ final class DecideTurns {
 
   /**
    * @param changing the units that have their turn now
+   * @param isHeldBack whether a unit must not get its desired version
    */
   static List<RolloutUnit> next(
-      Collection<RolloutUnit> units, Set<UnitKey> changing, Set<PluginKey> failed) {
+      Collection<RolloutUnit> units, Set<UnitKey> changing, Predicate<RolloutUnit> isHeldBack) {
     var busySets = new HashSet<UnitKey>();
     var desiredBySet = new HashMap<UnitKey, PluginKey>();
-    var setsByPlugin = new HashMap<String, Integer>();
+    var slotsByPlugin = new HashMap<String, RolloutSlots>();
+    Function<RolloutUnit, RolloutSlots> slotsOf =
+        unit -> slotsByPlugin.computeIfAbsent(unit.desired().id(), _ -> new RolloutSlots(MAX_SETS));
     for (RolloutUnit unit : units) {
       // The units of a set learn of a new version one by one, and the primary may be the first.
       if (!desiredBySet.computeIfAbsent(unit.set(), _ -> unit.desired()).equals(unit.desired())) {
@@ -40,16 +47,17 @@ final class DecideTurns {
       }
       if (changing.contains(unit.key()) || (unit.isConnected() && unit.probation().verifying())) {
         busySets.add(unit.set());
-        setsByPlugin.merge(unit.desired().id(), unit.problem().isEmpty() ? 1 : 0, Integer::sum);
+        if (unit.problem().isEmpty() && !isHeldBack.test(unit)) {
+          slotsOf.apply(unit).hold(unit.set(), unit.key());
+        }
       } else if (unit.state() == RolloutUnit.State.AWAITED) {
         busySets.add(unit.set());
       }
     }
     var next = new ArrayList<RolloutUnit>();
-    for (RolloutUnit unit : candidates(units, failed)) {
-      if (setsByPlugin.getOrDefault(unit.desired().id(), 0) < MAX_SETS
-          && busySets.add(unit.set())) {
-        setsByPlugin.merge(unit.desired().id(), 1, Integer::sum);
+    for (RolloutUnit unit : candidates(units, isHeldBack)) {
+      if (!busySets.contains(unit.set())
+          && slotsOf.apply(unit).tryAcquire(unit.set(), unit.key())) {
         next.add(unit);
       }
     }
@@ -57,10 +65,9 @@ final class DecideTurns {
   }
 
   private static List<RolloutUnit> candidates(
-      Collection<RolloutUnit> units, Set<PluginKey> failed) {
+      Collection<RolloutUnit> units, Predicate<RolloutUnit> isHeldBack) {
     return units.stream()
-        .filter(
-            unit -> unit.isOutdated() && !unit.isRollingBack() && !failed.contains(unit.desired()))
+        .filter(unit -> unit.isOutdated() && !unit.isRollingBack() && !isHeldBack.test(unit))
         .sorted(
             Comparator.comparing((RolloutUnit unit) -> unit.set().namespace())
                 .thenComparing(unit -> unit.set().name())

@@ -1,7 +1,6 @@
 package io.upm.runtime.rollout;
 
 import io.upm.api.Unit;
-import io.upm.api.UnitLabels;
 import io.upm.host.archive.PluginKey;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.rollout.RolloutUnit.State;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -154,14 +154,10 @@ public final class PluginRollout {
     Set<UnitKey> incomplete =
         managedUnits
             .get()
-            .filter(unit -> !units.containsKey(keyOf(unit)))
-            .map(PluginRollout::setOf)
+            .filter(unit -> !units.containsKey(UnitKey.of(unit)))
+            .map(UnitKey::setOf)
             .collect(Collectors.toSet());
-    Set<PluginKey> failed =
-        units.values().stream()
-            .filter(one -> failureOf(one, one.unit().desired()).isPresent())
-            .map(one -> one.unit().desired())
-            .collect(Collectors.toSet());
+    var verdicts = new HashMap<PluginKey, RolloutVerdict>();
     List<RolloutUnit> next =
         DecideTurns.next(
             units.values().stream()
@@ -169,13 +165,39 @@ public final class PluginRollout {
                 .filter(unit -> !incomplete.contains(unit.set()))
                 .toList(),
             changing,
-            failed);
+            unit ->
+                verdicts
+                    .computeIfAbsent(unit.desired(), this::judge)
+                    .holdsBack(unit.key().namespace()));
     for (RolloutUnit unit : next) {
       changing.add(unit.key());
       // What the unit has lost before its turn is not the new version's fault.
       units.put(unit.key(), new Tracked(unit, Optional.empty()));
     }
     return next.stream().map(RolloutUnit::key).toList();
+  }
+
+  private RolloutVerdict judge(PluginKey plugin) {
+    return RolloutVerdict.of(
+        findFailures(plugin),
+        unitsDesiring(plugin).map(one -> one.unit().key().namespace()).collect(Collectors.toSet()));
+  }
+
+  /** Includes the units that pin the version, because they get their turns like all others. */
+  private List<UnitFinding> findFailures(PluginKey plugin) {
+    return find(unitsDesiring(plugin).toList(), one -> failureOf(one, plugin));
+  }
+
+  private Stream<Tracked> unitsDesiring(PluginKey plugin) {
+    return units.values().stream().filter(one -> one.unit().desired().equals(plugin));
+  }
+
+  private static List<UnitFinding> find(
+      List<Tracked> units, Function<Tracked, Optional<String>> describe) {
+    return units.stream()
+        .flatMap(one ->
+            describe.apply(one).map(text -> new UnitFinding(one.unit().key(), text)).stream())
+        .toList();
   }
 
   private Optional<String> failureOf(Tracked tracked, PluginKey plugin) {
@@ -200,39 +222,44 @@ public final class PluginRollout {
 
   /** Returns how a version works in the units that should have it. */
   public synchronized RolloutProgress progress(PluginKey plugin, Predicate<Unit> selector) {
-    var pending = new ArrayList<String>();
-    var known = new ArrayList<Tracked>();
-    for (UnitKey key :
+    List<UnitKey> selected =
         managedUnits
             .get()
             .filter(selector)
-            .map(PluginRollout::keyOf)
+            .map(UnitKey::of)
             .sorted(
                 Comparator.comparing((UnitKey one) -> !changing.contains(one))
                     .thenComparing(UnitKey::toString))
-            .toList()) {
+            .toList();
+    var pending = new ArrayList<UnitFinding>();
+    var known = new ArrayList<Tracked>();
+    for (UnitKey key : selected) {
       Tracked tracked = units.get(key);
       if (tracked == null) {
-        pending.add("unit %s has not been checked yet".formatted(key));
+        pending.add(new UnitFinding(key, "unit %s has not been checked yet".formatted(key)));
       } else {
         known.add(tracked);
-        describePending(tracked.unit(), plugin).ifPresent(pending::add);
+        describePending(tracked.unit(), plugin)
+            .ifPresent(text -> pending.add(new UnitFinding(key, text)));
       }
     }
     return new RolloutProgress(
-        (int)
-            known.stream()
-                .map(Tracked::unit)
-                .filter(unit -> unit.runs(plugin) && describePending(unit, plugin).isEmpty())
-                .count(),
-        pending,
+        selected.stream().map(UnitKey::namespace).collect(Collectors.toSet()),
         known.stream()
             .map(Tracked::unit)
-            .filter(unit -> unit.state() == State.UNREADY || unit.state() == State.UNAVAILABLE)
-            .map(unit -> "unit %s is not ready".formatted(unit.key()))
+            .filter(unit -> unit.runs(plugin) && describePending(unit, plugin).isEmpty())
+            .map(RolloutUnit::key)
             .toList(),
-        known.stream().flatMap(one -> failureOf(one, plugin).stream()).findFirst(),
-        known.stream().flatMap(one -> lostReadiness(one, plugin).stream()).findFirst());
+        pending,
+        find(known, one -> describeUnready(one.unit())),
+        findFailures(plugin),
+        find(known, one -> lostReadiness(one, plugin)));
+  }
+
+  private static Optional<String> describeUnready(RolloutUnit unit) {
+    return unit.state() == State.UNREADY || unit.state() == State.UNAVAILABLE
+        ? Optional.of("unit %s is not ready".formatted(unit.key()))
+        : Optional.empty();
   }
 
   private Optional<String> describePending(RolloutUnit unit, PluginKey plugin) {
@@ -255,16 +282,5 @@ public final class PluginRollout {
               "unit %s keeps its version, because %s".formatted(unit.key(), unit.problem()));
       case UNAVAILABLE, EXCLUDED -> Optional.empty();
     };
-  }
-
-  private static UnitKey keyOf(Unit unit) {
-    return new UnitKey(unit.getMetadata().getNamespace(), unit.getMetadata().getName());
-  }
-
-  /** Returns a Unit's UnitSet, or the Unit itself if it has none. */
-  public static UnitKey setOf(Unit unit) {
-    return new UnitKey(
-        unit.getMetadata().getNamespace(),
-        UnitLabels.set(unit).orElse(unit.getMetadata().getName()));
   }
 }

@@ -56,12 +56,13 @@ final class ClusterCaches implements AutoCloseable {
     units.itemStore(new ReducedItemStore<>(ClusterCaches::trimmed));
     units.addEventHandler(
         new FilteringEventHandler<>(
-            unit -> listener.unitOrPod().accept(key(unit)), (before, after) -> false));
+            unit -> listener.unitOrPod().accept(UnitKey.of(unit)), (before, after) -> false));
     pods = Informers.create(client.pods().inAnyNamespace().withLabel(Names.LABEL_UNIT));
     pods.itemStore(new ReducedItemStore<>(ClusterCaches::trimmed));
     pods.addEventHandler(
         new FilteringEventHandler<>(
-            pod -> listener.unitOrPod().accept(key(pod)), ClusterCaches::labelsOrUidChanged));
+            pod -> listener.unitOrPod().accept(UnitKey.of(pod)),
+            ClusterCaches::labelsOrUidChanged));
     services =
         Informers.create(client.services().inAnyNamespace().withLabel(TopologyServices.LABEL_NAME));
     services.addEventHandler(
@@ -170,10 +171,6 @@ final class ClusterCaches implements AutoCloseable {
 
   private static boolean labelsOrUidChanged(Pod before, Pod after) {
     return !labelled(before).equals(labelled(after));
-  }
-
-  private static UnitKey key(HasMetadata object) {
-    return new UnitKey(object.getMetadata().getNamespace(), object.getMetadata().getName());
   }
 
   private static Unit trimmed(Unit unit) {

@@ -72,7 +72,7 @@ final class AgentCertificates {
 
   /** Ensures that a Unit's agent has a certificate that isn't due for renewal. */
   void ensure(Unit unit, Instant now, Check check) {
-    UnitKey key = UnitActor.key(unit);
+    UnitKey key = UnitKey.of(unit);
     Verified last = verified.get(key);
     String caBundle = ca.caCertificatePem();
     if (last != null && last.caBundle().equals(caBundle) && last.canSkipCheck(check, now)) {

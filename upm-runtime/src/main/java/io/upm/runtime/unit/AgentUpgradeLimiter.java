@@ -1,22 +1,21 @@
 package io.upm.runtime.unit;
 
 import io.upm.runtime.agent.UnitKey;
-import java.util.HashMap;
+import io.upm.runtime.rollout.RolloutSlots;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Limits concurrent agent upgrades to one in each set and a few in total. A failed upgrade keeps
- * its slot, so a broken image reaches only a few Pods. Thread-safe.
+ * Gives agent upgrades their {@link RolloutSlots}, and notifies the Units that wait for one. A
+ * failed upgrade keeps its slot, so a broken image reaches only a few Pods. Thread-safe.
  */
 final class AgentUpgradeLimiter {
   /** The limit across all sets. */
   static final int MAX_CONCURRENT = 10;
 
-  private final Map<UnitKey, UnitKey> holders = new HashMap<>();
+  private final RolloutSlots slots = new RolloutSlots(MAX_CONCURRENT);
   private final Set<UnitKey> waiting = new HashSet<>();
   private final Consumer<UnitKey> requestReconcile;
 
@@ -31,16 +30,12 @@ final class AgentUpgradeLimiter {
 
   /** Returns whether the Unit has a slot. If not, it is notified when one is released. */
   synchronized boolean tryAcquire(UnitKey set, UnitKey unit) {
-    UnitKey holder = holders.get(set);
-    if (unit.equals(holder)) {
+    if (slots.tryAcquire(set, unit)) {
+      waiting.remove(unit);
       return true;
     }
-    if (holder != null || holders.size() >= MAX_CONCURRENT) {
-      waiting.add(unit);
-      return false;
-    }
-    hold(set, unit);
-    return true;
+    waiting.add(unit);
+    return false;
   }
 
   /**
@@ -48,7 +43,7 @@ final class AgentUpgradeLimiter {
    */
   synchronized void hold(UnitKey set, UnitKey unit) {
     waiting.remove(unit);
-    holders.putIfAbsent(set, unit);
+    slots.hold(set, unit);
   }
 
   /** Releases the Unit's slot, if it has one. */
@@ -56,7 +51,7 @@ final class AgentUpgradeLimiter {
     List<UnitKey> next;
     synchronized (this) {
       waiting.remove(unit);
-      if (!holders.values().remove(unit)) {
+      if (!slots.release(unit)) {
         return;
       }
       next = List.copyOf(waiting);

@@ -29,7 +29,7 @@ final class PluginDelivery {
   }
 
   UnitDecision applyTo(UnitView view, UnitDecision decision) {
-    UnitKey key = UnitActor.key(view.unit());
+    UnitKey key = UnitKey.of(view.unit());
     if (view.engine().isEmpty()) {
       rollout.forget(key);
       return withRemovedPlugin(view, decision);
@@ -75,8 +75,8 @@ final class PluginDelivery {
       UnitView view, UnitDecision decision, Optional<String> obstacle) {
     Optional<AgentView.Report> report = view.agent().flatMap(AgentView::report);
     return new RolloutUnit(
-        UnitActor.key(view.unit()),
-        PluginRollout.setOf(view.unit()),
+        UnitKey.of(view.unit()),
+        UnitKey.setOf(view.unit()),
         view.engine().orElseThrow().plugin(),
         report.map(AgentView.Report::pluginDigest).orElse(""),
         state(view, decision, obstacle),

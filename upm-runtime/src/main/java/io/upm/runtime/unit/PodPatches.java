@@ -33,7 +33,7 @@ final class PodPatches {
   }
 
   void patch(Pod pod, String patch, Instant now) {
-    var key = new UnitKey(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
+    var key = UnitKey.of(pod);
     Written last = written.get(key);
     if (last != null
         && last.podUid().equals(pod.getMetadata().getUid())

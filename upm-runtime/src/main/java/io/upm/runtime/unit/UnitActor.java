@@ -20,7 +20,6 @@ import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.rollout.PluginRollout;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.time.Instant;
@@ -81,7 +80,8 @@ final class UnitActor {
       // reboot of the node.
       view.agent()
           .filter(agent -> !agent.connected() && agent.report().isPresent())
-          .ifPresent(agent -> certificates.distrustCheckBefore(key(view.unit()), agent.since()));
+          .ifPresent(
+              agent -> certificates.distrustCheckBefore(UnitKey.of(view.unit()), agent.since()));
       writes.run(
           "the Secret with the agent's certificate",
           () -> certificates.ensure(view.unit(), view.now(), certificateCheck(view, decision)));
@@ -95,7 +95,7 @@ final class UnitActor {
         .forEach(claim -> applyClaim(claim, view, writes));
     actOnPod(decision.pod(), view.now(), writes);
     decision.restore().ifPresent(step -> writes.run("the restore", () -> actOnRestore(step)));
-    var key = key(view.unit());
+    var key = UnitKey.of(view.unit());
     decision
         .agent()
         .ifPresentOrElse(
@@ -115,10 +115,10 @@ final class UnitActor {
 
   /** Forgets a deleted Unit. */
   void forget(Unit unit) {
-    agents.detach(key(unit));
-    upgradeLimiter.release(key(unit));
-    certificates.forget(key(unit));
-    patches.forget(key(unit));
+    agents.detach(UnitKey.of(unit));
+    upgradeLimiter.release(UnitKey.of(unit));
+    certificates.forget(UnitKey.of(unit));
+    patches.forget(UnitKey.of(unit));
   }
 
   /**
@@ -128,8 +128,8 @@ final class UnitActor {
    */
   List<String> upgradeAgent(Unit unit, UnitDecision decision) {
     var writes = new RefusableWrites();
-    UnitKey key = key(unit);
-    UnitKey set = PluginRollout.setOf(unit);
+    UnitKey key = UnitKey.of(unit);
+    UnitKey set = UnitKey.setOf(unit);
     switch (decision.agentStep().orElse(null)) {
       case AgentStep.Install install -> {
         if (decision.pod() instanceof PodStep.Keep keep && upgradeLimiter.tryAcquire(set, key)) {
@@ -156,10 +156,6 @@ final class UnitActor {
             PodPatches.context(PatchType.STRATEGIC_MERGE),
             Serialization.asJson(
                 Map.of("spec", Map.of("ephemeralContainers", List.of(container)))));
-  }
-
-  static UnitKey key(Unit unit) {
-    return new UnitKey(unit.getMetadata().getNamespace(), unit.getMetadata().getName());
   }
 
   /** No Pod is created or deleted while another write of this decision is refused. */
@@ -226,8 +222,7 @@ final class UnitActor {
 
   private void create(Pod pod) {
     LOG.info("creating Pod {}", name(pod));
-    certificates.markUsed(
-        new UnitKey(pod.getMetadata().getNamespace(), pod.getMetadata().getName()));
+    certificates.markUsed(UnitKey.of(pod));
     try {
       // Server-side apply would change an existing Pod of this name, and the client's create method
       // sets no field manager.

@@ -69,7 +69,7 @@ final class UnitObserver {
 
   UnitView observe(Unit unit, Context<Unit> context) {
     Optional<String> type = EngineContainer.of(unit).map(EngineContainer::type);
-    var key = new UnitKey(unit.getMetadata().getNamespace(), unit.getMetadata().getName());
+    var key = UnitKey.of(unit);
     UnitView.Children children = children(unit, context);
     Optional<AgentView> agent = agents.view(key);
     Optional<Engine> engine =

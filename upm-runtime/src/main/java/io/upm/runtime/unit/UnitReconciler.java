@@ -23,6 +23,7 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.Agents;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Adoption;
 import io.upm.runtime.kube.CacheBudget;
@@ -213,13 +214,13 @@ public final class UnitReconciler implements Reconciler<Unit> {
   private UpdateControl<Unit> reconcileOnce(Unit unit, Context<Unit> context) {
     if (context.isPrimaryResourceDeleted()) {
       actor.forget(unit);
-      rollout.forget(UnitActor.key(unit));
+      rollout.forget(UnitKey.of(unit));
       index.notifyEngineChange(unit);
       trigger.retriggerIfRecreated(unit, context);
       return UpdateControl.noUpdate();
     }
     if (unit.getMetadata().getDeletionTimestamp() != null || unit.getSpec() == null) {
-      rollout.forget(UnitActor.key(unit));
+      rollout.forget(UnitKey.of(unit));
       // The garbage collector deletes its children.
       return UpdateControl.noUpdate();
     }

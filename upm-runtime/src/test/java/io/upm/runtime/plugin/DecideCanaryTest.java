@@ -14,10 +14,12 @@ import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
 import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.PluginLoadCheck;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.rollout.RolloutProgress;
+import io.upm.runtime.rollout.UnitFinding;
 import io.upm.spi.engine.EngineSeries;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -105,7 +107,8 @@ class DecideCanaryTest {
             Optional.empty(),
             uses,
             NOW.plus(after));
-    PluginPackageStatus status = PluginReport.status(seen, DecidePlugin.decide(seen));
+    PluginPackageStatus status =
+        new PluginReport(seen, DecidePlugin.decide(seen)).status(Optional.empty());
     plugin.setStatus(status);
     return status;
   }
@@ -220,14 +223,72 @@ class DecideCanaryTest {
   @Test
   void isNotPromotedWhileAUnitIsUnreadyAndIsRolledBackIfThatLasts() {
     reconcile(Duration.ZERO);
-    agents =
-        new RolloutProgress(
-            4, List.of(), List.of("unit a is not ready"), Optional.empty(), Optional.empty());
+    List<UnitFinding> unready = List.of(finding("shop", "unit a is not ready"));
+    List<UnitKey> done = List.of(new UnitKey("shop", "b"));
+    agents = new RolloutProgress(Set.of("shop"), done, List.of(), unready, List.of(), List.of());
     assertThat(rollout(reconcile(Duration.ofHours(1))).phase()).isEqualTo(RolloutPhase.CANARY);
 
+    List<UnitFinding> lost = List.of(finding("shop", "unit a stays unready"));
+    agents = new RolloutProgress(Set.of("shop"), done, List.of(), unready, List.of(), lost);
+    assertThat(rollout(reconcile(Duration.ofHours(1))).reason()).isEqualTo("unit a stays unready");
+  }
+
+  @Test
+  void aFailureInOneOfItsNamespacesOnlyDelaysThePromotion() {
+    reconcile(Duration.ZERO);
+    reconcile(Duration.ZERO);
+    agents = inTwoNamespaces(List.of(), List.of(finding("shop", "probe failed")));
+
+    PluginPackageStatus delayed = reconcile(Duration.ofMinutes(39));
+    assertThat(rollout(delayed).phase()).isEqualTo(RolloutPhase.CANARY);
+    assertThat(delayed.conditions())
+        .anySatisfy(one -> assertThat(one.getMessage()).contains("probe failed"));
+
+    assertThat(rollout(reconcile(Duration.ofMinutes(40))).phase()).isEqualTo(RolloutPhase.PROMOTED);
+  }
+
+  @Test
+  void unreadyUnitsBlockThePromotionOnlyIfTheyAreInTwoNamespaces() {
+    reconcile(Duration.ZERO);
+    reconcile(Duration.ZERO);
+    UnitFinding unready = finding("shop", "not ready");
+
+    agents = inTwoNamespaces(List.of(unready, finding("blog", "not ready")), List.of());
+    assertThat(rollout(reconcile(Duration.ofHours(9))).phase()).isEqualTo(RolloutPhase.CANARY);
+
+    agents = inTwoNamespaces(List.of(unready), List.of());
+    assertThat(rollout(reconcile(Duration.ofHours(9))).phase()).isEqualTo(RolloutPhase.PROMOTED);
+  }
+
+  @Test
+  void isRolledBackForFailuresInTwoNamespaces() {
+    reconcile(Duration.ZERO);
     agents =
         new RolloutProgress(
-            4, List.of(), agents.unready(), Optional.empty(), Optional.of("unit a stays unready"));
-    assertThat(rollout(reconcile(Duration.ofHours(1))).reason()).isEqualTo("unit a stays unready");
+            Set.of("shop", "blog", "wiki"),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(finding("shop", "probe failed")),
+            List.of(finding("blog", "it stays unready")));
+
+    assertThat(rollout(reconcile(Duration.ofMinutes(1))).reason())
+        .isEqualTo("it stays unready; probe failed");
+  }
+
+  private static UnitFinding finding(String namespace, String description) {
+    return new UnitFinding(new UnitKey(namespace, "a"), description);
+  }
+
+  /** One unit in the namespace blog works with the canary. */
+  private static RolloutProgress inTwoNamespaces(
+      List<UnitFinding> unready, List<UnitFinding> failures) {
+    return new RolloutProgress(
+        Set.of("shop", "blog"),
+        List.of(new UnitKey("blog", "b")),
+        List.of(),
+        unready,
+        failures,
+        List.of());
   }
 }

@@ -164,7 +164,8 @@ class DecidePluginTest {
     var following = new UnitSetUse("ns", "other", "toy", "1.0", "", Map.of());
     PluginView view = view(plugin, null, List.of(pinned, following));
 
-    PluginPackageStatus status = PluginReport.status(view, DecidePlugin.decide(view));
+    PluginPackageStatus status =
+        new PluginReport(view, DecidePlugin.decide(view)).status(Optional.empty());
 
     assertThat(status.versions())
         .extracting(VersionStatus::version)

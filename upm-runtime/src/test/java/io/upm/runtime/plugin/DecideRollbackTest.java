@@ -13,13 +13,18 @@ import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.CircuitBreaker;
+import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.rollout.RolloutProgress;
+import io.upm.runtime.rollout.UnitFinding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -88,7 +93,7 @@ class DecideRollbackTest {
   }
 
   private static PluginPackageStatus status(PluginView view) {
-    return PluginReport.status(view, DecidePlugin.decide(view));
+    return new PluginReport(view, DecidePlugin.decide(view)).status(Optional.empty());
   }
 
   @Test
@@ -121,6 +126,46 @@ class DecideRollbackTest {
 
     plugin.getMetadata().setGeneration(3L);
     assertThat(DecideRollback.rolledBack(plugin)).as("after a change of the spec").isFalse();
+  }
+
+  /** The version has failed in one unit of each of these namespaces, and is pending there. */
+  private static PluginPackageStatus afterFailuresIn(Set<String> all, String... failing) {
+    List<UnitFinding> failures =
+        Stream.of(failing)
+            .map(name -> new UnitFinding(new UnitKey(name, "db-0"), "probe failed in " + name))
+            .toList();
+    var calls =
+        new PluginView.Calls(
+            Optional.empty(),
+            CircuitBreaker.CallCounts.NONE,
+            CircuitBreaker.Suspicion.NONE,
+            new RolloutProgress(all, List.of(), failures, List.of(), failures, List.of()));
+    return status(
+        view(rolledOut(entry("1.1.0", 2), entry("1.0.0", 1)), Map.of(digest(2), calls), ""));
+  }
+
+  @Test
+  void staysActiveAndReportsTheNamespaceIfOnlyOneOfSeveralFails() {
+    PluginPackageStatus status = afterFailuresIn(Set.of("shop", "blog"), "shop");
+
+    assertThat(status.version()).isEqualTo("1.1.0");
+    var ready = Conditions.find(status.conditions(), "Ready").orElseThrow();
+    assertThat(ready.getStatus()).isEqualTo("True");
+    assertThat(ready.getMessage()).contains("namespace shop is held back");
+    var healthy = Conditions.find(status.conditions(), "Healthy").orElseThrow();
+    assertThat(healthy.getStatus()).isEqualTo("False");
+    assertThat(healthy.getReason()).isEqualTo("NamespaceHeldBack");
+    assertThat(healthy.getMessage()).contains("probe failed in shop", "upm plugin rollback toy");
+    assertThat(PluginReport.notes(null, status))
+        .contains(new Note(true, "NamespaceHeldBack", healthy.getMessage()));
+    assertThat(PluginReport.notes(status, status)).isEmpty();
+  }
+
+  @Test
+  void isRolledBackIfTwoNamespacesFailOrTheOnlyOne() {
+    assertThat(afterFailuresIn(Set.of("shop", "blog", "wiki"), "shop", "blog").version())
+        .isEqualTo("1.0.0");
+    assertThat(afterFailuresIn(Set.of("shop"), "shop").version()).isEqualTo("1.0.0");
   }
 
   @Test

@@ -24,7 +24,8 @@ final class PluginReportTest {
     var leaked = new PluginView.Build(PluginPhase.LEAKED, 0, Optional.empty());
     PluginView view = with(view(plugin, null, List.of()), Map.of(digest(1), leaked));
 
-    PluginPackageStatus status = PluginReport.status(view, DecidePlugin.decide(view));
+    PluginPackageStatus status =
+        new PluginReport(view, DecidePlugin.decide(view)).status(Optional.empty());
 
     assertThat(status.versions().get(1).phase()).isEqualTo(Phase.LEAKED);
     assertThat(status.versions().get(1).heldBy()).contains("Reloads", "upm-testkit");

@@ -28,7 +28,7 @@ class PluginRolloutTest {
 
   /**
    * Creates sets of three units with the old version. Unit 1 is the primary, and is reconciled
-   * first.
+   * first. A set's name is one letter, and the sets from x on have a namespace each.
    */
   private void createSets(String... sets) {
     for (String set : sets) {
@@ -37,7 +37,7 @@ class PluginRolloutTest {
         var unit = new Unit();
         unit.setMetadata(
             new ObjectMetaBuilder()
-                .withNamespace("ns")
+                .withNamespace(namespaceOf(name))
                 .withName(name)
                 .addToLabels(Names.LABEL_SET, set)
                 .build());
@@ -45,6 +45,18 @@ class PluginRolloutTest {
       }
       names.forEach(name -> report(name, OLD, State.READY, AgentProbation.NONE));
     }
+  }
+
+  private static String namespaceOf(String unit) {
+    return unit.charAt(0) < 'x' ? "ns" : "ns-" + unit.charAt(0);
+  }
+
+  private void rejectIn(String name) {
+    report(name, OLD, State.READY, new AgentProbation(false, "", NEW.digest(), "probe failed"));
+  }
+
+  private void verifyInSet(String set) {
+    List.of("-2", "-0", "-1").forEach(unit -> report(set + unit, NEW, State.READY, VERIFIED));
   }
 
   private boolean report(String name, PluginKey running, State state, AgentProbation probation) {
@@ -55,8 +67,8 @@ class PluginRolloutTest {
       String name, PluginKey desired, PluginKey running, State state, AgentProbation probation) {
     return rollout.update(
         new RolloutUnit(
-            new UnitKey("ns", name),
-            new UnitKey("ns", name.substring(0, 1)),
+            new UnitKey(namespaceOf(name), name),
+            new UnitKey(namespaceOf(name), name.substring(0, 1)),
             desired,
             running.digest(),
             state,
@@ -92,18 +104,88 @@ class PluginRolloutTest {
   }
 
   @Test
-  void aFewSetsChangeAtATimeAndAFailureStopsAll() {
+  void aFewSetsChangeAtATimeAndAFailureInTheOnlyNamespaceStopsAll() {
     createSets("a", "b", "c", "d", "e", "f");
     assertThat(turns).hasSize(DecideTurns.MAX_SETS);
 
-    report("a-2", OLD, State.READY, new AgentProbation(false, "", NEW.digest(), "probe failed"));
+    rejectIn("a-2");
     report("b-2", NEW, State.READY, VERIFIED);
 
     assertThat(turns).hasSize(DecideTurns.MAX_SETS);
-    assertThat(progress().failure()).contains("in unit ns/a-2, probe failed");
+    assertThat(progress().verdict().failureForAll()).contains("in unit ns/a-2, probe failed");
     assertThat(report("b-2", OLD, NEW, State.READY, VERIFIED))
         .as("a rollback needs no turn")
         .isTrue();
+  }
+
+  @Test
+  void aFailureHoldsBackItsNamespaceWhileTheOthersFinish() {
+    createSets("a", "b", "x");
+    rejectIn("a-2");
+    turns.clear();
+
+    report("b-2", NEW, State.READY, VERIFIED);
+    verifyInSet("x");
+
+    assertThat(turns).containsExactly("x-0", "x-1");
+    assertThat(progress().verdict())
+        .isEqualTo(new RolloutVerdict.HeldBack("ns", "in unit ns/a-2, probe failed"));
+    assertThat(progress().pendingUnlessHeldBack()).isEmpty();
+  }
+
+  @Test
+  void aNamespaceContinuesOnceItsFailureIsGone() {
+    createSets("a", "x");
+    rejectIn("a-2");
+
+    assertThat(report("a-2", OLD, State.READY, AgentProbation.NONE)).isTrue();
+    assertThat(progress().verdict()).isEqualTo(new RolloutVerdict.NoFailure());
+  }
+
+  @Test
+  void aFailureInASecondNamespaceStopsAll() {
+    createSets("x", "y", "z");
+    rejectIn("x-2");
+    rejectIn("y-2");
+    report("z-2", NEW, State.READY, VERIFIED);
+
+    assertThat(turns).containsExactly("x-2", "y-2", "z-2");
+    assertThat(progress().verdict().failureForAll())
+        .contains("in unit ns-x/x-2, probe failed; in unit ns-y/y-2, probe failed");
+  }
+
+  @Test
+  void aNamespaceCountsBeforeItsAgentsHaveReported() {
+    createSets("a", "x");
+    List.of("x-0", "x-1", "x-2").forEach(name -> rollout.forget(new UnitKey("ns-x", name)));
+    rejectIn("a-2");
+
+    assertThat(progress().verdict()).isInstanceOf(RolloutVerdict.HeldBack.class);
+  }
+
+  @Test
+  void agentsThatNeverFinishTheirTurnsDoNotBlockOtherNamespaces() {
+    createSets("a", "b", "c", "d", "e", "f");
+    List.of("a", "b", "c", "d", "e", "f")
+        .forEach(set -> report(set + "-2", NEW, State.READY, VERIFYING));
+    turns.clear();
+
+    createSets("x", "y");
+    assertThat(turns).containsExactly("x-2");
+    verifyInSet("x");
+
+    assertThat(turns).containsExactly("x-2", "x-0", "x-1", "y-2");
+  }
+
+  @Test
+  void aNamespaceThatIsHeldBackTakesNoSlots() {
+    createSets("a", "b", "c", "d", "e");
+    rejectIn("a-2");
+    turns.clear();
+
+    createSets("x", "y", "z");
+
+    assertThat(turns).containsExactly("x-2", "y-2", "z-2");
   }
 
   @Test
@@ -111,13 +193,14 @@ class PluginRolloutTest {
     createSets("a");
     report("a-2", NEW, State.READY, VERIFYING);
     report("a-2", NEW, State.UNREADY, VERIFIED);
-    assertThat(progress().failure()).isEmpty();
+    assertThat(progress().verdict().failureForAll()).isEmpty();
 
     now = now.plus(PluginRollout.READINESS_TIMEOUT);
     report("a-2", NEW, State.UNREADY, VERIFIED);
 
     assertThat(turns).containsExactly("a-2");
-    assertThat(progress().failure()).contains("unit ns/a-2 has not been ready for 60 s");
+    assertThat(progress().verdict().failureForAll())
+        .contains("unit ns/a-2 has not been ready for 60 s");
   }
 
   @Test

@@ -7,7 +7,9 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.DesiredAgent;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.rollout.PluginRollout;
+import io.upm.runtime.rollout.UnitFinding;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,8 +62,9 @@ class PluginDeliveryTest {
 
     assertThat(desired.plugin()).isEmpty();
     assertThat(desired.document()).contains("solo-0");
-    assertThat(rollout.hasTurn(UnitActor.key(views.unit))).isFalse();
+    assertThat(rollout.hasTurn(UnitKey.of(views.unit))).isFalse();
     assertThat(rollout.progress(views.engine.plugin(), _ -> true).pending())
+        .extracting(UnitFinding::description)
         .containsExactly(
             "unit demo/solo-0 keeps its version, because plugin acme@1.0.0 needs SPI >=0.1.5 & <0.2.0, and the agent has 0.1.4");
     assertThat(agentCurrent().orElseThrow().getReason()).isEqualTo("ChangesWithPod");
