@@ -107,7 +107,8 @@ final class BackupContract {
 
     Path largest =
         Collections.max(
-            bench.bucket().files(location), Comparator.comparingLong(file -> file.toFile().length()));
+            bench.bucket().files(location),
+            Comparator.comparingLong(file -> file.toFile().length()));
     byte[] intact = Files.readAllBytes(largest);
     replace(largest, withDamage(intact));
     assertFails("of a damaged backup", () -> bench.call(unit, restore, parameters));
@@ -168,7 +169,9 @@ final class BackupContract {
               if (DOWNLOADS.contains(method.getName())) {
                 throw PluginException.retryable("The download was interrupted.", null);
               }
-              return result instanceof ObjectStore derived ? interruptingDownloads(derived) : result;
+              return result instanceof ObjectStore derived
+                  ? interruptingDownloads(derived)
+                  : result;
             });
   }
 

@@ -141,7 +141,9 @@ public abstract class CapabilityContracts {
                     .formatted(kind.id(), getClass().getName(), type.getSimpleName())));
   }
 
-  /** Prints each outcome, because Maven shows neither a dynamic test's name nor why it is skipped. */
+  /**
+   * Prints each outcome, because Maven shows neither a dynamic test's name nor why it is skipped.
+   */
   private DynamicTest test(Kind kind, ContractCheck check, UnitPlan plan, Workload workload) {
     String name = "%s: %s (%s)".formatted(kind.id(), check.name(), plan.image());
     return dynamicTest(

@@ -103,7 +103,8 @@ final class ContractBench implements AutoCloseable {
     DataSafety.assertNoWriteLost(server, expected, found);
     assertThat(found)
         .withFailMessage(
-            "%s has records that it must not have. It has %s instead of %s.", server, found, expected)
+            "%s has records that it must not have. It has %s instead of %s.",
+            server, found, expected)
         .hasSameSizeAs(expected);
   }
 

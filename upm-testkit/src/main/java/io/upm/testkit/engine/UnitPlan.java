@@ -43,7 +43,13 @@ public record UnitPlan(
             .orElse(otherwise);
     int memoryMiB = (int) Math.max(DEFAULT_MEMORY_MIB, engine.minimum().memoryBytes() >> 20);
     return new UnitPlan(
-        image, version, "demo", simplestModesFirst(engine).getFirst(), memoryMiB, Map.of(), Map.of());
+        image,
+        version,
+        "demo",
+        simplestModesFirst(engine).getFirst(),
+        memoryMiB,
+        Map.of(),
+        Map.of());
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.upm.agent.inspect;
 
 import io.upm.agent.plugin.ActivePlugin;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.protocol.v1.MissingProgram;
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;

@@ -1,8 +1,8 @@
 package io.upm.agent.scrape;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.upm.agent.protocol.v1.ActivitySubject;
 import io.upm.agent.plugin.EngineTarget;
+import io.upm.agent.protocol.v1.ActivitySubject;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Instance;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.engine.EngineRun;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.supervise.EngineSituation.DesiredState;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;

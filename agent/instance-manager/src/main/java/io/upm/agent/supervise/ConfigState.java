@@ -1,10 +1,10 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.config.ConfigApplier;
 import io.upm.agent.config.LiveConfig;
 import io.upm.agent.config.VerifiedConfig;
 import io.upm.agent.engine.EngineRun;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.supervise.EngineSituation.Config;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;

@@ -1,7 +1,7 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.plugin.ActivePlugin;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.host.document.InstanceDocument;
 import io.upm.spi.PluginException;
 import java.nio.file.Path;

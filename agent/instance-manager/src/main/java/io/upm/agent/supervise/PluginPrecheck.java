@@ -1,7 +1,7 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.config.ConfigApplier;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.report.Status;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Instance;

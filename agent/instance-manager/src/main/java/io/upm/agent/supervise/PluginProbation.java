@@ -1,7 +1,7 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.plugin.ActivePlugin;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.ProbationFiles;
 import io.upm.agent.plugin.ProbationFiles.Probation;

@@ -1,7 +1,7 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.engine.EngineRun;
+import io.upm.agent.plugin.EngineTarget;
 
 /**
  * A running engine and what is needed to probe it.

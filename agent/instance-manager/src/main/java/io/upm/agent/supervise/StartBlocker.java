@@ -1,7 +1,7 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.engine.EngineRun;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.report.Status;
 import io.upm.agent.supervise.EngineSituation.DesiredState;
 import io.upm.agent.supervise.EngineSituation.Engine;

@@ -1,8 +1,8 @@
 package io.upm.agent.supervise;
 
-import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.action.EngineGate;
 import io.upm.agent.engine.EngineRun;
+import io.upm.agent.plugin.EngineTarget;
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
 import io.upm.spi.action.ActionDescriptor;
