@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-records</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId></dependency>
     <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId></dependency>

@@ -1,8 +1,8 @@
 package io.upm.testkit.capability;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.spi.PluginException;
 import io.upm.spi.activity.ActivityTable;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** The contract of the activity: it shows sessions, hides literals, and ends only what is named. */
@@ -41,20 +40,31 @@ final class ActivityContract {
     TestUnit unit = bench.runningUnit("source");
     try (Session session = workload.openSession(unit, LITERAL)) {
       awaitRow(unit, session, _ -> true);
-      if (workload.showsLiterals()) {
-        Eventually.holds(
-            () -> tables(unit, Literals.SHOWN).toString().contains(LITERAL),
-            () ->
-                "The literal %s isn't shown even on request, so hiding it proves nothing: %s"
-                    .formatted(LITERAL, tables(unit, Literals.SHOWN)));
+      // Some engines show a statement only while it runs.
+      Optional<Session> blocked = workload.openBlockedSession(unit, LITERAL);
+      try {
+        assertHidden(unit);
+      } finally {
+        blocked.ifPresent(Session::close);
       }
-      assertThat(tables(unit, Literals.HIDDEN).toString())
-          .as("the tables with hidden literals")
-          .doesNotContain(LITERAL, TestUnit.PASSWORD);
-      assertThat(activity(unit).parameters(unit.instance(), CALL_TIMEOUT).toString())
-          .as("the running parameters")
-          .doesNotContain(TestUnit.PASSWORD);
     }
+  }
+
+  private void assertHidden(TestUnit unit) {
+    if (workload.showsLiterals()) {
+      Eventually.holds(
+          CALL_TIMEOUT,
+          () -> tables(unit, Literals.SHOWN).toString().contains(LITERAL),
+          () ->
+              "The literal %s isn't shown even on request, so hiding it proves nothing: %s"
+                  .formatted(LITERAL, tables(unit, Literals.SHOWN)));
+    }
+    assertThat(tables(unit, Literals.HIDDEN).toString())
+        .as("the tables with hidden literals")
+        .doesNotContain(LITERAL, TestUnit.PASSWORD);
+    assertThat(activity(unit).parameters(unit.instance(), CALL_TIMEOUT).toString())
+        .as("the running parameters")
+        .doesNotContain(TestUnit.PASSWORD);
   }
 
   private void endsSessions(ContractBench bench) throws Exception {
@@ -73,6 +83,10 @@ final class ActivityContract {
         if (blocked.isPresent()) {
           awaitRow(unit, blocked.get(), row -> row.blockedBy().contains(session.id()));
         }
+        assumeTrue(
+            session.canBeInterrupted(),
+            "The session is shown. But the workload has none that can be interrupted, so %s was not tried."
+                .formatted(offered));
         if (offered.contains(EngineActivity.CANCEL)) {
           cancel(bench, unit, blocked.orElse(session));
         }
@@ -119,17 +133,14 @@ final class ActivityContract {
   }
 
   private static Row awaitRow(TestUnit unit, Session session, Predicate<Row> condition) {
-    var found = new AtomicReference<Row>();
-    Eventually.holds(
-        CALL_TIMEOUT,
-        () -> {
-          findRow(unit, session).filter(condition).ifPresent(found::set);
-          return found.get() != null;
-        },
-        () ->
-            "Session %s isn't shown, or lacks its blocker or its action: %s"
-                .formatted(session.id(), tables(unit, Literals.HIDDEN)));
-    return requireNonNull(found.get());
+    return Eventually.returns(
+            CALL_TIMEOUT,
+            () -> findRow(unit, session).filter(condition),
+            Optional::isPresent,
+            _ ->
+                "Session %s isn't shown, or lacks its blocker or its action: %s"
+                    .formatted(session.id(), tables(unit, Literals.HIDDEN)))
+        .orElseThrow();
   }
 
   private static Optional<Row> findRow(TestUnit unit, Session session) {

@@ -18,6 +18,11 @@ public interface ActivityWorkload extends Workload {
       return false;
     }
 
+    /** If this is false, the check of the session actions is skipped. */
+    default boolean canBeInterrupted() {
+      return true;
+    }
+
     @Override
     void close();
   }

@@ -12,14 +12,12 @@ import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.store.ObjectStore;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,7 +105,8 @@ final class BackupContract {
 
     Path largest =
         Collections.max(
-            bench.bucket().files(location), Comparator.comparingLong(file -> file.toFile().length()));
+            bench.bucket().files(location),
+            Comparator.comparingLong(file -> file.toFile().length()));
     byte[] intact = Files.readAllBytes(largest);
     replace(largest, withDamage(intact));
     assertFails("of a damaged backup", () -> bench.call(unit, restore, parameters));
@@ -168,7 +167,9 @@ final class BackupContract {
               if (DOWNLOADS.contains(method.getName())) {
                 throw PluginException.retryable("The download was interrupted.", null);
               }
-              return result instanceof ObjectStore derived ? interruptingDownloads(derived) : result;
+              return result instanceof ObjectStore derived
+                  ? interruptingDownloads(derived)
+                  : result;
             });
   }
 
@@ -177,8 +178,7 @@ final class BackupContract {
     List<Integer> inFirst = bench.write(unit);
     String first = ContractBench.locationOf(bench.backUp(unit, method));
     // A backup's location may have its time in whole seconds.
-    long second = Instant.now().getEpochSecond();
-    Eventually.holds(() -> Instant.now().getEpochSecond() > second, () -> "The clock has stopped.");
+    ContractBench.passWholeSecond();
     List<Integer> inLater = ContractBench.both(inFirst, bench.write(unit));
     Map<String, String> later = bench.backUp(unit, method);
     // The host never discards the base of an incremental backup first.

@@ -11,6 +11,7 @@ import io.upm.testkit.IdleAgent;
 import io.upm.testkit.PluginUnderTest;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.S3Server;
+import io.upm.testkit.engine.TestUnit;
 import io.upm.testkit.engine.UnitPlan;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,9 @@ public abstract class CapabilityContracts {
     return plan;
   }
 
+  /** Override this to give each new unit what its Pod would have, such as a certificate. */
+  protected void equip(TestUnit unit) throws Exception {}
+
   /** Returns the actions that take a full backup, other than that of {@code spec.backup}. */
   protected List<String> otherBackupMethods() {
     return List.of();
@@ -83,6 +87,35 @@ public abstract class CapabilityContracts {
         Kind.ACTIVITY,
         ActivityWorkload.class,
         (workload, _) -> new ActivityContract(workload).checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> upgradeCheck() {
+    return contract(Kind.UPGRADE_CHECK, Workload.class, (_, _) -> UpgradeCheckContract.checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> logArchive() {
+    return contract(Kind.LOG_ARCHIVE, Workload.class, (_, _) -> LogArchiveContract.checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> recovery() {
+    return contract(
+        Kind.RECOVERY,
+        RecoveryWorkload.class,
+        (workload, _) -> new RecoveryContract(workload).checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> imports() {
+    return contract(
+        Kind.IMPORT, ImportWorkload.class, (workload, _) -> new ImportContract(workload).checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> standby() {
+    return contract(Kind.STANDBY, Workload.class, (_, _) -> StandbyContract.checks());
   }
 
   final EnginePlugin newPlugin() {
@@ -141,7 +174,9 @@ public abstract class CapabilityContracts {
                     .formatted(kind.id(), getClass().getName(), type.getSimpleName())));
   }
 
-  /** Prints each outcome, because Maven shows neither a dynamic test's name nor why it is skipped. */
+  /**
+   * Prints each outcome, because Maven shows neither a dynamic test's name nor why it is skipped.
+   */
   private DynamicTest test(Kind kind, ContractCheck check, UnitPlan plan, Workload workload) {
     String name = "%s: %s (%s)".formatted(kind.id(), check.name(), plan.image());
     return dynamicTest(

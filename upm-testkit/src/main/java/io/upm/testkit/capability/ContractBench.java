@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.host.capability.PluginCapabilities;
+import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -16,16 +17,23 @@ import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.testkit.DataSafety;
+import io.upm.testkit.DataSafetyError;
+import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.S3Server;
 import io.upm.testkit.engine.TestUnit;
 import io.upm.testkit.engine.UnitPlan;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -56,7 +64,7 @@ final class ContractBench implements AutoCloseable {
   }
 
   /** Creates the only unit of a new set, with empty volumes. */
-  TestUnit emptyUnit(String set) {
+  TestUnit emptyUnit(String set) throws Exception {
     var unit = new TestUnit(contracts.newPlugin(), plan.withSet(set));
     units.add(unit);
     if (bucket == null) {
@@ -67,15 +75,75 @@ final class ContractBench implements AutoCloseable {
               .orElseGet(() -> new TestBucket.InFolder(new FolderStore(unit.box())));
     }
     unit.useStores(location -> bucket().open(unit.box(), location));
+    contracts.equip(unit);
+    unit.supervise();
     return unit;
   }
 
   /** Starts a new set, and lets the workload prepare it. */
   TestUnit runningUnit(String set) throws Exception {
-    TestUnit unit = emptyUnit(set);
+    return startAndPrepare(emptyUnit(set));
+  }
+
+  /** Like {@link #runningUnit}, for a set with {@code spec.backup}. */
+  TestUnit archivingUnit(String set) throws Exception {
+    return startAndPrepare(emptyArchivingUnit(set));
+  }
+
+  private TestUnit startAndPrepare(TestUnit unit) throws Exception {
     unit.start();
     workload.prepare(unit);
     return unit;
+  }
+
+  /** Like {@link #emptyUnit}, with the settings and the mounted Secret of {@code spec.backup}. */
+  TestUnit emptyArchivingUnit(String set) throws Exception {
+    TestUnit unit = emptyUnit(set);
+    Path mount = Files.createDirectory(unit.box().root().resolve("store-secret"));
+    for (Map.Entry<String, String> key : S3Server.KEYS.entrySet()) {
+      Files.writeString(mount.resolve(key.getKey()), key.getValue());
+    }
+    var values = new HashMap<>(storeParameters(unit));
+    values.put(BackupProfile.SECRET_MOUNT, mount.toString());
+    values.put("defaultsVersion", "2");
+    profile(unit)
+        .archiveSettings()
+        .forEach((parameter, setting) ->
+            Optional.ofNullable(values.get(parameter))
+                .ifPresent(value -> unit.addSettings(Map.of(setting, value))));
+    unit.addSettings(StandbyCodec.encodeSetId(UUID.randomUUID().toString()));
+    return unit;
+  }
+
+  /** Returns once the archive has all that the unit has committed. */
+  void flushLogs(TestUnit unit) {
+    BackupProfile profile = profile(unit);
+    boolean hasFlush =
+        !profile.archiveSettings().isEmpty()
+            && unit.findAction(BackupProfile.FLUSH_ACTION).isPresent();
+    call(unit, hasFlush ? BackupProfile.FLUSH_ACTION : profile.logAction(), Map.of());
+  }
+
+  /** Returns a time after all earlier writes and before all later ones, also in whole seconds. */
+  static Instant passWholeSecond() {
+    Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    Eventually.holds(
+        () -> Instant.now().isAfter(time.plusSeconds(1)), () -> "The clock has stopped.");
+    return time;
+  }
+
+  /** Opens the bucket as a user would, who isn't bound by the plugin's rules. */
+  ObjectStore openBucket(TestUnit unit) {
+    return bucket()
+        .open(
+            unit.box(),
+            new StoreLocation(
+                bucket().endpoint(unit.box()),
+                "us-east-1",
+                S3Server.BUCKET,
+                /* caCertificate= */ "",
+                requireNonNull(S3Server.KEYS.get("accessKey")),
+                Password.of(requireNonNull(S3Server.KEYS.get("secretKey")))));
   }
 
   TestBucket bucket() {
@@ -86,24 +154,42 @@ final class ContractBench implements AutoCloseable {
   List<Integer> write(TestUnit unit) throws Exception {
     var written = new ArrayList<Integer>();
     while (written.size() < BATCH) {
-      int number = nextNumber();
+      int number = lastNumber.incrementAndGet();
       workload.write(unit, number);
       written.add(number);
     }
     return written;
   }
 
-  int nextNumber() {
-    return lastNumber.incrementAndGet();
+  /** Returns the number of a new record; empty if the server hasn't acknowledged it. */
+  Optional<Integer> tryWrite(TestUnit unit) {
+    int number = lastNumber.incrementAndGet();
+    try {
+      workload.write(unit, number);
+      return Optional.of(number);
+    } catch (Exception refused) {
+      return Optional.empty();
+    }
+  }
+
+  void assertRefusesWrites(String server, TestUnit unit) {
+    if (tryWrite(unit).isPresent()) {
+      throw new DataSafetyError(server + " acknowledges writes, so there are two writers.");
+    }
   }
 
   /** Fails unless the unit has each of these records once, and no other. */
   void assertRecords(String server, TestUnit unit, Collection<Integer> expected) throws Exception {
-    Collection<Integer> found = workload.read(unit);
+    assertRecords(server, expected, workload.read(unit));
+  }
+
+  static void assertRecords(
+      String server, Collection<Integer> expected, Collection<Integer> found) {
     DataSafety.assertNoWriteLost(server, expected, found);
     assertThat(found)
         .withFailMessage(
-            "%s has records that it must not have. It has %s instead of %s.", server, found, expected)
+            "%s has records that it must not have. It has %s instead of %s.",
+            server, found, expected)
         .hasSameSizeAs(expected);
   }
 
@@ -118,6 +204,15 @@ final class ContractBench implements AutoCloseable {
         .backupProfileOfNewSets(mode)
         .or(() -> capabilities.backupProfile(mode))
         .orElseThrow();
+  }
+
+  private static BackupProfile profile(TestUnit unit) {
+    return profile(unit.capabilities(), unit.instance().mode());
+  }
+
+  /** Takes the backup of {@code spec.backup}, and returns its location. */
+  String backUp(TestUnit unit) {
+    return locationOf(backUp(unit, profile(unit).action()));
   }
 
   /** Takes a backup, and returns the values of its result. */
@@ -218,8 +313,11 @@ final class ContractBench implements AutoCloseable {
       return stores.apply(bucket().open(unit.box(), location));
     }
 
+    /** The action runs as the test's user, and may have created a folder for the server. */
     @Override
-    public void progress(Progress progress) {}
+    public void progress(Progress progress) {
+      unit.box().own();
+    }
 
     @Override
     public boolean cancelled() {

@@ -49,7 +49,10 @@ final class BoxProcess {
       box.exec(
           "0:0",
           List.of(
-              "sh", "-c", "kill -s %s \"$(cat \"$0\")\"".formatted(request.signal()), pid.toString()));
+              "sh",
+              "-c",
+              "kill -s %s \"$(cat \"$0\")\"".formatted(request.signal()),
+              pid.toString()));
     }
     // Even a process that is killed needs some time.
     Duration grace = Collections.max(List.of(request.patience(), Duration.ofSeconds(10)));

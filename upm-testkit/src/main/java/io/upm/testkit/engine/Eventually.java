@@ -3,6 +3,8 @@ package io.upm.testkit.engine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Waits for a condition, without a further library on authors' class paths. It is experimental. */
@@ -21,10 +23,24 @@ public final class Eventually {
 
   /** Fails with the message if the condition doesn't hold within the timeout. */
   public static void holds(Duration timeout, BooleanSupplier condition, Supplier<String> failure) {
+    var _ = returns(timeout, condition::getAsBoolean, holds -> holds, _ -> failure.get());
+  }
+
+  /**
+   * Polls until a value meets the condition, and returns it.
+   *
+   * @param failure gives the message for the last value, if the timeout passes
+   */
+  public static <T> T returns(
+      Duration timeout, Supplier<T> poll, Predicate<T> condition, Function<T, String> failure) {
     Instant deadline = Instant.now().plus(timeout);
-    while (!condition.getAsBoolean()) {
+    while (true) {
+      T value = poll.get();
+      if (condition.test(value)) {
+        return value;
+      }
       if (Instant.now().isAfter(deadline)) {
-        throw new AssertionError(failure.get());
+        throw new AssertionError(failure.apply(value));
       }
       try {
         Thread.sleep(POLL_INTERVAL);

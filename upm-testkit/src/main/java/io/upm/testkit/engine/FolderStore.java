@@ -121,7 +121,8 @@ public final class FolderStore implements ObjectStore {
   @Override
   public StoredObject pack(String key, Encoding encoding, Path directory, LongConsumer progress) {
     ProcessSpec tar =
-        new ProcessSpec(List.of("tar", "-C", directory.toString(), "-c", "."), Map.of(), box.root());
+        new ProcessSpec(
+            List.of("tar", "-C", directory.toString(), "-c", "."), Map.of(), box.root());
     return put(key, encoding, Feed.of(tar), progress).object();
   }
 
@@ -191,7 +192,8 @@ public final class FolderStore implements ObjectStore {
   private static String shellCommand(ProcessSpec spec) {
     return EngineBox.withEnvironment(spec).stream()
         .map(FolderStore::quote)
-        .collect(Collectors.joining(" ", "(cd %s && exec ".formatted(quote(spec.directory())), ")"));
+        .collect(
+            Collectors.joining(" ", "(cd %s && exec ".formatted(quote(spec.directory())), ")"));
   }
 
   private static String quote(Object word) {

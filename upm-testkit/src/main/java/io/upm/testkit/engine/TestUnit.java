@@ -15,7 +15,7 @@ import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.Limits;
-import io.upm.spi.engine.Volume;
+import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -38,9 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * One unit of any engine, run as its agent runs it. The plugin's lifecycle and actions run in this
@@ -51,7 +54,6 @@ public final class TestUnit implements AutoCloseable {
   /** The password of every account. */
   public static final String PASSWORD = "s3cret-that-must-not-show";
 
-  private static final String HOST = "localhost";
   private static final Duration STOP_BUDGET = Duration.ofSeconds(30);
   private static final int SHOWN_LOG_LINES = 40;
 
@@ -60,12 +62,20 @@ public final class TestUnit implements AutoCloseable {
   private final AgentContext agent = new BoxAgent();
   private final RecordCodec codec;
   private final EngineLifecycle lifecycle;
+  private final Map<String, Path> otherVolumes = new ConcurrentHashMap<>();
   private volatile UnitPlan plan;
   private volatile Function<StoreLocation, ObjectStore> stores =
       _ -> {
         throw new UnsupportedOperationException("This test has given the unit no object store.");
       };
   private volatile Optional<BoxProcess> server = Optional.empty();
+  private volatile Optional<RuntimeException> backgroundFailure = Optional.empty();
+  private final ScheduledExecutorService supervisor = Executors.newSingleThreadScheduledExecutor();
+
+  /** Guarded by this unit's monitor, as are the start and the stop of the process. */
+  private boolean restartsEngine;
+
+  private volatile boolean isSupervised;
 
   /**
    * Creates the container with empty volumes.
@@ -104,28 +114,41 @@ public final class TestUnit implements AutoCloseable {
 
   public Instance instance() {
     EngineDescriptor engine = plugin.descriptor();
-    Map<String, Path> volumes =
-        engine.volumes().stream()
-            .collect(Collectors.toMap(Volume::name, volume -> box.root().resolve(volume.name())));
+    var volumes = new HashMap<>(otherVolumes);
+    engine.volumes().forEach(one -> volumes.put(one.name(), box.root().resolve(one.name())));
     Path data = box.root().resolve(engine.dataVolume().name());
-    var ports = new HashMap<String, Integer>();
-    engine.ports().forEach(port -> ports.put(port.name(), box.ports().get(ports.size())));
     UnitPlan current = plan;
+    var ports = new HashMap<String, Integer>();
+    for (Port port : engine.ports()) {
+      boolean isFixed = current.fixedPorts().contains(port.name());
+      ports.put(port.name(), isFixed ? port.number() : box.ports().get(ports.size()));
+    }
     String name = current.set() + "-0";
+    // On localhost, a fixed port would be that of some other program.
+    String host = current.fixedPorts().isEmpty() ? "localhost" : box.address();
     return new Instance(
-        new Instance.Identity("default", current.set(), name, 0, HOST),
+        new Instance.Identity("default", current.set(), name, 0, host),
         current.version(),
         current.mode(),
         new Limits((long) current.memoryMiB() << 20, Math.max(1000, engine.minimum().cpuMillis())),
         new Layout(data, data.resolve("conf"), box.root().resolve("run"), volumes),
         current.settings(),
         ports,
-        List.of(new Peer(name, 0, HOST)));
+        List.of(new Peer(name, 0, host)));
+  }
+
+  /** Adds a volume that the descriptor doesn't list, such as a Secret's. */
+  public void mount(String volume, Path folder) {
+    otherVolumes.put(volume, folder);
   }
 
   /** Adds or replaces settings. The configuration follows at the next start. */
   public void addSettings(Map<String, String> settings) {
     plan = plan.withSettings(settings);
+  }
+
+  public void removeSettings(Set<String> names) {
+    plan = plan.withoutSettings(names);
   }
 
   /** Sets how the lifecycle's own work, such as log archiving, reaches an object store. */
@@ -146,22 +169,25 @@ public final class TestUnit implements AutoCloseable {
     return lifecycle.probe(instance());
   }
 
-  /** Starts the engine as {@link #launch} does, and waits until it is ready. */
+  /**
+   * Renders the configuration, initializes an empty volume, starts the engine unless it runs, and
+   * waits until it is ready.
+   */
   public void start() {
     launch();
     Supplier<String> failure =
         () -> "The engine did not become ready: %s.%n%s".formatted(probe().reason(), logTail());
     Eventually.holds(
         () -> {
-          assertThat(isRunning()).withFailMessage(failure).isTrue();
+          assertThat(isRunningOrRestarting()).withFailMessage(failure).isTrue();
           return probe().ready();
         },
         failure);
+    keepRunning();
   }
 
-  /** Renders the configuration, initializes an empty volume, and starts the engine's process. */
-  public void launch() {
-    if (isRunning()) {
+  private synchronized void launch() {
+    if (isRunningOrRestarting()) {
       return;
     }
     configure();
@@ -170,13 +196,55 @@ public final class TestUnit implements AutoCloseable {
       assertThat(isInitialized()).as("the volume is initialized").isTrue();
     }
     Eventually.holds(
-        () -> lifecycle.awaits(instance()).isEmpty(),
+        this::launchUnlessHeld,
         () -> "The engine's start still waits: " + lifecycle.awaits(instance()));
+  }
+
+  private synchronized boolean isRunningOrRestarting() {
+    return isRunning() || restartsEngine;
+  }
+
+  private boolean launchUnlessHeld() {
+    if (lifecycle.awaits(instance()).isPresent()) {
+      return false;
+    }
     server = Optional.of(new BoxProcess(box, lifecycle.start(instance())));
+    return true;
+  }
+
+  /**
+   * From now on, probes the engine each second, and restarts it after an exit as its agent does.
+   * The work of a lifecycle, such as log archiving, depends on that.
+   */
+  public void supervise() {
+    var _ = supervisor.scheduleWithFixedDelay(this::probeOrRestart, 0, 1, TimeUnit.SECONDS);
+    isSupervised = true;
+  }
+
+  /** Lets a {@linkplain #supervise supervised} engine start in the background, until a stop. */
+  public synchronized void keepRunning() {
+    restartsEngine = isSupervised;
+  }
+
+  private void probeOrRestart() {
+    try {
+      synchronized (this) {
+        if (restartsEngine && !isRunning()) {
+          configure();
+          launchUnlessHeld();
+        }
+      }
+      if (isRunning()) {
+        probe();
+      }
+    } catch (RuntimeException e) {
+      backgroundFailure = Optional.of(e);
+    }
   }
 
   /** Stops the engine, if it runs, with the plugin's signal and grace period. */
-  public void stop() {
+  public synchronized void stop() {
+    restartsEngine = false;
     if (isRunning()) {
       server.orElseThrow().stop(lifecycle.stop(instance(), STOP_BUDGET));
     }
@@ -239,8 +307,8 @@ public final class TestUnit implements AutoCloseable {
     if (action.descriptor().engine() == ActionDescriptor.Engine.STOPPED) {
       if (isRunning()) {
         action.precheck(parameters, context);
-        stop();
       }
+      stop();
       configure();
     }
     box.own();
@@ -255,8 +323,9 @@ public final class TestUnit implements AutoCloseable {
   /** Returns the end of the engine's output, for a failure's message. */
   public String logTail() {
     List<String> lines = box.log().lines().toList();
-    return "The output of %s ends with:%n%s"
+    return "%sThe output of %s ends with:%n%s"
         .formatted(
+            backgroundFailure.map("A probe or a restart has failed: %s%n"::formatted).orElse(""),
             this,
             String.join(
                 "\n", lines.subList(Math.max(0, lines.size() - SHOWN_LOG_LINES), lines.size())));
@@ -269,7 +338,9 @@ public final class TestUnit implements AutoCloseable {
 
   @Override
   public void close() {
+    supervisor.shutdownNow();
     try (box) {
+      supervisor.close();
       lifecycle.close();
     }
   }

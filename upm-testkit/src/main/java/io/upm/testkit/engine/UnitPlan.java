@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a {@link TestUnit} runs. It is experimental.
@@ -15,6 +16,8 @@ import java.util.Map;
  * @param mode {@code spec.topology.mode}; empty for none
  * @param settings the UnitSet's environment variables
  * @param parameters {@code spec.parameters}
+ * @param fixedPorts the names of the ports that keep their usual numbers. They are open only at the
+ *     container's address, which then is the unit's host
  */
 public record UnitPlan(
     String image,
@@ -23,12 +26,14 @@ public record UnitPlan(
     String mode,
     int memoryMiB,
     Map<String, String> settings,
-    Map<String, String> parameters) {
+    Map<String, String> parameters,
+    Set<String> fixedPorts) {
   private static final int DEFAULT_MEMORY_MIB = 1024;
 
   public UnitPlan {
     settings = Map.copyOf(settings);
     parameters = Map.copyOf(parameters);
+    fixedPorts = Set.copyOf(fixedPorts);
   }
 
   /**
@@ -43,7 +48,14 @@ public record UnitPlan(
             .orElse(otherwise);
     int memoryMiB = (int) Math.max(DEFAULT_MEMORY_MIB, engine.minimum().memoryBytes() >> 20);
     return new UnitPlan(
-        image, version, "demo", simplestModesFirst(engine).getFirst(), memoryMiB, Map.of(), Map.of());
+        image,
+        version,
+        "demo",
+        simplestModesFirst(engine).getFirst(),
+        memoryMiB,
+        Map.of(),
+        Map.of(),
+        Set.of());
   }
 
   /**
@@ -62,29 +74,42 @@ public record UnitPlan(
   }
 
   public UnitPlan withVersion(EngineVersion value) {
-    return new UnitPlan(image, value, set, mode, memoryMiB, settings, parameters);
+    return new UnitPlan(image, value, set, mode, memoryMiB, settings, parameters, fixedPorts);
   }
 
   public UnitPlan withSet(String value) {
-    return new UnitPlan(image, version, value, mode, memoryMiB, settings, parameters);
+    return new UnitPlan(image, version, value, mode, memoryMiB, settings, parameters, fixedPorts);
   }
 
   public UnitPlan withMode(String value) {
-    return new UnitPlan(image, version, set, value, memoryMiB, settings, parameters);
+    return new UnitPlan(image, version, set, value, memoryMiB, settings, parameters, fixedPorts);
   }
 
   public UnitPlan withMemoryMiB(int value) {
-    return new UnitPlan(image, version, set, mode, value, settings, parameters);
+    return new UnitPlan(image, version, set, mode, value, settings, parameters, fixedPorts);
+  }
+
+  public UnitPlan withFixedPorts(Set<String> names) {
+    return new UnitPlan(image, version, set, mode, memoryMiB, settings, parameters, names);
   }
 
   /** Returns a copy that has these settings too. */
   public UnitPlan withSettings(Map<String, String> more) {
-    return new UnitPlan(image, version, set, mode, memoryMiB, merge(settings, more), parameters);
+    return new UnitPlan(
+        image, version, set, mode, memoryMiB, merge(settings, more), parameters, fixedPorts);
+  }
+
+  /** Returns a copy without these settings. */
+  public UnitPlan withoutSettings(Set<String> names) {
+    var others = new HashMap<>(settings);
+    others.keySet().removeAll(names);
+    return new UnitPlan(image, version, set, mode, memoryMiB, others, parameters, fixedPorts);
   }
 
   /** Returns a copy that has these parameters too. */
   public UnitPlan withParameters(Map<String, String> more) {
-    return new UnitPlan(image, version, set, mode, memoryMiB, settings, merge(parameters, more));
+    return new UnitPlan(
+        image, version, set, mode, memoryMiB, settings, merge(parameters, more), fixedPorts);
   }
 
   private static Map<String, String> merge(Map<String, String> base, Map<String, String> more) {
